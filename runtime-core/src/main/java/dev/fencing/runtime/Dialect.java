@@ -95,4 +95,12 @@ sealed interface Dialect permits PostgreSql, MariaDb, H2 {
 
     /** Takes back what {@link #presentEpoch()} presented. */
     String withdrawEpoch();
+
+    /** As {@link #presentEpoch()}, until the transaction ends; empty if the database has only session variables. */
+    default Optional<String> presentEpochLocally() {
+        return Optional.empty();
+    }
+
+    /** Whether a connection without auto-commit has work or locks that a commit would end. */
+    boolean hasOpenTransaction(Connection connection) throws SQLException;
 }

@@ -4,6 +4,8 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One run of a job under one claim, from {@link LeaseKeeper#run}.
@@ -74,6 +76,42 @@ public final class Execution {
      */
     public void onCancel(Runnable cleanup) {
         cancellation.onCancel(cleanup);
+    }
+
+    /**
+     * Runs the work in a {@link FencedTransaction}, which commits only if the claim is still current.
+     *
+     * @param dataSource a pool for the database and schema of the job table
+     * @return the work's result, after the commit
+     * @throws ExecutionCancelledException if the claim was lost; the transaction is rolled back
+     * @throws java.sql.SQLTransactionRollbackException after a deadlock, serialization failure or lock timeout; call
+     *     this method again
+     */
+    public <T extends @Nullable Object, X extends Exception> T inTransaction(
+            DataSource dataSource, FencedTransaction.Work<T, X> work) throws SQLException, X {
+        throwIfCancelled();
+        try {
+            return FencedTransaction.<T, X>run(arbiter, dataSource, token(), transaction -> {
+                T result = work.run(transaction);
+                cancellation.throwIfCancelled();
+                return result;
+            });
+        } catch (FencedOutException refused) {
+            if (token().equals(refused.token())) {
+                cancellation.cancel(refused);
+                cancellation.throwIfCancelled();
+            }
+            throw refused;
+        }
+    }
+
+    /** As {@link #inTransaction}, for work without a result. */
+    public <X extends Exception> void runInTransaction(DataSource dataSource, FencedTransaction.Action<X> action)
+            throws SQLException, X {
+        this.<Boolean, X>inTransaction(dataSource, transaction -> {
+            action.run(transaction);
+            return true;
+        });
     }
 
     /**

@@ -142,4 +142,11 @@ final class H2 implements Dialect {
     public String withdrawEpoch() {
         return "SET @fencing_epoch = NULL";
     }
+
+    @Override
+    public boolean hasOpenTransaction(Connection connection) throws SQLException {
+        return Jdbc.exists(
+                connection,
+                "SELECT 1 FROM INFORMATION_SCHEMA.SESSIONS WHERE SESSION_ID = SESSION_ID() AND CONTAINS_UNCOMMITTED");
+    }
 }

@@ -99,7 +99,11 @@ final class Jdbc {
 
     /** Runs one statement on a connection of its own, committed when it returns. */
     static <T> T inOwnStatement(DataSource dataSource, Work<T> work) throws SQLException {
-        return onOwnConnection(dataSource, true, work, result -> true);
+        try (OwnConnection own = OwnConnection.withAutoCommit(dataSource)) {
+            return work.run(own.connection());
+        } catch (SQLException e) {
+            throw RetryableFailure.of(e);
+        }
     }
 
     /** Runs several statements on a connection of its own, in one transaction, committed when they return. */
@@ -109,28 +113,10 @@ final class Jdbc {
 
     /** As {@link #inOwnTransaction(DataSource, Work)}, rolled back if its result is not to be kept. */
     static <T> T inOwnTransaction(DataSource dataSource, Work<T> work, Predicate<T> isKept) throws SQLException {
-        return onOwnConnection(dataSource, false, work, isKept);
-    }
-
-    private static <T> T onOwnConnection(DataSource dataSource, boolean autoCommit, Work<T> work, Predicate<T> isKept)
-            throws SQLException {
-        try (Connection connection = dataSource.getConnection()) {
-            boolean before = connection.getAutoCommit();
-            if (before != autoCommit) {
-                connection.setAutoCommit(autoCommit);
-            }
-            T result;
-            try {
-                result = work.run(connection);
-                if (!autoCommit) {
-                    end(connection, isKept.test(result));
-                }
-            } catch (SQLException | RuntimeException | Error failure) {
-                takeBack(connection, autoCommit, before, failure);
-                throw failure;
-            }
-            if (before != autoCommit) {
-                connection.setAutoCommit(before);
+        try (OwnConnection own = OwnConnection.forTransaction(dataSource)) {
+            T result = work.run(own.connection());
+            if (isKept.test(result)) {
+                own.commit();
             }
             return result;
         } catch (SQLException e) {
@@ -138,25 +124,13 @@ final class Jdbc {
         }
     }
 
-    private static void end(Connection connection, boolean isKept) throws SQLException {
-        if (isKept) {
-            connection.commit();
-        } else {
-            connection.rollback();
-        }
-    }
-
-    /** Rolls back before it gives the connection its mode back: to switch autocommit on commits what is there. */
-    private static void takeBack(Connection connection, boolean autoCommit, boolean before, Throwable failure) {
-        try {
-            if (!autoCommit) {
-                connection.rollback();
+    /** Whether a query returns a row. */
+    static boolean exists(Connection connection, String sql, Object... parameters) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            bind(statement, parameters);
+            try (ResultSet rows = statement.executeQuery()) {
+                return rows.next();
             }
-            if (before != autoCommit) {
-                connection.setAutoCommit(before);
-            }
-        } catch (SQLException e) {
-            failure.addSuppressed(e);
         }
     }
 

@@ -30,6 +30,8 @@ final class MariaDb implements Dialect {
                     OR {status} = {claimed} AND {lease} < CURRENT_TIMESTAMP(6))
             """;
 
+    private static final String ACTIVE_TRANSACTION = "25001";
+
     /** InnoDB locks the gaps between rows at its default level, and workers that enqueue would wait for them. */
     private static final String READ_COMMITTED = "SET TRANSACTION ISOLATION LEVEL READ COMMITTED";
 
@@ -176,5 +178,19 @@ final class MariaDb implements Dialect {
     @Override
     public String withdrawEpoch() {
         return "SET @fencing_epoch = NULL";
+    }
+
+    /** MySQL has no {@code @@in_transaction}, but both servers refuse SET TRANSACTION during one. */
+    @Override
+    public boolean hasOpenTransaction(Connection connection) throws SQLException {
+        try {
+            Jdbc.execute(connection, "SET TRANSACTION READ WRITE");
+            return false;
+        } catch (SQLException e) {
+            if (ACTIVE_TRANSACTION.equals(e.getSQLState())) {
+                return true;
+            }
+            throw e;
+        }
     }
 }

@@ -310,4 +310,25 @@ final class PostgreSql implements Dialect {
     public String withdrawEpoch() {
         return "SELECT set_config('fencing.epoch', '', false)";
     }
+
+    @Override
+    public Optional<String> presentEpochLocally() {
+        return Optional.of("SELECT set_config('fencing.epoch', CAST(? AS text), true)");
+    }
+
+    /**
+     * JDBC forbids {@code setReadOnly} during a transaction, which answers the common case without a round trip. A
+     * pool's own setup or validation query can leave a transaction open too, but that one holds no locks.
+     */
+    @Override
+    public boolean hasOpenTransaction(Connection connection) throws SQLException {
+        try {
+            connection.setReadOnly(connection.isReadOnly());
+            return false;
+        } catch (SQLException inTransaction) {
+            return Jdbc.exists(
+                    connection,
+                    "SELECT 1 FROM pg_lock_status() WHERE pid = pg_backend_pid() AND locktype <> 'virtualxid'");
+        }
+    }
 }

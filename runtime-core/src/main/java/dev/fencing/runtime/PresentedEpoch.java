@@ -1,65 +1,108 @@
 package dev.fencing.runtime;
 
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.util.Optional;
 
 /**
- * Tells a table's guards which claim a connection writes for. An update stores its epoch where a trigger can see it; a
- * delete stores nothing, so guards refuse it unless the session has presented its epoch.
+ * Tells a table's guards which claim a connection writes for. An update stores its epoch where a trigger can see it. A
+ * delete stores nothing, so guards refuse it unless the connection has presented its epoch.
  *
  * <pre>{@code
- * try (PresentedEpoch presented = PresentedEpoch.on(connection, token)) {
+ * try (PresentedEpoch presented = PresentedEpoch.inTransaction(connection, token)) {
  *     REMOVE.bind(token).set("sku", sku).execute(connection).orThrow();
  * }
  * }</pre>
  *
- * <p>It takes one round trip, and one more to close. Without guards there is no use for it. Not safe for use by several
- * threads.
+ * <p>It takes one round trip, and one more to close. It is not needed without guards, or in a
+ * {@link FencedTransaction}, which presents its epoch itself. Not thread-safe.
  */
 public final class PresentedEpoch implements AutoCloseable {
 
-    /** PostgreSQL runs nothing more in such a transaction, and takes back what was set in it. */
+    private static final Logger LOGGER = System.getLogger(PresentedEpoch.class.getName());
+
+    /** PostgreSQL runs nothing more in such a transaction, and its rollback undoes what was set in it. */
     private static final String FAILED_TRANSACTION = "25P02";
 
-    private final Connection connection;
-    private final Dialect dialect;
+    private final Withdrawal withdrawal;
 
-    private PresentedEpoch(Connection connection, Dialect dialect) {
-        this.connection = connection;
-        this.dialect = dialect;
+    private PresentedEpoch(Withdrawal withdrawal) {
+        this.withdrawal = withdrawal;
     }
 
     /**
-     * Presents the token's epoch, in place of one that was presented before, until this is closed.
+     * As {@link #on}, but requires a transaction. This form is safe behind PgBouncer in transaction mode.
      *
-     * @throws SQLException if the database does not take it
-     * @throws UnsupportedDatabaseException if it is none that is known here
+     * @throws IllegalStateException if the connection is in auto-commit mode
+     */
+    @CheckReturnValue
+    public static PresentedEpoch inTransaction(Connection connection, FencingToken token) throws SQLException {
+        Jdbc.requireTransaction(connection);
+        return on(connection, token);
+    }
+
+    /**
+     * Presents the token's epoch until this is closed. In a PostgreSQL transaction it also ends with the transaction.
+     * In auto-commit mode it is set on the server session, which a pooler such as PgBouncer shares with other clients:
+     * prefer {@link #inTransaction}. On the connection of a {@link FencedTransaction} it has no effect.
+     *
+     * @throws UnsupportedDatabaseException if the database is not supported
      */
     @CheckReturnValue
     public static PresentedEpoch on(Connection connection, FencingToken token) throws SQLException {
-        Dialect dialect = Dialect.of(connection);
-        try (PreparedStatement statement = connection.prepareStatement(dialect.presentEpoch())) {
-            statement.setLong(1, token.epoch());
-            statement.execute();
+        if (RestrictedConnection.isView(connection)) {
+            return new PresentedEpoch(() -> {});
         }
-        return new PresentedEpoch(connection, dialect);
+        Dialect dialect = Dialect.of(connection);
+        Optional<String> locally = dialect.presentEpochLocally();
+        if (locally.isPresent() && !connection.getAutoCommit()) {
+            set(connection, locally.get(), token.epoch());
+            return new PresentedEpoch(() -> set(connection, locally.get(), ""));
+        }
+        set(connection, dialect.presentEpoch(), token.epoch());
+        return new PresentedEpoch(() -> withdrawFromSession(connection, dialect));
     }
 
-    /**
-     * Presents no epoch any more.
-     *
-     * @throws SQLException if the database cannot be told; a transaction that has failed forgets the epoch when it is
-     *     rolled back
-     */
+    /** Withdraws the epoch. */
     @Override
     public void close() throws SQLException {
         try {
-            Jdbc.execute(connection, dialect.withdrawEpoch());
+            withdrawal.run();
         } catch (SQLException e) {
             if (!FAILED_TRANSACTION.equals(e.getSQLState())) {
                 throw e;
             }
         }
+    }
+
+    /**
+     * Where settings are transactional and the caller has left auto-commit mode, a rollback would restore the epoch.
+     */
+    private static void withdrawFromSession(Connection connection, Dialect dialect) throws SQLException {
+        boolean needsCommit = dialect.presentEpochLocally().isPresent() && !connection.getAutoCommit();
+        boolean canCommit = needsCommit && !dialect.hasOpenTransaction(connection);
+        Jdbc.execute(connection, dialect.withdrawEpoch());
+        if (canCommit) {
+            connection.commit();
+        } else if (needsCommit) {
+            LOGGER.log(
+                    Level.WARNING,
+                    "An epoch presented before this transaction stays on the session if the transaction"
+                            + " rolls back. Begin the transaction first, then call PresentedEpoch.inTransaction.");
+        }
+    }
+
+    private static void set(Connection connection, String sql, Object value) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            Jdbc.bind(statement, value);
+            statement.execute();
+        }
+    }
+
+    private interface Withdrawal {
+        void run() throws SQLException;
     }
 }

@@ -1,0 +1,107 @@
+package dev.fencing.runtime;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A transaction that commits only if its claim is still current. It fences every insert, update and delete made through
+ * {@link #connection()}, in tables that are in the job table's database. They need no epoch column.
+ *
+ * <pre>{@code
+ * execution.runInTransaction(dataSource, tx -> {
+ *     stock.reserve(tx, sku, 1);
+ *     tx.completeOnCommit();
+ * });
+ * }</pre>
+ *
+ * <p>The claim is checked last, under the lock of the job's row. Renewals therefore continue during the work, and no
+ * takeover fits between the check and the commit.
+ *
+ * <p>The fence does not order the current holders of different jobs. Read a value that you will write back with
+ * {@code SELECT … FOR UPDATE}. Not thread-safe.
+ */
+public final class FencedTransaction {
+
+    private final FencingToken token;
+    private final RestrictedConnection connection;
+    private boolean completesJob;
+
+    private FencedTransaction(FencingToken token, Connection connection) {
+        this.token = token;
+        this.connection = new RestrictedConnection(connection);
+    }
+
+    /**
+     * Returns the transaction's connection. It throws {@link IllegalStateException} on {@code commit()},
+     * {@code rollback()}, {@code setAutoCommit} and {@code setTransactionIsolation}, and on any use after the
+     * transaction. Savepoints work. Closing it has no effect. To roll back, throw an exception.
+     */
+    public Connection connection() {
+        connection.requireOpen();
+        return connection.view();
+    }
+
+    /** Returns the token of the claim that is checked before the commit. */
+    public FencingToken token() {
+        return token;
+    }
+
+    /**
+     * Marks the job as done when this transaction commits, so that its writes cannot be repeated by a later claim. The
+     * completion also serves as the claim check, which saves a statement.
+     */
+    public void completeOnCommit() {
+        connection.requireOpen();
+        completesJob = true;
+    }
+
+    static <T extends @Nullable Object, X extends Exception> T run(
+            Arbiter arbiter, DataSource dataSource, FencingToken token, Work<T, X> work) throws SQLException, X {
+        arbiter.requireOwn(token);
+        try (OwnConnection own = OwnConnection.forTransaction(dataSource)) {
+            FencedTransaction transaction = new FencedTransaction(token, own.connection());
+            own.present(arbiter.dialect(), token);
+            T result;
+            try {
+                result = work.run(transaction);
+            } finally {
+                transaction.connection.end();
+            }
+            (transaction.completesJob
+                            ? arbiter.complete(own.connection(), token)
+                            : arbiter.confirm(own.connection(), token))
+                    .orThrow();
+            own.commit();
+            return result;
+        } catch (SQLException e) {
+            throw RetryableFailure.of(e);
+        }
+    }
+
+    /**
+     * The body of a fenced transaction that returns a value.
+     *
+     * @param <T> the result
+     * @param <X> a checked exception that it throws besides {@link SQLException}
+     */
+    @FunctionalInterface
+    public interface Work<T extends @Nullable Object, X extends Exception> {
+
+        /** Does the work. Any exception rolls the transaction back. */
+        T run(FencedTransaction transaction) throws SQLException, X;
+    }
+
+    /**
+     * The body of a fenced transaction that returns nothing.
+     *
+     * @param <X> a checked exception that it throws besides {@link SQLException}
+     */
+    @FunctionalInterface
+    public interface Action<X extends Exception> {
+
+        /** Does the work. Any exception rolls the transaction back. */
+        void run(FencedTransaction transaction) throws SQLException, X;
+    }
+}
