@@ -68,6 +68,7 @@ final class Entities {
                     .filter(each -> !each.isStatic() && !each.onDemand())
                     .forEach(each -> found.of(each.name()));
         }
+        module.outside().entities().forEach(found::of);
         return found;
     }
 
@@ -116,6 +117,7 @@ final class Entities {
     /** The entity that the rows of a repository are; a class that is mapped by nothing but its name is one, too. */
     Optional<Entity> ofRows(String type) {
         return of(type).or(() -> module.type(type)
+                .or(() -> module.signature(type).filter(each -> each.type().kind() != TypeDeclaration.Kind.INTERFACE))
                 .map(unmapped -> new Entity(
                         unmapped,
                         unmapped.type().name(),

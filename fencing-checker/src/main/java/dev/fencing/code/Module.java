@@ -1,5 +1,6 @@
 package dev.fencing.code;
 
+import java.util.function.Function;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Parameter;
@@ -41,6 +42,7 @@ public final class Module {
     private final Map<String, Known> types = new HashMap<>();
     private final Map<String, MappedClass> mapped = new HashMap<>();
     private final Map<String, Optional<Known>> mappedTypes = new HashMap<>();
+    private final Map<String, Optional<Known>> signatures = new HashMap<>();
     private final Map<String, Names> names = new HashMap<>();
     private final Set<String> mentions = new HashSet<>();
     private final Map<String, Set<String>> heirs = new HashMap<>();
@@ -72,7 +74,7 @@ public final class Module {
         }
         entities = Entities.of(this);
         providers = Providers.of(this);
-        claims = types.values().stream().anyMatch(this::claimsIn);
+        claims = outside.hasClaimStatements() || types.values().stream().anyMatch(this::claimsIn);
     }
 
     public static Module of(List<SourceFile> files, Outside outside) {
@@ -238,9 +240,19 @@ public final class Module {
                 ? here
                 : mappedTypes.computeIfAbsent(
                         qualified,
-                        name -> outside.mapped(name)
-                                .map(type -> new Known(
-                                        new SourceFile("", "", "", List.of(), List.of(), List.of(type)), type)));
+                        name -> outside.mapped(name).map(Module::withoutSource));
+    }
+
+    /** A type among the sources, or else the signature of one on the class path that is not part of the JDK. */
+    Optional<Known> signature(String qualified) {
+        Optional<Known> here = type(qualified);
+        return here.isPresent() || qualified.startsWith("java.")
+                ? here
+                : signatures.computeIfAbsent(qualified, name -> outside.signature(name).map(Module::withoutSource));
+    }
+
+    private static Known withoutSource(TypeDeclaration type) {
+        return new Known(new SourceFile("", "", "", List.of(), List.of(), List.of(type)), type);
     }
 
     /** Whether anything among the sources mentions a field, apart from the field itself. */
@@ -297,8 +309,17 @@ public final class Module {
 
     /** A field of a type or of its supertypes, if it stands among the sources. */
     Optional<KnownField> field(String type, String name) {
+        return field(type, name, this::type);
+    }
+
+    /** A field of a type or of its supertypes, in the sources or on the class path. */
+    Optional<KnownField> fieldSignature(String type, String name) {
+        return field(type, name, this::signature);
+    }
+
+    private Optional<KnownField> field(String type, String name, Function<String, Optional<Known>> lookup) {
         for (String each : withSupertypes(type)) {
-            Optional<Known> known = type(each);
+            Optional<Known> known = lookup.apply(each);
             if (known.isPresent()) {
                 for (Field field : known.get().type().fields()) {
                     if (field.name().equals(name)) {

@@ -20,6 +20,26 @@ public interface Outside {
     /** A class that is mapped to a table, or that such classes extend or embed, with its fields and annotations. */
     Optional<TypeDeclaration> mapped(String type);
 
+    /** The declaration of a compiled class: qualified names throughout, and no method bodies. */
+    default Optional<TypeDeclaration> signature(String type) {
+        return mapped(type);
+    }
+
+    /** Whether a class with this qualified name exists. */
+    default boolean exists(String type) {
+        return !supertypes(type).isEmpty();
+    }
+
+    /** The qualified names of compiled entities, which a query can name without an import. */
+    default List<String> entities() {
+        return List.of();
+    }
+
+    /** Whether a class of this module that is not being recompiled has a {@code @ClaimStatement} method. */
+    default boolean hasClaimStatements() {
+        return false;
+    }
+
     /** Nothing is known. */
     static Outside unknown() {
         return new Outside() {

@@ -61,7 +61,7 @@ final class Repositories {
 
     /** What the repository writes that a type is; any rows, if it is the library's own. */
     Optional<Rows> of(String type) {
-        return module.type(type)
+        return module.signature(type)
                 .flatMap(in -> of(TypeVariables.itself(in), new Scope(in, Optional.empty())))
                 .or(() -> Optional.of(type)
                         .filter(Libraries::isRepository)
@@ -105,9 +105,9 @@ final class Repositories {
             Optional<Variable> variable = body.variables().find(name.name());
             return variable.isPresent()
                     ? of(new WrittenType(variable.get().type(), variable.get().arguments()), here)
-                    : reader.types().field(name.name()).flatMap(field -> of(variables.ofField(field, here)));
+                    : ofField(name.name(), here, reader);
         } else if (receiver instanceof Expression.Select select && ExpressionReader.isThis(select.target())) {
-            return reader.types().field(select.name()).flatMap(field -> of(variables.ofField(field, here)));
+            return ofField(select.name(), here, reader);
         } else if (receiver instanceof Expression.Call call) {
             Optional<Expression> service = call.receiver()
                     .filter(each -> reader.types()
@@ -127,8 +127,15 @@ final class Repositories {
         return Optional.empty();
     }
 
+    private Optional<Rows> ofField(String name, Scope here, ExpressionReader reader) {
+        return reader.types()
+                .field(name)
+                .or(() -> module.fieldSignature(here.in().type().qualifiedName(), name))
+                .flatMap(field -> of(variables.ofField(field, here)));
+    }
+
     private Optional<Rows> ofResult(Expression.Call call, Callee callee, Scope here, ExpressionReader reader) {
-        Optional<Known> in = module.type(callee.owner());
+        Optional<Known> in = module.signature(callee.owner());
         Optional<Method> method = in.flatMap(known -> module.methods().of(known, call.name()).stream()
                 .filter(each -> Methods.takes(each, call.arguments().size()))
                 .findFirst());

@@ -80,7 +80,7 @@ final class TypeVariables {
         Deque<WrittenType> rest = new ArrayDeque<>(List.of(type));
         for (int i = 0; i < MOST_STEPS && !rest.isEmpty(); i++) {
             WrittenType next = rest.removeFirst();
-            Optional<Known> known = module.type(next.name());
+            Optional<Known> known = module.signature(next.name());
             if (wanted.test(next.name())) {
                 return Optional.of(next.arguments());
             }
@@ -130,6 +130,7 @@ final class TypeVariables {
             // Of an argument, its own arguments are not known. The variable's bound says them again.
             Optional<String> argument = at(arguments, variable);
             boolean says = argument.flatMap(module::type).isPresent()
+                    || argument.flatMap(module::signature).filter(each -> each.type().parameters().isEmpty()).isPresent()
                     || variables.get(variable).bounds().isEmpty();
             if (says) {
                 return new WrittenType(argument.orElse(Entities.ANY), List.of());

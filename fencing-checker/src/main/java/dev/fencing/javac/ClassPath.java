@@ -42,10 +42,8 @@ final class ClassPath implements Outside {
 
     private Optional<ClassSymbol> type(String name) {
         return known.computeIfAbsent(name, each -> {
-            boolean isName =
-                    each.indexOf('.') > 0 && each.chars().allMatch(c -> c == '.' || Character.isJavaIdentifierPart(c));
             try {
-                return isName ? Optional.ofNullable(elements.getTypeElement(each)) : Optional.empty();
+                return Optional.ofNullable(elements.getTypeElement(each));
             } catch (CompletionFailure e) {
                 // A class that the class path misses: nothing is known of it, as of any other missing one.
                 return Optional.empty();
@@ -102,10 +100,24 @@ final class ClassPath implements Outside {
     @Override
     public Optional<TypeDeclaration> mapped(String type) {
         try {
-            return type(type).flatMap(MappedClassFile::declaration);
+            return type(type).filter(ClassSignatures::isMapped).map(ClassSignatures::of);
         } catch (CompletionFailure e) {
             return Optional.empty();
         }
+    }
+
+    @Override
+    public Optional<TypeDeclaration> signature(String type) {
+        try {
+            return type(type).map(ClassSignatures::of);
+        } catch (CompletionFailure e) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public boolean exists(String type) {
+        return type(type).isPresent();
     }
 
     private static boolean takes(MethodSymbol method, int arguments) {

@@ -1,0 +1,3 @@
+package store;
+
+public interface Notes extends Base<Note> {}

@@ -1,0 +1,3 @@
+package store;
+
+public record Shelf(Long id) {}

@@ -1,0 +1,5 @@
+package store;
+
+import org.springframework.data.repository.CrudRepository;
+
+public interface Shelves extends CrudRepository<Shelf, Long> {}

@@ -1,0 +1,3 @@
+package store;
+
+public interface Stocks extends Base<Stock> {}
