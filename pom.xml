@@ -80,6 +80,7 @@
         <spring-data-jpa.version>3.5.5</spring-data-jpa.version>
         <hibernate.version>6.6.33.Final</hibernate.version>
         <jakarta-persistence.version>3.1.0</jakarta-persistence.version>
+        <lombok.version>1.18.42</lombok.version>
         <mybatis.version>3.5.19</mybatis.version>
         <jdbi.version>3.49.6</jdbi.version>
         <jooq.version>3.19.39</jooq.version>

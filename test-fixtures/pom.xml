@@ -18,7 +18,7 @@
     <properties>
         <!-- What takes long, or needs more than the build's own dependencies, has a profile of its own. -->
         <test.groups/>
-        <test.excludedGroups>long,audits,chaos,bench,pg-parser</test.excludedGroups>
+        <test.excludedGroups>long,audits,chaos,bench,gradle,pg-parser</test.excludedGroups>
         <javac.fencing>-XepOpt:Fencing:Tables=inventory:writer_epoch -XepOpt:Fencing:ClaimTables=jobs:lease_epoch:status:claimed:lease_expires_at</javac.fencing>
     </properties>
 
@@ -125,6 +125,14 @@
                     <artifactId>*</artifactId>
                 </exclusion>
             </exclusions>
+        </dependency>
+
+        <!-- A processor that replaces javac's file manager -->
+        <dependency>
+            <groupId>org.projectlombok</groupId>
+            <artifactId>lombok</artifactId>
+            <version>${lombok.version}</version>
+            <scope>test</scope>
         </dependency>
 
         <!-- Real databases, and the libraries through which services reach them -->
@@ -287,6 +295,14 @@
                     </plugin>
                 </plugins>
             </build>
+        </profile>
+        <profile>
+            <!-- The javac checks under Gradle, which must be on the path: -Pgradle; see CONTRIBUTING.md. -->
+            <id>gradle</id>
+            <properties>
+                <test.groups>gradle</test.groups>
+                <test.excludedGroups/>
+            </properties>
         </profile>
         <profile>
             <!-- The long runs: -Plong -->
