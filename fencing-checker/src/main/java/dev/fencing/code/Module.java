@@ -1,6 +1,5 @@
 package dev.fencing.code;
 
-import java.util.function.Function;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Parameter;
@@ -21,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /** All source files that are compiled together, and what lies outside them: who is who. */
 public final class Module {
@@ -239,8 +239,7 @@ public final class Module {
         return here.isPresent() || qualified.startsWith("java.")
                 ? here
                 : mappedTypes.computeIfAbsent(
-                        qualified,
-                        name -> outside.mapped(name).map(Module::withoutSource));
+                        qualified, name -> outside.mapped(name).map(Module::withoutSource));
     }
 
     /** A type among the sources, or else the signature of one on the class path that is not part of the JDK. */
@@ -248,7 +247,8 @@ public final class Module {
         Optional<Known> here = type(qualified);
         return here.isPresent() || qualified.startsWith("java.")
                 ? here
-                : signatures.computeIfAbsent(qualified, name -> outside.signature(name).map(Module::withoutSource));
+                : signatures.computeIfAbsent(
+                        qualified, name -> outside.signature(name).map(Module::withoutSource));
     }
 
     private static Known withoutSource(TypeDeclaration type) {

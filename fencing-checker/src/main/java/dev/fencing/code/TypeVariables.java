@@ -130,7 +130,9 @@ final class TypeVariables {
             // Of an argument, its own arguments are not known. The variable's bound says them again.
             Optional<String> argument = at(arguments, variable);
             boolean says = argument.flatMap(module::type).isPresent()
-                    || argument.flatMap(module::signature).filter(each -> each.type().parameters().isEmpty()).isPresent()
+                    || argument.flatMap(module::signature)
+                            .filter(each -> each.type().parameters().isEmpty())
+                            .isPresent()
                     || variables.get(variable).bounds().isEmpty();
             if (says) {
                 return new WrittenType(argument.orElse(Entities.ANY), List.of());

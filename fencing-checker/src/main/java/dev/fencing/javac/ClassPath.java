@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.AnnotationValue;
 
@@ -35,7 +36,13 @@ final class ClassPath implements Outside {
     private final Map<String, Optional<ClassSymbol>> known = new HashMap<>();
     private final Map<String, List<String>> supertypes = new HashMap<>();
 
-    ClassPath(Context context) {
+    private final List<String> entities;
+    private final boolean hasClaimStatements;
+
+    ClassPath(Context context, Dependencies dependencies, RetainedClasses retained) {
+        this.entities = Stream.concat(retained.entities().stream(), dependencies.entities().stream())
+                .toList();
+        this.hasClaimStatements = retained.hasClaimStatements();
         this.elements = JavacElements.instance(context);
         this.types = Types.instance(context);
     }
@@ -118,6 +125,16 @@ final class ClassPath implements Outside {
     @Override
     public boolean exists(String type) {
         return type(type).isPresent();
+    }
+
+    @Override
+    public List<String> entities() {
+        return entities;
+    }
+
+    @Override
+    public boolean hasClaimStatements() {
+        return hasClaimStatements;
     }
 
     private static boolean takes(MethodSymbol method, int arguments) {

@@ -1,26 +1,26 @@
 package dev.fencing.javac;
 
-import com.sun.tools.javac.code.Type;
-import com.sun.tools.javac.code.TypeTag;
-import com.sun.tools.javac.code.BoundKind;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.TypeParameter;
-import dev.fencing.code.tree.WrittenType;
 import com.google.errorprone.util.ASTHelpers;
 import com.sun.tools.javac.code.Attribute;
+import com.sun.tools.javac.code.BoundKind;
 import com.sun.tools.javac.code.Symbol;
 import com.sun.tools.javac.code.Symbol.ClassSymbol;
 import com.sun.tools.javac.code.Symbol.MethodSymbol;
 import com.sun.tools.javac.code.Symbol.VarSymbol;
+import com.sun.tools.javac.code.Type;
+import com.sun.tools.javac.code.TypeTag;
 import com.sun.tools.javac.util.Pair;
 import dev.fencing.code.library.EntityMapping;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Facts;
 import dev.fencing.code.tree.Field;
+import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.TypeDeclaration;
+import dev.fencing.code.tree.TypeParameter;
+import dev.fencing.code.tree.WrittenType;
 import dev.fencing.sql.SqlText;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -91,7 +91,8 @@ final class ClassSignatures {
                                 name(each.type),
                                 arguments(each.type),
                                 each.getSimpleName().toString(),
-                                method.isVarArgs() && each.equals(method.getParameters().last()),
+                                method.isVarArgs()
+                                        && each.equals(method.getParameters().last()),
                                 annotations(each)))
                         .toList(),
                 method.getThrownTypes().stream().map(ClassSignatures::name).toList(),

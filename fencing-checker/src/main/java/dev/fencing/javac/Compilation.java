@@ -29,7 +29,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
+import javax.tools.JavaFileManager;
 
 /**
  * One run of javac: the declared tables and the findings of each file, shared by all checks. It lives in javac's own
@@ -38,6 +38,8 @@ import java.util.function.Supplier;
 final class Compilation {
 
     private static final Context.Key<Compilation> KEY = new Context.Key<>();
+    private static final String NO_TABLES = "Fencing: No table is declared, so no write is checked."
+            + " Declare one with @FencedTable or -XepOpt:Fencing:Tables=inventory.";
 
     private final Context context;
     private final SourcePositions positions;
@@ -96,29 +98,42 @@ final class Compilation {
         checker = files.size() < units.size() ? Optional.empty() : unlessItFails(unit, () -> checker(files, state));
     }
 
-    private JavaChecker checker(List<SourceFile> files, VisitorState state) {
+    private JavaChecker checker(List<SourceFile> files, VisitorState state) throws IOException {
         // In an order that does not change from run to run.
         List<SourceFile> sorted =
                 files.stream().sorted(Comparator.comparing(SourceFile::path)).toList();
-        Module module = Module.of(sorted, new ClassPath(context));
-        Declarations declared = TableDeclarations.in(module);
-        IndexFiles index = new IndexFiles(context);
-        index.write(declared);
-        Declarations options = Options.declared(state.errorProneOptions().getFlags());
-        return new JavaChecker(
-                module, index.read().and(declared).and(options), LocalDate.now(ZoneId.systemDefault()), false);
+        SearchPaths paths = new SearchPaths(context.get(JavaFileManager.class));
+        Dependencies dependencies = Dependencies.read(paths.dependencies());
+        RetainedClasses retained = new RetainedClasses(context, sorted);
+        Module module = Module.of(sorted, new ClassPath(context, dependencies, retained));
+        Declarations own = TableDeclarations.in(module)
+                .and(retained.declarations())
+                .and(Options.declared(state.errorProneOptions().getFlags()));
+        Declarations all = dependencies.tables().and(own);
+        IndexFiles index = new IndexFiles(context, paths);
+        index.previouslyChecked().ifPresent(before -> retained.requireCheckedFor(all, before));
+        index.write(own, all);
+        // Sources that javac loads implicitly lead here again, with a checker already present.
+        if (all.isEmpty() && checker.isEmpty()) {
+            Log.instance(context).mandatoryNote(null, new JCDiagnostic.Note("compiler", "proc.messager", NO_TABLES));
+        }
+        return new JavaChecker(module, all, LocalDate.now(ZoneId.systemDefault()), false);
+    }
+
+    private interface Work<T> {
+        T get() throws IOException;
     }
 
     /**
      * What the work gives. If it fails, the compilation does: that a file was not checked must not look as if nothing
      * had been found in it.
      */
-    private <T> Optional<T> unlessItFails(CompilationUnitTree unit, Supplier<T> work) {
+    private <T> Optional<T> unlessItFails(CompilationUnitTree unit, Work<T> work) {
         try {
             return Optional.of(work.get());
         } catch (DeclarationException e) {
             stop(String.valueOf(e.getMessage()));
-        } catch (RuntimeException | StackOverflowError e) {
+        } catch (IOException | RuntimeException | StackOverflowError e) {
             stop(place(unit) + " could not be checked for writes to fenced tables, because reading it failed with "
                     + String.valueOf(e).replaceAll("\\s+", " ") + "; please report this with the file.");
         }

@@ -1,125 +1,93 @@
 package dev.fencing.javac;
 
+import com.sun.source.util.TaskEvent;
+import com.sun.source.util.TaskListener;
+import com.sun.tools.javac.api.BasicJavacTask;
+import com.sun.tools.javac.main.JavaCompiler;
 import com.sun.tools.javac.util.Context;
 import dev.fencing.table.DeclarationException;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableIndex;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.io.Writer;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
-import javax.tools.FileObject;
-import javax.tools.JavaFileManager;
-import javax.tools.StandardJavaFileManager;
 import javax.tools.StandardLocation;
 
-/**
- * The index of declared tables beside the classes: it is written for the modules that depend on this one, and read from
- * those that this one depends on.
- */
-final class IndexFiles {
+/** The table indexes that a compilation writes: one for dependent modules, one for the next incremental compilation. */
+final class IndexFiles implements TaskListener {
 
-    private final JavaFileManager files;
+    /** Kept with generated sources, which build tools clean and cache with the classes but leave out of the jar. */
+    private static final String CHECKED = "fencing-checked-tables";
 
-    IndexFiles(Context context) {
-        this.files = context.get(JavaFileManager.class);
+    private final Context context;
+    private final Optional<Path> exported;
+    private final Optional<Path> checked;
+    private final Map<Path, byte[]> replaced = new HashMap<>();
+
+    IndexFiles(Context context, SearchPaths paths) throws IOException {
+        this.context = context;
+        this.exported = paths.of(StandardLocation.CLASS_OUTPUT).stream()
+                .findFirst()
+                .map(folder -> folder.resolve(TableIndex.PATH));
+        this.checked =
+                paths.of(StandardLocation.SOURCE_OUTPUT).stream().findFirst().map(folder -> folder.resolve(CHECKED));
+    }
+
+    /** All tables that the previous compilation checked, if it recorded them. */
+    Optional<Declarations> previouslyChecked() throws IOException {
+        if (checked.filter(Files::exists).isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(TableIndex.read(Files.readString(checked.orElseThrow())));
+        } catch (DeclarationException e) {
+            // Damaged, or from another version: assume that nothing was checked.
+            return Optional.of(Declarations.none());
+        }
     }
 
     /**
-     * The declarations of all modules on the class path and module path.
+     * Writes both indexes. A module that never declared a table exports none.
      *
-     * @throws DeclarationException if an index cannot be understood; the message names its file
+     * @param own the tables that this module declares
+     * @param all those and the tables of its dependencies
      */
-    Declarations read() {
-        Declarations all = Declarations.none();
-        for (Path entry : entries()) {
-            Optional<String> index = index(entry);
-            if (index.isPresent()) {
-                try {
-                    all = all.and(TableIndex.read(index.get()));
-                } catch (DeclarationException e) {
-                    throw new DeclarationException(entry + ": " + e.getMessage());
-                }
-            }
+    void write(Declarations own, Declarations all) throws IOException {
+        BasicJavacTask.instance(context).addTaskListener(this);
+        if (exported.isPresent() && (!own.isEmpty() || Files.exists(exported.get()))) {
+            replace(exported.get(), own);
         }
-        return all;
-    }
-
-    private List<Path> entries() {
-        List<Path> entries = new ArrayList<>();
-        if (files instanceof StandardJavaFileManager standard) {
-            for (StandardLocation location : List.of(StandardLocation.CLASS_PATH, StandardLocation.MODULE_PATH)) {
-                Iterable<? extends Path> paths = standard.getLocationAsPaths(location);
-                if (paths != null) {
-                    paths.forEach(path -> add(path, location == StandardLocation.MODULE_PATH, entries));
-                }
-            }
-        }
-        return entries;
-    }
-
-    /** An entry of a module path may be a folder of modules. */
-    private static void add(Path path, boolean folderOfModules, List<Path> entries) {
-        entries.add(path);
-        if (folderOfModules && Files.isDirectory(path) && !Files.exists(path.resolve("module-info.class"))) {
-            try (Stream<Path> inside = Files.list(path)) {
-                entries.addAll(inside.sorted().toList());
-            } catch (IOException e) {
-                throw unreadable(path, e);
-            }
+        if (checked.isPresent()) {
+            replace(checked.get(), all);
         }
     }
 
-    private static Optional<String> index(Path entry) {
+    private void replace(Path file, Declarations declarations) throws IOException {
+        if (Files.exists(file)) {
+            replaced.put(file, Files.readAllBytes(file));
+        }
+        Files.createDirectories(Objects.requireNonNull(file.getParent()));
+        Files.writeString(file, TableIndex.write(declarations));
+    }
+
+    /** Gradle restores the old classes after a failed compilation, so the indexes must go back with them. */
+    @Override
+    public void finished(TaskEvent event) {
+        if (event.getKind() != TaskEvent.Kind.COMPILATION
+                || JavaCompiler.instance(context).errorCount() == 0) {
+            return;
+        }
         try {
-            if (Files.isDirectory(entry)) {
-                return content(entry.resolve(TableIndex.PATH));
-            }
-            if (!Files.isRegularFile(entry)
-                    || !String.valueOf(entry.getFileName()).matches("(?i).*\\.(jar|zip|jmod)")) {
-                return Optional.empty();
-            }
-            try (FileSystem jar = FileSystems.newFileSystem(entry)) {
-                return content(jar.getPath(TableIndex.PATH));
-            }
-        } catch (IOException e) {
-            throw unreadable(entry, e);
-        }
-    }
-
-    private static Optional<String> content(Path index) throws IOException {
-        return Files.exists(index) ? Optional.of(Files.readString(index, StandardCharsets.UTF_8)) : Optional.empty();
-    }
-
-    private static DeclarationException unreadable(Path path, IOException e) {
-        return new DeclarationException(
-                "The index of declared tables cannot be looked for in " + path + ": " + e + ".");
-    }
-
-    /** Writes what this module declares beside its classes; nothing if it declares nothing and never did. */
-    void write(Declarations declarations) {
-        try {
-            FileObject existing = files.getFileForInput(StandardLocation.CLASS_OUTPUT, "", TableIndex.PATH);
-            if (declarations.isEmpty() && existing == null) {
-                return;
-            }
-            FileObject index = files.getFileForOutput(StandardLocation.CLASS_OUTPUT, "", TableIndex.PATH, null);
-            try (Writer writer = index.openWriter()) {
-                writer.write(TableIndex.write(declarations));
+            for (Map.Entry<Path, byte[]> each : replaced.entrySet()) {
+                Files.write(each.getKey(), each.getValue());
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        } catch (IllegalStateException e) {
-            // There is no folder for classes: nothing of this compilation is kept, and no other module reads it.
-            return;
         }
     }
 }

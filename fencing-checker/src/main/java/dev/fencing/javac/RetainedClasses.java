@@ -1,0 +1,146 @@
+package dev.fencing.javac;
+
+import com.sun.tools.javac.code.Symbol.ClassSymbol;
+import com.sun.tools.javac.model.JavacElements;
+import com.sun.tools.javac.util.Context;
+import dev.fencing.code.Module;
+import dev.fencing.code.Outside;
+import dev.fencing.code.TableDeclarations;
+import dev.fencing.code.tree.SourceFile;
+import dev.fencing.table.ClaimTable;
+import dev.fencing.table.DeclarationException;
+import dev.fencing.table.Declarations;
+import dev.fencing.table.FencedTable;
+import dev.fencing.table.TableName;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import javax.tools.JavaFileManager;
+import javax.tools.JavaFileObject;
+import javax.tools.StandardLocation;
+
+/**
+ * The classes of this module that an incremental compilation keeps. The build tool deletes the classes of changed and
+ * removed sources first, so the annotations of those that remain are current.
+ */
+final class RetainedClasses {
+
+    private final JavaFileManager files;
+    private final JavacElements elements;
+    private final boolean hasSourcePath;
+    private final Set<String> compiledSources = new HashSet<>();
+    private final List<ClassFile> candidates = new ArrayList<>();
+
+    RetainedClasses(Context context, List<SourceFile> compiled) throws IOException {
+        this.files = context.get(JavaFileManager.class);
+        this.elements = JavacElements.instance(context);
+        SearchPaths paths = new SearchPaths(files);
+        this.hasSourcePath = !paths.of(StandardLocation.SOURCE_PATH).isEmpty();
+        Set<String> compiledTypes = new HashSet<>();
+        for (SourceFile file : compiled) {
+            compiledSources.add(sourceName(file.packageName(), file.path()));
+            file.types().forEach(type -> compiledTypes.add(type.qualifiedName()));
+        }
+        for (Path output : paths.of(StandardLocation.CLASS_OUTPUT)) {
+            for (Path path : ClassFile.below(output)) {
+                ClassFile file = ClassFile.read(output, path);
+                if (!compiledTypes.contains(file.topLevelName())) {
+                    candidates.add(file);
+                }
+            }
+        }
+    }
+
+    /** The tables that their annotations declare. */
+    Declarations declarations() {
+        List<SourceFile> signatures = matching(
+                        file -> file.usesAnnotation("FencedTable") || file.usesAnnotation("ClaimTable"))
+                .flatMap(file -> signature(file).stream())
+                .toList();
+        return TableDeclarations.in(Module.of(signatures, Outside.unknown()));
+    }
+
+    List<String> entities() {
+        return matching(ClassFile::mayBeEntity).map(ClassFile::qualifiedName).toList();
+    }
+
+    boolean hasClaimStatements() {
+        return matching(file -> file.usesAnnotation("ClaimStatement")).findAny().isPresent();
+    }
+
+    /**
+     * Fails if a retained class may write a table that it was not checked for. SQL names a table without depending on
+     * the class that declares it, so build tools see no reason to recompile the writer.
+     *
+     * @param before the declarations of the previous compilation
+     */
+    void requireCheckedFor(Declarations now, Declarations before) {
+        Set<FencedTable> fenced = Set.copyOf(before.fenced());
+        Set<ClaimTable> claims = Set.copyOf(before.claims());
+        now.fenced().stream().filter(table -> !fenced.contains(table)).forEach(table -> requireUnused(table.name()));
+        now.claims().stream().filter(table -> !claims.contains(table)).forEach(table -> requireUnused(table.name()));
+    }
+
+    private void requireUnused(TableName table) {
+        matching(file -> file.mentions(table)).findFirst().ifPresent(file -> {
+            throw new DeclarationException("The declaration of " + table + " is new or changed, but this incremental"
+                    + " compilation skips " + file.topLevelName() + ", which mentions it: run a clean build once.");
+        });
+    }
+
+    private Stream<ClassFile> matching(Predicate<ClassFile> wanted) {
+        return candidates.stream().filter(wanted).filter(this::isCurrent);
+    }
+
+    /** A class is a leftover if its source file is gone, or is being compiled and no longer defines it. */
+    private boolean isCurrent(ClassFile file) {
+        String source = type(file.topLevelName())
+                .map(type -> type.sourcefile)
+                .map(recorded -> sourceName(file.packageName(), recorded.getName()))
+                .orElse(file.topLevelName());
+        try {
+            return !compiledSources.contains(source)
+                    && (!hasSourcePath
+                            || files.getJavaFileForInput(
+                                            StandardLocation.SOURCE_PATH, source, JavaFileObject.Kind.SOURCE)
+                                    != null);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private Optional<SourceFile> signature(ClassFile file) {
+        if (file.isPackageInfo()) {
+            return Optional.ofNullable(elements.getPackageElement(file.packageName()))
+                    .map(found -> new SourceFile(
+                            file.name(),
+                            "",
+                            file.packageName(),
+                            ClassSignatures.annotations(found),
+                            List.of(),
+                            List.of()));
+        }
+        return type(file.qualifiedName())
+                .or(() -> type(file.name()))
+                .map(found -> new SourceFile(
+                        file.name(), "", file.packageName(), List.of(), List.of(), List.of(ClassSignatures.of(found))));
+    }
+
+    private Optional<ClassSymbol> type(String name) {
+        return Optional.ofNullable(elements.getTypeElement(name));
+    }
+
+    /** Returns {@code shop.Stock} for a file {@code Stock.java} in the package {@code shop}. */
+    private static String sourceName(String packageName, String path) {
+        String name = path.substring(Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1)
+                .replaceFirst("\\.java$", "");
+        return packageName.isEmpty() ? name : packageName + "." + name;
+    }
+}

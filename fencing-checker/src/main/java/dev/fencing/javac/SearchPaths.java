@@ -1,0 +1,60 @@
+package dev.fencing.javac;
+
+import dev.fencing.table.DeclarationException;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import javax.tools.JavaFileManager;
+import javax.tools.StandardJavaFileManager;
+import javax.tools.StandardLocation;
+
+/** Lists the jars and folders that javac searches, whichever file manager the build tool or a processor installed. */
+final class SearchPaths {
+
+    private final JavaFileManager files;
+
+    SearchPaths(JavaFileManager files) {
+        this.files = files;
+    }
+
+    /** The class path and the module path, without the output folder that build tools add to them. */
+    Set<Path> dependencies() throws IOException {
+        Set<Path> entries = new LinkedHashSet<>(of(StandardLocation.CLASS_PATH));
+        if (files.hasLocation(StandardLocation.MODULE_PATH)) {
+            for (Set<JavaFileManager.Location> modules : files.listLocationsForModules(StandardLocation.MODULE_PATH)) {
+                for (JavaFileManager.Location module : modules) {
+                    entries.addAll(of(module));
+                }
+            }
+        }
+        of(StandardLocation.CLASS_OUTPUT).forEach(entries::remove);
+        return entries;
+    }
+
+    List<Path> of(JavaFileManager.Location location) throws IOException {
+        if (!files.hasLocation(location)) {
+            return List.of();
+        }
+        List<Path> paths = new ArrayList<>();
+        if (files instanceof StandardJavaFileManager standard) {
+            standard.getLocationAsPaths(location).forEach(paths::add);
+        } else if (files.getClassLoader(location) instanceof URLClassLoader loader) {
+            // A wrapper such as Lombok's exposes paths only this way; list() skips META-INF in jars.
+            // The loader opens no file until it loads something, and the wrapper may share it, so it is not closed.
+            for (URL url : loader.getURLs()) {
+                paths.add(Path.of(URI.create(url.toString())));
+            }
+        } else {
+            throw new DeclarationException("The compiler's file manager does not list " + location.getName()
+                    + ", so tables declared in other modules cannot be read: compile without the tool that"
+                    + " replaces the file manager, or use the Maven plugin's check goal.");
+        }
+        return paths.stream().map(path -> path.toAbsolutePath().normalize()).toList();
+    }
+}
