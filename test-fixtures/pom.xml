@@ -313,6 +313,14 @@
             </properties>
         </profile>
         <profile>
+            <!-- MySQL, PgBouncer and a PostgreSQL replica from the PATH: -Pservers; see CONTRIBUTING.md. -->
+            <id>servers</id>
+            <properties>
+                <test.groups>servers</test.groups>
+                <test.excludedGroups/>
+            </properties>
+        </profile>
+        <profile>
             <!-- Workers under fire, for longer: -Pchaos; see docs/chaos.md. -->
             <id>chaos</id>
             <properties>
