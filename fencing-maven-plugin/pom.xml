@@ -140,6 +140,10 @@
                     </pomIncludes>
                     <cloneProjectsTo>${project.build.directory}/it</cloneProjectsTo>
                     <localRepositoryPath>${project.build.directory}/local-repo</localRepositoryPath>
+                    <settingsFile>src/it/settings.xml</settingsFile>
+                    <mergeUserSettings>true</mergeUserSettings>
+                    <!-- These runs end before the optimising compiler or a concurrent collector pays off. -->
+                    <mavenOpts>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</mavenOpts>
                     <extraArtifacts>
                         <!-- The driver in the sample project that has a database. -->
                         <extraArtifact>com.h2database:h2:${h2.version}</extraArtifact>

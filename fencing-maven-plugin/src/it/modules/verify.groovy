@@ -11,7 +11,7 @@ def log = new File(basedir, 'build.log').text
 // One module's declaration counts in the other, whichever is built first.
 assert log.contains('writes/src/main/resources/repair.sql:1:1: error: [MissingEpochPredicate] ')
 assert log.contains('writes/src/main/resources/repair.sql:3:1: error: [MissingEpochPredicate] ')
-assert places('writes/alone.sarif') == ['writes/src/main/resources/repair.sql:3 MissingEpochPredicate']
+assert places('writes/alone.sarif') == [1, 3].collect { 'writes/src/main/resources/repair.sql:' + it + ' MissingEpochPredicate' }
 assert places('writes/named.sarif').size() == 2
 assert places('tables/named.sarif') == []
 assert places('tables/target/fencing/fencing.sarif') == []

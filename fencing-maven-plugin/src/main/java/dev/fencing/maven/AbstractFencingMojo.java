@@ -2,10 +2,12 @@ package dev.fencing.maven;
 
 import dev.fencing.report.ConsoleReport;
 import dev.fencing.report.Report;
+import dev.fencing.table.DeclarationException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Properties;
 import javax.inject.Inject;
 import org.apache.maven.execution.MavenSession;
 import org.apache.maven.lifecycle.LifecycleExecutor;
@@ -17,6 +19,7 @@ import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugin.descriptor.PluginDescriptor;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.project.MavenProject;
+import org.apache.maven.project.ProjectBuilder;
 import org.apache.maven.project.ProjectDependenciesResolver;
 import org.jspecify.annotations.Nullable;
 
@@ -78,6 +81,19 @@ abstract class AbstractFencingMojo extends AbstractMojo {
     @Parameter(property = "fencing.allowEmpty", defaultValue = "false")
     private boolean allowEmpty;
 
+    /**
+     * Separates modules that use different databases. A module sees the tables of modules in the same group and of its
+     * dependencies. By default all modules are in one group.
+     */
+    @Parameter(property = "fencing.tableGroup")
+    private @Nullable String tableGroup;
+
+    /**
+     * Whether to read declarations from the enclosing build when Maven is started inside a module or with {@code -N}.
+     */
+    @Parameter(property = "fencing.searchModules", defaultValue = "true")
+    private boolean searchModules;
+
     /** Whether to do nothing. */
     @Parameter(property = "fencing.skip", defaultValue = "false")
     private boolean skip;
@@ -116,6 +132,9 @@ abstract class AbstractFencingMojo extends AbstractMojo {
     private ProjectDependenciesResolver resolver;
 
     @Inject
+    private ProjectBuilder builder;
+
+    @Inject
     private LifecycleExecutor lifecycle;
 
     @Inject
@@ -147,7 +166,7 @@ abstract class AbstractFencingMojo extends AbstractMojo {
     private void runHere() throws MojoExecutionException, MojoFailureException {
         try {
             run();
-        } catch (ConfigurationException wrong) {
+        } catch (ConfigurationException | DeclarationException wrong) {
             throw new MojoExecutionException(String.valueOf(wrong.getMessage()));
         }
     }
@@ -160,7 +179,14 @@ abstract class AbstractFencingMojo extends AbstractMojo {
 
     final CheckConfig config() {
         ProjectLayout layout = ProjectLayout.of(project, session);
-        UsedModules used = UsedModules.of(project, session.getAllProjects());
+        Reactor reactor = Reactor.of(session, builder, searchModules);
+        UsedModules used = UsedModules.of(project, reactor.modules());
+        // A goal named on the command line runs in every module, whatever their POMs say.
+        if (execution.getSource() != MojoExecution.Source.CLI) {
+            ModulePlaces.unchecked(project, reactor.modules())
+                    .forEach(each -> getLog().warn("Module " + each.getArtifactId()
+                            + " is not checked: add fencing-maven-plugin to its POM."));
+        }
         return new CheckConfig(
                 layout.root(),
                 layout.folder(),
@@ -169,15 +195,24 @@ abstract class AbstractFencingMojo extends AbstractMojo {
                 given(migrations),
                 given(mappers),
                 given(sources),
-                layout.usualPlaces(),
+                ModulePlaces.of(project, layout.usualPlaces(), reactor.modules()),
                 used.sources(),
-                new DeclaringPlaces(project, session, resolver).beside(used),
+                declaredElsewhere(reactor, used),
                 dialect,
                 CompilerRelease.of(project),
                 Optional.ofNullable(encoding).orElse("UTF-8"),
                 Optional.ofNullable(baseline),
-                session.getAllProjects().size() == 1,
+                reactor.modules().size() <= 1,
                 allowEmpty || layout.isAggregator() || modules().isPart(project));
+    }
+
+    private TableIndexes declaredElsewhere(Reactor reactor, UsedModules used) {
+        Properties commandLine = session.getUserProperties();
+        String group = tableGroup == null ? new ModulePom(project).tableGroup(commandLine) : tableGroup;
+        return new BuildDeclarations(reactor, project, group, commandLine, getLog()::warn)
+                .addTo(
+                        new DeclaringPlaces(project, session, resolver).beside(used, reactor),
+                        new ModulePom.Tables(String.join(",", given(tables)), String.join(",", given(claimTables))));
     }
 
     /** The name of what is checked. */

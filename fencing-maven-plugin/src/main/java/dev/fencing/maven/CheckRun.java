@@ -37,9 +37,13 @@ public final class CheckRun {
     static final String NOTHING_DECLARED = "No table is declared, so there is nothing to protect: declare one with"
             + " @FencedTable, in <tables>, or with -Dfencing.tables=inventory:writer_epoch";
 
-    /** Of other modules, only that matters which a caller can see: constants, entities, and what annotations say. */
+    /**
+     * Of other modules, only that matters which a caller can see: constants, entities, supertypes, and what annotations
+     * say.
+     */
     private static final Pattern TELLS_OTHER_MODULES = Pattern.compile(
-            "\\bString\\s+[A-Z][A-Z0-9_]*\\s*=|\\b(Fenc|Claim|ExecutesSql|Entity\\b|Table\\b|MappedSuperclass\\b)");
+            "\\bString\\s+[A-Z][A-Z0-9_]*\\s*=|\\b(Fenc|Claim|ExecutesSql|Entity\\b|Table\\b|MappedSuperclass\\b)"
+                    + "|Repository\\b|@Id\\b|\\b(extends|implements)\\b");
 
     private CheckRun() {}
 

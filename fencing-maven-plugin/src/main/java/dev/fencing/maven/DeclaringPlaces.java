@@ -1,23 +1,21 @@
 package dev.fencing.maven;
 
-import java.io.File;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.maven.execution.MavenSession;
 import org.apache.maven.project.DefaultDependencyResolutionRequest;
 import org.apache.maven.project.DependencyResolutionException;
 import org.apache.maven.project.DependencyResolutionResult;
 import org.apache.maven.project.MavenProject;
 import org.apache.maven.project.ProjectDependenciesResolver;
-import org.eclipse.aether.artifact.Artifact;
 import org.eclipse.aether.graph.Dependency;
 
-/**
- * Where other modules' declared tables may be found: the class folders of the same build, and the dependencies' jars.
- */
+/** Finds the table indexes that apply to a module: those of its libraries, and those that this run has compiled. */
 final class DeclaringPlaces {
 
     private final MavenProject project;
@@ -31,34 +29,43 @@ final class DeclaringPlaces {
     }
 
     /** @param used the modules whose sources are read with the project's own */
-    TableIndexes beside(UsedModules used) {
+    TableIndexes beside(UsedModules used, Reactor reactor) {
         if (project.getFile() == null) {
             return TableIndexes.none();
         }
+        Set<String> modules = reactor.modules().stream().map(Reactor::name).collect(Collectors.toSet());
         Set<Path> built = new LinkedHashSet<>();
-        Set<Path> others = new LinkedHashSet<>();
-        for (MavenProject module : session.getAllProjects()) {
-            boolean isRead = used.areRead(module.getGroupId(), module.getArtifactId());
-            (isRead ? built : others).add(Path.of(module.getBuild().getOutputDirectory()));
-        }
-        dependencies().getResolvedDependencies().forEach(dependency -> {
-            Artifact artifact = dependency.getArtifact();
-            File file = artifact.getFile();
-            if (file != null) {
-                boolean isRead = used.areRead(artifact.getGroupId(), artifact.getArtifactId());
-                (isRead ? built : others).add(file.toPath());
+        Set<Path> libraries = new LinkedHashSet<>();
+        for (MavenProject module :
+                Stream.concat(Stream.of(project), used.modules().stream()).toList()) {
+            // A current index adds what generated sources declare. The compiler plugin sets the artifact's file.
+            ModulePom pom = new ModulePom(module);
+            if (module.getArtifact().getFile() != null && pom.compilesWithChecks()) {
+                built.add(pom.classes());
             }
-        });
-        return new TableIndexes(List.copyOf(built), List.copyOf(others));
+            // Maven cannot follow the dependencies of a module that is neither selected nor installed.
+            boolean own = module.equals(project);
+            if (own || !session.getProjects().contains(module)) {
+                dependencies(module, modules).getResolvedDependencies().stream()
+                        .filter(each -> own || isTransitive(each))
+                        .map(Dependency::getArtifact)
+                        .filter(each -> each.getFile() != null
+                                && !modules.contains(each.getGroupId() + ":" + each.getArtifactId()))
+                        .forEach(each -> libraries.add(each.getFile().toPath()));
+            }
+        }
+        return new TableIndexes(List.copyOf(built), List.copyOf(libraries));
     }
 
-    /** All but the modules of this build: one that is not built yet has no jar, and its sources are read. */
-    private DependencyResolutionResult dependencies() {
+    private static boolean isTransitive(Dependency dependency) {
+        return !dependency.isOptional() && !Set.of("test", "provided").contains(dependency.getScope());
+    }
+
+    /** Modules of this build need no jar, because their sources are read. */
+    private DependencyResolutionResult dependencies(MavenProject module, Set<String> modules) {
         try {
-            return resolver.resolve(new DefaultDependencyResolutionRequest(project, session.getRepositorySession()));
+            return resolver.resolve(new DefaultDependencyResolutionRequest(module, session.getRepositorySession()));
         } catch (DependencyResolutionException e) {
-            Set<String> modules = new LinkedHashSet<>();
-            session.getAllProjects().forEach(p -> modules.add(p.getGroupId() + ":" + p.getArtifactId()));
             unknown(e.getResult().getUnresolvedDependencies(), modules).ifPresent(sentence -> {
                 throw new ConfigurationException(sentence);
             });

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 record ProjectLayout(Path root, Path folder, Path output, List<Path> usualPlaces, boolean isAggregator) {
 
     /** What no project need name: code in other languages, scripts, and what says how programs are run. */
-    private static final List<String> OTHER_PLACES = List.of(
+    static final List<String> OTHER_PLACES = List.of(
             "src/main/kotlin",
             "src/main/groovy",
             "src/main/scala",

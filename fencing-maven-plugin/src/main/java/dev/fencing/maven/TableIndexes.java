@@ -5,16 +5,23 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The jars and class folders whose index of declared tables counts.
+ * The declarations that come from outside the sources and options of a goal.
  *
  * @param built of modules whose sources are read: where these declare a table, they are newer than the index
- * @param others of all other modules and libraries
+ * @param others of libraries
+ * @param annotated the tables that annotations declare in modules whose sources the goal does not read
+ * @param configured the tables that other POM configuration declares; annotations, libraries and the goal's own options
+ *     override them
  */
-public record TableIndexes(List<Path> built, List<Path> others) {
+public record TableIndexes(List<Path> built, List<Path> others, Declarations annotated, Declarations configured) {
 
     public TableIndexes {
         built = List.copyOf(built);
         others = List.copyOf(others);
+    }
+
+    public TableIndexes(List<Path> built, List<Path> others) {
+        this(built, others, Declarations.none(), Declarations.none());
     }
 
     public static TableIndexes none() {
@@ -23,7 +30,8 @@ public record TableIndexes(List<Path> built, List<Path> others) {
 
     /** The tables that are declared here, and those that only an index tells. */
     Declarations and(Declarations here) {
-        Declarations all = here.and(DeclaredElsewhere.in(others));
+        Declarations all = here.and(annotated).and(DeclaredElsewhere.in(others));
+        all = all.and(configured.without(all));
         for (Path place : built) {
             all = all.and(DeclaredElsewhere.in(List.of(place)).without(all));
         }

@@ -20,7 +20,7 @@ record UsedModules(MavenProject user, Set<MavenProject> modules) {
 
     static UsedModules of(MavenProject project, Collection<MavenProject> all) {
         Map<String, MavenProject> byName = new HashMap<>();
-        all.forEach(each -> byName.put(name(each), each));
+        all.forEach(each -> byName.put(Reactor.name(each), each));
         Set<MavenProject> seen = new LinkedHashSet<>();
         Deque<MavenProject> rest = new ArrayDeque<>(List.of(project));
         while (!rest.isEmpty()) {
@@ -39,6 +39,7 @@ record UsedModules(MavenProject user, Set<MavenProject> modules) {
         Set<Path> sources = new LinkedHashSet<>();
         for (MavenProject used : modules) {
             Path folder = used.getBasedir().toPath().toAbsolutePath().normalize();
+            sources.addAll(new ModulePom(used).sourceRoots());
             used.getCompileSourceRoots()
                     .forEach(root -> sources.add(folder.resolve(root).normalize()));
         }
@@ -48,11 +49,7 @@ record UsedModules(MavenProject user, Set<MavenProject> modules) {
     /** Whether the sources of a module are read, those of the one that uses the others among them. */
     boolean areRead(String groupId, String artifactId) {
         String name = groupId + ":" + artifactId;
-        return name(user).equals(name)
-                || modules.stream().anyMatch(each -> name(each).equals(name));
-    }
-
-    private static String name(MavenProject module) {
-        return module.getGroupId() + ":" + module.getArtifactId();
+        return Reactor.name(user).equals(name)
+                || modules.stream().anyMatch(each -> Reactor.name(each).equals(name));
     }
 }

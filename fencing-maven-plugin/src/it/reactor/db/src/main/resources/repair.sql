@@ -1,0 +1,4 @@
+DELETE FROM inventory;
+DELETE FROM shelf;
+DELETE FROM ledger;
+DELETE FROM retired;

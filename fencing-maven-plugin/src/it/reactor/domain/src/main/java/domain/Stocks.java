@@ -1,0 +1,5 @@
+package domain;
+
+import org.springframework.data.repository.CrudRepository;
+
+public interface Stocks extends CrudRepository<Inventory, Long> {}

@@ -1,0 +1,21 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+    <modelVersion>4.0.0</modelVersion>
+    <parent>
+        <groupId>dev.fencing.it</groupId>
+        <artifactId>reactor</artifactId>
+        <version>1</version>
+    </parent>
+    <artifactId>ledger</artifactId>
+    <build>
+        <plugins>
+            <plugin>
+                <groupId>dev.fencing</groupId>
+                <artifactId>fencing-maven-plugin</artifactId>
+                <configuration>
+                    <tables>ledger</tables>
+                </configuration>
+            </plugin>
+        </plugins>
+    </build>
+</project>

@@ -1,0 +1,172 @@
+package dev.fencing.maven;
+
+import dev.fencing.table.Declarations;
+import dev.fencing.table.TableOptions;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.maven.model.Dependency;
+import org.apache.maven.model.Plugin;
+import org.apache.maven.model.PluginExecution;
+import org.apache.maven.project.MavenProject;
+import org.codehaus.plexus.util.xml.Xpp3Dom;
+import org.jspecify.annotations.Nullable;
+
+/** What a module's effective POM says about tables and sources, whether or not the module has been built. */
+record ModulePom(MavenProject project) {
+
+    private static final String FENCING = "fencing-maven-plugin";
+    private static final String COMPILER = "maven-compiler-plugin";
+    private static final Pattern COMPILER_OPTION = Pattern.compile("-XepOpt:Fencing:(Claim)?Tables=(\\S+)");
+
+    /** The values of a pair of table options. */
+    record Tables(String fenced, String claims) {
+
+        boolean isEmpty() {
+            return fenced.isBlank() && claims.isBlank();
+        }
+
+        /** Whether it uses a property that is only set while the build runs. */
+        boolean isUnresolved() {
+            return fenced.contains("${") || claims.contains("${");
+        }
+
+        Declarations parse() {
+            return TableOptions.parse(fenced, claims);
+        }
+    }
+
+    Path folder() {
+        return project.getBasedir().toPath().toAbsolutePath().normalize();
+    }
+
+    Path buildFolder() {
+        return resolve(project.getBuild().getDirectory());
+    }
+
+    Path classes() {
+        return resolve(project.getBuild().getOutputDirectory());
+    }
+
+    /** The table options of this plugin and of each of its executions. */
+    List<Tables> pluginTables(Properties commandLine) {
+        return configurations(FENCING)
+                .map(each -> new Tables(option(each, "tables", commandLine), option(each, "claimTables", commandLine)))
+                .distinct()
+                .toList();
+    }
+
+    /** The table options that the compiler gets for main sources. */
+    List<Tables> compilerTables() {
+        return configurations(COMPILER)
+                .flatMap(each ->
+                        Stream.concat(values(each.getChild("compilerArgs")), values(each.getChild("compilerArgument"))))
+                .flatMap(argument -> COMPILER_OPTION.matcher(argument).results())
+                .map(found -> found.group(1) == null ? new Tables(found.group(2), "") : new Tables("", found.group(2)))
+                .distinct()
+                .toList();
+    }
+
+    String tableGroup(Properties commandLine) {
+        return first("tableGroup", commandLine).orElse("");
+    }
+
+    Charset encoding() {
+        return Encoding.named(first("encoding", new Properties())
+                .orElse(project.getProperties().getProperty("project.build.sourceEncoding", "UTF-8")));
+    }
+
+    /** Whether the compiler runs the checks, and so keeps the table index up to date. */
+    boolean compilesWithChecks() {
+        return Stream.concat(
+                        configurations(COMPILER).flatMap(ModulePom::values),
+                        project.getDependencies().stream().map(Dependency::getArtifactId))
+                .anyMatch(value -> value.contains("fencing-checker"));
+    }
+
+    /** The source folders outside the build folder. Maven's own list of them grows while the module is built. */
+    List<Path> sourceRoots() {
+        return Stream.of(
+                        Stream.of(
+                                project.getBuild().getSourceDirectory(),
+                                "src/main/kotlin",
+                                "src/main/groovy",
+                                "src/main/scala"),
+                        configurations(COMPILER).flatMap(each -> values(each.getChild("compileSourceRoots"))),
+                        configurations("build-helper-maven-plugin").flatMap(each -> values(each.getChild("sources"))),
+                        configurations(FENCING)
+                                .flatMap(each -> Stream.of(option(each, "sources", new Properties())
+                                        .split(","))))
+                .flatMap(Function.identity())
+                .filter(name -> !name.isBlank())
+                .map(this::resolve)
+                .filter(root -> !root.startsWith(buildFolder()) && Files.exists(root))
+                .distinct()
+                .toList();
+    }
+
+    /** Folders that may hold a checked-in table index: resources, and classes that no build of this module writes. */
+    List<Path> checkedInFolders() {
+        Stream<Path> prebuilt = project.getPackaging().equals("pom") ? Stream.of(classes()) : Stream.empty();
+        return Stream.concat(
+                        List.copyOf(project.getResources()).stream().map(each -> resolve(each.getDirectory())),
+                        prebuilt)
+                .filter(place -> !place.startsWith(buildFolder()))
+                .toList();
+    }
+
+    private Path resolve(String name) {
+        return folder().resolve(name.strip()).normalize();
+    }
+
+    private Optional<String> first(String name, Properties commandLine) {
+        return configurations(FENCING)
+                .map(each -> option(each, name, commandLine))
+                .filter(value -> !value.isBlank())
+                .findFirst();
+    }
+
+    /** Maven's precedence: configuration, command line, project property. */
+    private String option(Xpp3Dom configuration, String name, Properties commandLine) {
+        String configured = values(configuration.getChild(name)).collect(Collectors.joining(","));
+        String property = "fencing." + name;
+        return configured.isBlank()
+                ? commandLine.getProperty(property, project.getProperties().getProperty(property, ""))
+                : configured;
+    }
+
+    /** A plugin's configuration in each execution that is not for tests, then its general one, even if empty. */
+    private Stream<Xpp3Dom> configurations(String artifactId) {
+        Plugin plugin = Stream.concat(
+                        project.getBuildPlugins().stream(),
+                        Stream.ofNullable(project.getPluginManagement())
+                                .flatMap(managed -> managed.getPlugins().stream()))
+                .filter(each -> each.getArtifactId().equals(artifactId))
+                .findFirst()
+                .orElseGet(Plugin::new);
+        return Stream.concat(plugin.getExecutions().stream().filter(each -> !isForTests(each)), Stream.of(plugin))
+                .map(each -> each.getConfiguration() instanceof Xpp3Dom found ? found : new Xpp3Dom("configuration"));
+    }
+
+    private static boolean isForTests(PluginExecution execution) {
+        return execution.getId().equals("default-testCompile")
+                || execution.getGoals().equals(List.of("testCompile"))
+                || execution.getGoals().equals(List.of("add-test-source"));
+    }
+
+    private static Stream<String> values(@Nullable Xpp3Dom element) {
+        if (element == null) {
+            return Stream.empty();
+        }
+        return element.getChildCount() == 0
+                ? Stream.ofNullable(element.getValue())
+                : Stream.of(element.getChildren()).flatMap(ModulePom::values);
+    }
+}

@@ -1,0 +1,108 @@
+package dev.fencing.maven;
+
+import dev.fencing.source.JavaFile;
+import dev.fencing.source.SourceDeclarations;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.FileSystemLoopException;
+import java.nio.file.FileVisitOption;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.maven.project.MavenProject;
+
+/** Reads a module's Java sources for declarations alone, without relying on anything that a build produces. */
+final class ModuleSources {
+
+    private static final String JAVA = ".java";
+
+    private record Source(Path path, Charset encoding) {
+
+        String className() {
+            String name = String.valueOf(path.getFileName());
+            return name.substring(0, name.length() - JAVA.length());
+        }
+
+        JavaFile read() {
+            try {
+                return new JavaFile(
+                        path.toString(), new String(Files.readAllBytes(path), encoding).replaceFirst("^\uFEFF", ""));
+            } catch (IOException e) {
+                throw unreadable(path, e);
+            }
+        }
+    }
+
+    private ModuleSources() {}
+
+    /** @param dependencies the modules whose constants the declarations can use */
+    static SourceDeclarations declarations(MavenProject module, Collection<MavenProject> dependencies) {
+        List<Source> own = sources(module);
+        Map<String, List<Source>> byName = new HashMap<>();
+        Function<String, List<JavaFile>> named = name -> {
+            // Filled on first use: most modules declare nothing.
+            if (byName.isEmpty()) {
+                byName.putAll(Stream.concat(own.stream(), dependencies.stream().flatMap(each -> sources(each).stream()))
+                        .collect(Collectors.groupingBy(Source::className)));
+            }
+            return byName.getOrDefault(name, List.of()).stream()
+                    .map(Source::read)
+                    .toList();
+        };
+        return SourceDeclarations.in(own.stream().map(Source::read), named, CompilerRelease.of(module));
+    }
+
+    private static List<Source> sources(MavenProject module) {
+        ModulePom pom = new ModulePom(module);
+        Charset encoding = pom.encoding();
+        Set<Path> found = new TreeSet<>();
+        for (Path root : pom.sourceRoots()) {
+            try {
+                Files.walkFileTree(
+                        root, Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, new SimpleFileVisitor<>() {
+                            @Override
+                            public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
+                                return folder.equals(pom.buildFolder())
+                                        ? FileVisitResult.SKIP_SUBTREE
+                                        : FileVisitResult.CONTINUE;
+                            }
+
+                            @Override
+                            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+                                if (attributes.isRegularFile()
+                                        && file.toString().endsWith(JAVA)) {
+                                    found.add(file);
+                                }
+                                return FileVisitResult.CONTINUE;
+                            }
+
+                            @Override
+                            public FileVisitResult visitFileFailed(Path file, IOException why) throws IOException {
+                                return why instanceof FileSystemLoopException
+                                        ? FileVisitResult.CONTINUE
+                                        : super.visitFileFailed(file, why);
+                            }
+                        });
+            } catch (IOException e) {
+                throw unreadable(root, e);
+            }
+        }
+        return found.stream().map(path -> new Source(path, encoding)).toList();
+    }
+
+    private static ConfigurationException unreadable(Path path, IOException cause) {
+        return new ConfigurationException(
+                "Cannot read " + path + ", which may declare tables (" + cause + "): make it readable.");
+    }
+}

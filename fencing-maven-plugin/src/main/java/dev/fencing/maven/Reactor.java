@@ -1,0 +1,93 @@
+package dev.fencing.maven;
+
+import dev.fencing.source.SourceDeclarations;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.maven.execution.MavenSession;
+import org.apache.maven.project.DefaultProjectBuildingRequest;
+import org.apache.maven.project.MavenProject;
+import org.apache.maven.project.ProjectBuilder;
+import org.apache.maven.project.ProjectBuildingException;
+import org.apache.maven.project.ProjectBuildingRequest;
+import org.apache.maven.project.ProjectBuildingResult;
+import org.eclipse.aether.SessionData;
+
+/**
+ * All modules of the build, including those that {@code -pl}, {@code -N} or the working directory leave out. One
+ * instance serves a whole Maven session, so each module's declarations are read once.
+ */
+final class Reactor {
+
+    private final List<MavenProject> modules;
+    private final Map<String, SourceDeclarations> annotated = new ConcurrentHashMap<>();
+
+    Reactor(Collection<MavenProject> projects) {
+        Map<String, MavenProject> byName = new TreeMap<>();
+        projects.stream().filter(each -> each.getFile() != null).forEach(each -> byName.putIfAbsent(name(each), each));
+        this.modules = List.copyOf(byName.values());
+    }
+
+    /** @param search whether to load the modules that Maven itself has not loaded */
+    static synchronized Reactor of(MavenSession session, ProjectBuilder builder, boolean search) {
+        SessionData data = session.getRepositorySession().getData();
+        // The class is part of the key because modules may load the plugin in different class loaders.
+        Object key = List.of(Reactor.class, search, session.getRequest());
+        if (data.get(key) instanceof Reactor known) {
+            return known;
+        }
+        List<MavenProject> projects = new ArrayList<>(session.getAllProjects());
+        if (search && session.getTopLevelProject().getFile() != null) {
+            projects.addAll(notLoaded(session, builder));
+        }
+        Reactor reactor = new Reactor(projects);
+        data.set(key, reactor);
+        return reactor;
+    }
+
+    private static List<MavenProject> notLoaded(MavenSession session, ProjectBuilder builder) {
+        Path root = Aggregators.outermost(session.getTopLevelProject());
+        boolean loaded = session.getAllProjects().stream()
+                .anyMatch(each ->
+                        each.getFile().toPath().toAbsolutePath().normalize().equals(root));
+        if (loaded && session.getRequest().isRecursive()) {
+            return List.of();
+        }
+        ProjectBuildingRequest request = new DefaultProjectBuildingRequest(session.getProjectBuildingRequest());
+        request.setResolveDependencies(false);
+        try {
+            return builder.build(List.of(root.toFile()), true, request).stream()
+                    .map(ProjectBuildingResult::getProject)
+                    .toList();
+        } catch (ProjectBuildingException e) {
+            throw unreadable(root, e);
+        }
+    }
+
+    static ConfigurationException unreadable(Path pom, Exception cause) {
+        return new ConfigurationException("Cannot read the modules of " + pom + ", which may declare tables ("
+                + String.valueOf(cause.getMessage()).strip().replaceAll("\\s+", " ")
+                + "): fix the POM, or leave them out with -Dfencing.searchModules=false.");
+    }
+
+    static String name(MavenProject module) {
+        return module.getGroupId() + ":" + module.getArtifactId();
+    }
+
+    /** The modules, sorted by name rather than by build order. */
+    List<MavenProject> modules() {
+        return modules;
+    }
+
+    /** What the annotations in a module's sources declare. */
+    SourceDeclarations annotated(MavenProject module) {
+        return annotated.computeIfAbsent(
+                name(module),
+                name -> ModuleSources.declarations(
+                        module, UsedModules.of(module, modules).modules()));
+    }
+}

@@ -1,0 +1,182 @@
+package dev.fencing.maven;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.fencing.table.Declarations;
+import dev.fencing.table.TableOptions;
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Properties;
+import org.apache.maven.model.io.xpp3.MavenXpp3Reader;
+import org.apache.maven.project.MavenProject;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Which declarations and files belong to a module. The Invoker project {@code reactor} covers Maven's part. */
+final class ReactorTest {
+
+    private static final String IMPORT = "package shop; import dev.fencing.annotations.*; ";
+
+    @TempDir
+    private Path folder;
+
+    private final List<MavenProject> modules = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
+
+    @Test
+    void annotationsReachUnrelatedModulesThroughConstants() throws Exception {
+        module("names", "");
+        write("names/src/main/java/Prefix.java", "package shop; interface Prefix { String app = \"app.\"; }");
+        module(
+                "domain",
+                "<dependencies><dependency><groupId>shop</groupId><artifactId>names</artifactId></dependency></dependencies>");
+        source("domain", "Names", "interface Names { String STOCK = Prefix.app + \"inventory\"; }");
+        source("domain", "Store", "class Store {}");
+        source("domain", "Stock", "@FencedTable(value = Names.STOCK, repository = Store.class) class Stock {}");
+        source("domain", "Broken", "class {");
+
+        assertThat(declared(module("db", "")).fenced()).singleElement().satisfies(table -> {
+            assertThat(table.name()).hasToString("app.inventory");
+            assertThat(table.repository()).contains("shop.Store");
+        });
+        assertThat(warnings).isEmpty();
+    }
+
+    @Test
+    void configurationOfMainCodeIsShared() throws Exception {
+        module("a", "<properties><fencing.tables>a1,a2</fencing.tables></properties>");
+        module("b", plugin("fencing-maven-plugin", "check", "<claimTables><t>b1</t><t>b2</t></claimTables>"));
+        module(
+                "c",
+                plugin(
+                        "maven-compiler-plugin",
+                        "compile",
+                        "<compilerArgument>-XepOpt:Fencing:ClaimTables=c</compilerArgument>"));
+        module(
+                "d",
+                plugin("build-helper-maven-plugin", "add-source", "<sources><s>more</s><s>target/made</s></sources>"));
+        write("d/more/D.java", IMPORT + "@FencedTable class D {}");
+        write("d/target/made/Stale.java", IMPORT + "@FencedTable class Stale {}");
+        module(
+                "e",
+                plugin(
+                        "maven-compiler-plugin",
+                        "testCompile",
+                        "<compilerArgument>-XepOpt:Fencing:Tables=e</compilerArgument>"));
+
+        assertThat(CheckRun.names(declared(module("db", "")))).containsExactly("a1", "a2", "b1", "b2", "c", "d");
+    }
+
+    @Test
+    void contradictoryAnnotationsFailUnlessTheGroupsDiffer() throws Exception {
+        module("a", "");
+        MavenProject b = module("b", "");
+        MavenProject db = module("db", "");
+        source("a", "Stock", "@FencedTable class Stock {}");
+        source("b", "Stock", "@FencedTable(epochColumn = \"e\") class Stock {}");
+        assertThatThrownBy(() -> declared(db)).hasMessageContainingAll("Module b", "declared twice", "tableGroup");
+
+        b.getProperties().setProperty("fencing.tableGroup", "billing");
+        assertThat(declared(db)).isEqualTo(TableOptions.parse("stock", ""));
+        db.getProperties().setProperty("fencing.tableGroup", "billing");
+        assertThat(declared(db)).isEqualTo(TableOptions.parse("stock:e", ""));
+    }
+
+    @Test
+    void ownOptionsWinAndOtherModulesAreWarned() throws Exception {
+        MavenProject b = module("b", plugin("fencing-maven-plugin", "check", "<tables>stock:b</tables>"));
+        module("a", plugin("fencing-maven-plugin", "check", "<tables>stock:a</tables>"));
+        assertThat(declared(b)).isEqualTo(TableOptions.parse("stock:b", ""));
+        assertThat(warnings).isEmpty();
+
+        assertThat(declared(module("db", ""))).isEqualTo(TableOptions.parse("stock:a", ""));
+        assertThat(warnings).singleElement().asString().contains("declared twice");
+    }
+
+    @Test
+    void declarationsThatCannotBeReadAreReported() throws Exception {
+        module("domain", "<properties><fencing.tables>${later}</fencing.tables></properties>");
+        MavenProject db = module("db", "");
+        source("domain", "Stock", "import library.Names; @FencedTable(Names.STOCK) class Stock {}");
+        declared(db);
+        assertThat(warnings)
+                .hasSize(2)
+                .anyMatch(each -> each.contains("library.Names.STOCK"))
+                .anyMatch(each -> each.contains("property"));
+
+        source("domain", "Stock", "\n@FencedTable class {");
+        assertThatThrownBy(() -> declared(db)).hasMessageContainingAll("Stock.java:2", "fix its syntax");
+    }
+
+    @Test
+    void onlyAPomThatListsTheModuleIsItsAggregator() throws Exception {
+        module("unrelated", "");
+        MavenProject root = module(
+                "unrelated/root", "<profiles><profile><modules><module>x/mid</module></modules></profile></profiles>");
+        module("unrelated/root/x/mid", "<modules><module>../db/pom.xml</module></modules>");
+
+        assertThat(Aggregators.outermost(module("unrelated/root/x/db", "")))
+                .isEqualTo(root.getFile().toPath());
+    }
+
+    @Test
+    void aNestedModuleTakesOverItsFolderWithoutBuildOutput() throws Exception {
+        MavenProject root = module("root", "");
+        MavenProject schema = module("root/db/schema", "");
+        schema.getBuild().setDirectory("out");
+        Path loose = write("root/db/repair.sql", "");
+        Path own = write("root/db/schema/patch.sql", "");
+        write("root/db/schema/out/patch.sql", "");
+        write("root/db/schema/src/test/reset.sql", "");
+
+        assertThat(ModulePlaces.of(root, List.of(folder.resolve("root/db")), modules))
+                .containsExactly(loose);
+        assertThat(ModulePlaces.of(schema, List.of(), modules)).containsExactly(own);
+        assertThat(ModulePlaces.unchecked(root, modules)).containsExactly(schema);
+    }
+
+    private Declarations declared(MavenProject project) {
+        Properties none = new Properties();
+        ModulePom pom = new ModulePom(project);
+        ModulePom.Tables own = pom.pluginTables(none).get(0);
+        return new BuildDeclarations(new Reactor(modules), project, pom.tableGroup(none), none, warnings::add)
+                .addTo(TableIndexes.none(), own)
+                .and(own.parse());
+    }
+
+    private static String plugin(String artifactId, String goal, String configuration) {
+        return """
+                <build><plugins><plugin><artifactId>%s</artifactId><executions><execution>
+                <goals><goal>%s</goal></goals><configuration>%s</configuration>
+                </execution></executions></plugin></plugins></build>
+                """.formatted(artifactId, goal, configuration);
+    }
+
+    private MavenProject module(String path, String body) throws Exception {
+        String pom = "<project><groupId>shop</groupId><artifactId>" + path + "</artifactId><version>1</version>" + body
+                + "</project>";
+        MavenProject project = new MavenProject(new MavenXpp3Reader().read(new StringReader(pom)));
+        project.setFile(write(path + "/pom.xml", pom).toFile());
+        project.getBuild().setDirectory("target");
+        project.getBuild().setOutputDirectory("target/classes");
+        project.getBuild().setSourceDirectory("src/main/java");
+        modules.add(project);
+        return project;
+    }
+
+    private void source(String module, String name, String text) throws IOException {
+        write(module + "/src/main/java/" + name + ".java", IMPORT + text);
+    }
+
+    private Path write(String path, String text) throws IOException {
+        Path file = folder.resolve(path);
+        Files.createDirectories(Objects.requireNonNull(file.getParent()));
+        return Files.writeString(file, text);
+    }
+}
