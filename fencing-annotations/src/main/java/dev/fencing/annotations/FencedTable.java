@@ -11,7 +11,7 @@ import java.lang.annotation.Target;
  * Declares that the rows of a table are protected: only an execution whose epoch is newer than the one stored in the
  * row may write it.
  *
- * <p>Every write to the table, wherever it stands, must carry the epoch predicate and store the epoch:
+ * <p>With the default {@link #fence()}, every write to the table must carry the epoch predicate and store the epoch:
  *
  * <pre>{@code
  * @FencedTable("inventory")
@@ -39,13 +39,19 @@ public @interface FencedTable {
 
     /**
      * The name of the table, with or without its schema: {@code inventory} is meant in every schema,
-     * {@code app.inventory} only in {@code app} and where the name stands without a schema. Case and quotes do not
-     * matter.
+     * {@code app.inventory} only in {@code app} and where the name stands without a schema. The checks ignore case and
+     * quotes; guards keep the case of a quoted name.
      *
      * <p>Left empty on an entity class, the name is that of JPA's {@code @Table}, else that of {@code @Entity}, else
      * the class name in snake case.
      */
     String value() default "";
+
+    /**
+     * How stale writes are rejected. With {@link Fence#TRANSACTION}, {@link #epochColumn()}, {@link #sequenceColumn()}
+     * and {@link #comparison()} are not used.
+     */
+    Fence fence() default Fence.EPOCH;
 
     /**
      * The column that stores the epoch of the execution that wrote the row last: an integer of 64 bits, {@code NOT

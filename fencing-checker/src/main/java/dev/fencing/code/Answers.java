@@ -7,6 +7,7 @@ import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.FencedCall;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.Outcomes;
+import dev.fencing.rule.WriteContext;
 import dev.fencing.sql.SqlText;
 import dev.fencing.text.Alternative;
 import dev.fencing.text.Expansion;
@@ -42,6 +43,11 @@ final class Answers {
     /** Whether the number of rows that a text writes says something. */
     boolean matters(SqlUse use, Alternative text) {
         return isAny(use, text, Outcomes::matters);
+    }
+
+    /** The same in a known context, which names tables for SQL and entities for entity queries. */
+    boolean matters(SqlUse use, Alternative text, WriteContext tables, WriteContext entities) {
+        return isAny(use, text, (each, sql) -> each.matters(sql, each.equals(outcomes) ? tables : entities));
     }
 
     /** Whether a text is run that writes a fenced table. */
@@ -92,7 +98,7 @@ final class Answers {
                         .findFirst());
     }
 
-    private boolean mayWrite(Callee callee) {
+    boolean mayWrite(Callee callee) {
         return is(callee, known, true, this::writes);
     }
 

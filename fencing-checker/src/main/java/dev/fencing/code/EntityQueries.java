@@ -7,6 +7,7 @@ import dev.fencing.rule.Finding;
 import dev.fencing.rule.JavaPlace;
 import dev.fencing.rule.JavaPlace.Permission;
 import dev.fencing.rule.Notation;
+import dev.fencing.rule.WriteContext;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
@@ -15,6 +16,7 @@ import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -84,18 +86,34 @@ final class EntityQueries {
                     .findFirst();
             TableName name = TableName.of(entity.name());
             if (table.isPresent() && tables.putIfAbsent(name, table.get()) == null) {
-                String epoch = entities.attribute(entity, table.get().epochColumn());
-                epochs.put(name, epoch);
+                String epoch = "";
+                if (table.get().hasEpochColumn()) {
+                    epoch = entities.attribute(entity, table.get().epochColumn());
+                    epochs.put(name, epoch);
+                }
                 asTables.add(new FencedTable(
                         name,
                         column(epoch),
                         table.get().comparison(),
                         table.get().sequenceColumn().map(column -> column(entities.attribute(entity, column))),
-                        table.get().repository()));
+                        table.get().repository(),
+                        table.get().fence()));
             }
         }
         Declarations declarations = new Declarations(asTables, List.of());
         return new Written(tables, epochs, declarations, new FenceChecker(declarations, today));
+    }
+
+    /** Translates the tables in a context to the entities that are mapped to them. */
+    WriteContext inEntities(WriteContext context) {
+        if (context.nonJobTables().isEmpty()) {
+            return context;
+        }
+        Map<TableName, String> entities = new HashMap<>();
+        deleted.tables()
+                .forEach((entity, table) ->
+                        context.nonJobReason(table.name()).ifPresent(reason -> entities.put(entity, reason)));
+        return new WriteContext(context.inFencedTransaction(), context.generated(), entities);
     }
 
     /** The entities of fenced tables, as tables. */
@@ -112,7 +130,8 @@ final class EntityQueries {
                 place.moduleHasClaims(),
                 place.run(),
                 place.bindings(),
-                place.method());
+                place.method(),
+                inEntities(place.context()));
         SqlSource plain = new SqlSource(source.path(), plain(source.text(), written), source.dialect());
         CheckResult found = written.checker().java(plain, inEntities, Notation.ENTITIES);
         return new CheckResult(
@@ -127,7 +146,7 @@ final class EntityQueries {
      * @param asSql what was found in it as SQL
      */
     CheckResult inEither(SqlSource source, JavaPlace place, CheckResult asSql) {
-        boolean right = asSql.findings().isEmpty() && !asSql.sites().isEmpty();
+        boolean right = asSql.isAccepted() && !asSql.sites().isEmpty();
         if (right || declarations().isEmpty()) {
             return asSql;
         }

@@ -104,7 +104,8 @@ final class FileFindings {
                 && findings.containsKey(Rule.UnfencedWrite + "@" + finding.start());
     }
 
-    private void put(Finding finding) {
+    /** Adds a finding that no allowance covers. */
+    void put(Finding finding) {
         findings.putIfAbsent(finding.rule() + "@" + finding.start(), finding);
     }
 }

@@ -61,6 +61,7 @@ public final class JavaChecker {
         List<Body> bodies = reader.read();
         Judge judge = new Judge(module, file, declarations, checker, queries, today);
         bodies.forEach(judge::judge);
+        judge.checkFile(bodies);
         CheckResult result = judge.found().result(reader.allowances());
         return suppressions ? Suppressions.in(file).apply(result) : result;
     }

@@ -1,8 +1,10 @@
 package dev.fencing.code;
 
+import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.library.Operation.Outcome;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
+import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.FencedCall;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.StatementTexts;
@@ -15,8 +17,10 @@ import dev.fencing.rule.Notation;
 import dev.fencing.rule.Outcomes;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.Sentences;
+import dev.fencing.rule.WriteContext;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.table.Declarations;
+import dev.fencing.table.FencedTable;
 import dev.fencing.text.Alternative;
 import dev.fencing.text.Expansion;
 import dev.fencing.text.TextExpression;
@@ -40,6 +44,9 @@ final class Judge {
     private final Completions completions;
     private final FileFindings inFile;
     private final ToldTexts told;
+    private final EntityQueries queries;
+    private final FencedTransactions transactions;
+    private final NonJobWriters nonJobWriters;
 
     Judge(
             Module module,
@@ -52,7 +59,10 @@ final class Judge {
         this.file = file;
         this.declarations = declarations;
         this.inFile = new FileFindings(module, file, declarations, today);
-        this.findings = new TextFindings(module, file, declarations, checker, queries);
+        this.queries = queries;
+        this.transactions = new FencedTransactions(module, file);
+        this.nonJobWriters = new NonJobWriters(module);
+        this.findings = new TextFindings(module, file, declarations, checker, queries, transactions);
         this.told = new ToldTexts(module);
         this.completions = new Completions(module, checker);
         this.answers = new Answers(module, new Outcomes(declarations), new Outcomes(queries.declarations()));
@@ -62,7 +72,36 @@ final class Judge {
         return inFile;
     }
 
+    /** Runs the checks that look at the whole file. */
+    void checkFile(List<Body> bodies) {
+        transactions.earlyCommits(bodies).forEach(inFile::put);
+        file.types()
+                .forEach(type -> nonJobWriters
+                        .validate(new Module.Known(file, type), declarations)
+                        .forEach(inFile::put));
+    }
+
+    /** A fenced transaction throws when the claim is lost, so only an epoch predicate makes a result significant. */
+    private boolean isFencedByTransaction(FencedCall call) {
+        return transactions.covers(call.at())
+                && call.callee()
+                        .filter(Callee::isFencedWrite)
+                        .filter(callee -> {
+                            List<String> named = callee.fencedTables().orElseThrow();
+                            List<FencedTable> tables = named.isEmpty()
+                                    ? declarations.fenced()
+                                    : named.stream()
+                                            .flatMap(name -> declarations.fenced(Helpers.table(name)).stream())
+                                            .toList();
+                            return tables.stream().noneMatch(FencedTable::hasEpochColumn)
+                                    || (!FencingRuntime.ANSWERS.contains(callee.result()) && !answers.mayWrite(callee));
+                        })
+                        .isPresent();
+    }
+
     void judge(Body body) {
+        body.problems()
+                .addAll(nonJobWriters.callsFromJobs(body, callee -> answers.acts(callee) || answers.mayWrite(callee)));
         Aftermath aftermath = new Aftermath(body, answers);
         body.uses().forEach(use -> use(body, use, aftermath));
         body.handed().forEach(handed -> handed(body, handed));
@@ -82,6 +121,9 @@ final class Judge {
             }
         }
         for (FencedCall call : body.calls()) {
+            if (isFencedByTransaction(call)) {
+                continue;
+            }
             if (call.answer().isDropped() && answers.isOf(call)) {
                 dropped(
                         body,
@@ -163,7 +205,8 @@ final class Judge {
                 unknown(body, use, each);
             }
             right &= text(body, use, each, false) && rightElsewhere;
-            counts |= answers.matters(use, each);
+            WriteContext context = findings.context(body, use);
+            counts |= answers.matters(use, each, context, queries.inEntities(context));
         }
         if (right && counts) {
             for (SqlUse.Execution execution : use.executions()) {
@@ -187,8 +230,7 @@ final class Judge {
         return !use.isJudgedElsewhere()
                 || findings.check(
                                 body, use, text.atUse(), ScriptTexts.notation(text, use.language()), Bindings.unknown())
-                        .findings()
-                        .isEmpty();
+                        .isAccepted();
     }
 
     private void dropped(Body body, Span at, String message) {
@@ -307,7 +349,7 @@ final class Judge {
                     .orElse(each);
             inFile.add(site);
         }
-        return found.findings().isEmpty();
+        return found.isAccepted();
     }
 
     /** A script that nobody can read. */

@@ -8,6 +8,7 @@ import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.Bindings.Source;
 import dev.fencing.rule.JavaPlace;
 import dev.fencing.rule.JavaPlace.InterfaceMethod;
+import dev.fencing.rule.WriteContext;
 import dev.fencing.text.TextExpression;
 import java.util.HashMap;
 import java.util.Map;
@@ -70,6 +71,7 @@ public final class MapperMethods {
                 true,
                 (name, ordinal) ->
                         use.bound(name, ordinal).map(SqlUse.Bound::source).orElseGet(Source.Unknown::new),
-                Optional.of(named(known, method, epochs)));
+                Optional.of(named(known, method, epochs)),
+                new WriteContext(false, false, new NonJobWriters(module).of(known, Optional.of(method))));
     }
 }

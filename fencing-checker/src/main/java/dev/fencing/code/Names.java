@@ -22,6 +22,7 @@ final class Names {
             "FencedTable",
             "FencedWrite",
             "FencingEpoch",
+            "NonJobWriter",
             "UnfencedWriteAllowed");
     private static final Set<String> JAVA_LANG = Set.of(
             "String",

@@ -223,7 +223,7 @@ final class SourceReader {
                 new JavaPlace(new Permission.FencedWrite(List.of(), ""), false, false, true, Bindings.unknown());
         CheckResult found = new FenceChecker(declarations, today)
                 .java(new SqlSource(file.path(), update, Dialects.detect(update)), anywhere);
-        return found.findings().isEmpty()
+        return found.isAccepted()
                 && found.sites().stream().anyMatch(site -> site.kind().equals("UPDATE"));
     }
 }

@@ -10,11 +10,14 @@ import dev.fencing.table.ClaimTable;
 import dev.fencing.table.DeclarationException;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
+import dev.fencing.table.Spelling;
 import dev.fencing.table.TableName;
 import dev.fencing.table.TableOptions;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -26,6 +29,7 @@ public final class TableDeclarations {
     private final Fields fields;
     private final List<FencedTable> fenced = new ArrayList<>();
     private final List<ClaimTable> claims = new ArrayList<>();
+    private final Map<TableName, Spelling> spellings = new HashMap<>();
 
     private TableDeclarations(Module module) {
         this.module = module;
@@ -48,7 +52,7 @@ public final class TableDeclarations {
         // Merging with nothing but itself finds the contradictions.
         return Declarations.none()
                 .and(new Declarations(found.fenced, List.of()))
-                .and(new Declarations(List.of(), found.claims));
+                .and(new Declarations(List.of(), found.claims, found.spellings));
     }
 
     private static TypeDeclaration packageOf(SourceFile file) {
@@ -99,7 +103,10 @@ public final class TableDeclarations {
                 column(text(annotation, "epochColumn", in).orElse(TableOptions.EPOCH_COLUMN)),
                 comparison(annotation),
                 sequence.map(TableDeclarations::column),
-                repository(annotation, in));
+                repository(annotation, in),
+                isConstant(annotation, "fence", "TRANSACTION")
+                        ? FencedTable.Fence.TRANSACTION
+                        : FencedTable.Fence.EPOCH);
     }
 
     private ClaimTable claim(Annotation annotation, Known in, boolean onPackage) {
@@ -126,19 +133,18 @@ public final class TableDeclarations {
     }
 
     private static FencedTable.Comparison comparison(Annotation annotation) {
-        return annotation
-                        .value("comparison")
-                        .filter(TableDeclarations::isReentrant)
-                        .isPresent()
+        return isConstant(annotation, "comparison", "REENTRANT")
                 ? FencedTable.Comparison.REENTRANT
                 : FencedTable.Comparison.STRICT;
     }
 
-    private static boolean isReentrant(Expression value) {
-        if (value instanceof Expression.Select select) {
-            return select.name().equals("REENTRANT");
-        }
-        return value instanceof Expression.Name name && name.name().equals("REENTRANT");
+    private static boolean isConstant(Annotation annotation, String element, String constant) {
+        return annotation
+                .value(element)
+                .filter(value -> (value instanceof Expression.Select select
+                                && select.name().equals(constant))
+                        || (value instanceof Expression.Name name && name.name().equals(constant)))
+                .isPresent();
     }
 
     private Optional<String> repository(Annotation annotation, Known in) {
@@ -157,10 +163,18 @@ public final class TableDeclarations {
                     + in.file().packageName() + " names no table: write its name as the value.");
         }
         String name = written.orElseGet(() -> entityTable(in));
-        return TableName.parse(name)
+        TableName table = TableName.parse(name)
                 .orElseThrow(() -> new DeclarationException("The @" + annotation.type() + " on "
                         + in.type().qualifiedName() + " declares '" + name
                         + "', which is no table's name: write table or schema.table."));
+        spellings.merge(
+                table,
+                Spelling.of(
+                        name,
+                        text(annotation, "epochColumn", in).orElse(""),
+                        text(annotation, "sequenceColumn", in).orElse("")),
+                Spelling::or);
+        return table;
     }
 
     /** JPA's {@code @Table(name)}, else {@code @Entity(name)}, else the class name in snake case. */

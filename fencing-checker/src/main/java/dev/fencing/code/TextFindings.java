@@ -10,6 +10,7 @@ import dev.fencing.rule.Finding;
 import dev.fencing.rule.JavaPlace;
 import dev.fencing.rule.Notation;
 import dev.fencing.rule.Rule;
+import dev.fencing.rule.WriteContext;
 import dev.fencing.sql.Dialects;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
@@ -19,6 +20,7 @@ import dev.fencing.text.Alternative;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -38,9 +40,16 @@ final class TextFindings {
     private final Declarations declarations;
     private final FenceChecker checker;
     private final EntityQueries queries;
+    private final FencedTransactions transactions;
 
     TextFindings(
-            Module module, SourceFile file, Declarations declarations, FenceChecker checker, EntityQueries queries) {
+            Module module,
+            SourceFile file,
+            Declarations declarations,
+            FenceChecker checker,
+            EntityQueries queries,
+            FencedTransactions transactions) {
+        this.transactions = transactions;
         this.module = module;
         this.file = file;
         this.declarations = declarations;
@@ -82,7 +91,7 @@ final class TextFindings {
                 placed = finding.at(
                         others.get(0).at().start(), others.get(0).at().end());
             }
-            if (use.isOfProvider()) {
+            if (use.isOfProvider() && finding.rule() != Rule.UnfencedInsert) {
                 placed = placed.as(Rule.UnfencedWrite);
             }
             if (use.isOpen() && finding.rule() == Rule.EpochNotAdvanced) {
@@ -92,7 +101,7 @@ final class TextFindings {
                 placed = inItsTerms(placed, use, text.atUse().text(), body.place());
             }
             if (use.madeUp().isPresent()) {
-                placed = madeUp(placed, use.madeUp().get());
+                placed = madeUp(placed, use.madeUp().get(), context(body, use));
             }
             all.add(placed);
         }
@@ -104,7 +113,7 @@ final class TextFindings {
     CheckResult check(Body body, SqlUse use, SqlText text, Notation notation, Bindings bindings) {
         Place place = body.place();
         Helpers.Rights own = body.rights(use);
-        CheckResult found = check(place, own, use, text, notation, bindings);
+        CheckResult found = check(body, own, use, text, notation, bindings);
         if (!use.isGivenBack() || own.isSome() || found.findings().isEmpty()) {
             return found;
         }
@@ -112,20 +121,35 @@ final class TextFindings {
         return place.method()
                 .map(module.helpers(place.in())::ofCallers)
                 .filter(Helpers.Rights::isSome)
-                .map(callers -> check(place, callers, use, text, notation, bindings))
+                .map(callers -> check(body, callers, use, text, notation, bindings))
                 .orElse(found);
     }
 
     private CheckResult check(
-            Place in, Helpers.Rights rights, SqlUse use, SqlText text, Notation notation, Bindings bindings) {
+            Body body, Helpers.Rights rights, SqlUse use, SqlText text, Notation notation, Bindings bindings) {
         JavaPlace place = new JavaPlace(
-                rights.permission(), rights.claims(), module.hasClaims(), use.isRun(), bindings, MapperMethods.at(in));
+                rights.permission(),
+                rights.claims(),
+                module.hasClaims(),
+                use.isRun(),
+                bindings,
+                MapperMethods.at(body.place()),
+                context(body, use));
         SqlSource source = new SqlSource(file.path(), text, Dialects.detect(text));
         return switch (use.language()) {
             case SQL, MAPPER -> checker.java(source, place, notation);
             case ENTITIES -> queries.check(source, place);
             case UNKNOWN -> queries.inEither(source, place, checker.java(source, place, notation));
         };
+    }
+
+    WriteContext context(Body body, SqlUse use) {
+        // The provider runs its statements for any caller, and an open statement may store any column.
+        boolean unseen = use.isOfProvider() || use.isOpen();
+        return new WriteContext(
+                transactions.covers(body.place(), use),
+                use.madeUp().isPresent(),
+                unseen ? Map.of() : new NonJobWriters(module).at(body, use));
     }
 
     /** Whether a finding is of a statement that a library makes up, and nothing here says that it concerns us. */
@@ -147,7 +171,7 @@ final class TextFindings {
     /** The finding with what to do about it in the terms of the library that the statement is put together with. */
     private Finding inItsTerms(Finding finding, SqlUse use, String statement, Place place) {
         Optional<FencedTable> table = finding.table().map(Helpers::table).flatMap(declarations::fenced);
-        if (table.isEmpty() || finding.rule() == Rule.UnparsableSql) {
+        if (table.filter(FencedTable::hasEpochColumn).isEmpty() || finding.rule() == Rule.UnparsableSql) {
             return finding;
         }
         BuilderAdvice advice = new BuilderAdvice(table.get(), place);
@@ -180,10 +204,21 @@ final class TextFindings {
                         "Store the epoch by a set(column, value) of its own, or put the values together in this method.");
     }
 
-    private static Finding madeUp(Finding finding, String by) {
+    private Finding madeUp(Finding finding, String by, WriteContext context) {
         String table = finding.table()
                 .map(name -> "The fenced table " + name + " is written by ")
                 .orElse("What is written here may be a row of a fenced table, by ");
+        Optional<FencedTable> declared = finding.table().map(Helpers::table).flatMap(declarations::fenced);
+        if (declared.filter(each -> !each.hasEpochColumn()).isPresent()) {
+            return finding.saying(
+                    table + by + ", and is not known to run in a fenced transaction.",
+                    "Write it in a @FencedWrite method, on tx.connection() of a FencedTransaction.");
+        }
+        if (declared.flatMap(each -> context.nonJobReason(each.name())).isPresent()) {
+            return finding.saying(
+                    table + by + ", which may write back an old epoch.",
+                    "Use a statement that leaves out the epoch column.");
+        }
         String message = table + by + ", which cannot carry the epoch of the claim.";
         return finding.saying(
                 message, "Write the statement out, with the epoch of the claim, in a @FencedWrite method.");

@@ -16,6 +16,11 @@ public record CheckResult(List<Finding> findings, List<WriteSite> sites) {
         return new CheckResult(List.of(), List.of());
     }
 
+    /** Whether nothing was found but {@link Rule#UnfencedInsert}, a warning that must not hide further checks. */
+    public boolean isAccepted() {
+        return findings.stream().allMatch(finding -> finding.rule() == Rule.UnfencedInsert);
+    }
+
     /** The same without the findings of some rules. */
     CheckResult without(Set<Rule> rules) {
         return new CheckResult(

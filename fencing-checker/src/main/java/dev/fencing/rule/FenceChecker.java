@@ -125,7 +125,7 @@ public final class FenceChecker {
             return CheckResult.empty();
         }
         CheckResult result = always(source, new Place.Code(place, notation), place.bindings(), false);
-        return place.run() && result.findings().isEmpty() && UnknownSql.begins(source)
+        return place.run() && result.isAccepted() && UnknownSql.begins(source)
                 ? result.and(UnknownSql.finding(source))
                 : result;
     }
@@ -148,7 +148,7 @@ public final class FenceChecker {
         }
         Unit unit = Unit.of(source, 0);
         Protection protection = Protection.always(guards, List.of(unit), known);
-        return alone(unit, protection, place, TokenBindings.of(source, bindings), comments);
+        return place.context().classify(alone(unit, protection, place, TokenBindings.of(source, bindings), comments));
     }
 
     /** @param protectedThen which declared tables are protected where the text runs */

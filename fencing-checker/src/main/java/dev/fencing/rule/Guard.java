@@ -11,6 +11,10 @@ sealed interface Guard {
 
     String epochColumn();
 
+    default boolean hasEpochColumn() {
+        return !(this instanceof Fenced fenced) || fenced.table().hasEpochColumn();
+    }
+
     record Fenced(FencedTable table) implements Guard {
         @Override
         public TableName name() {

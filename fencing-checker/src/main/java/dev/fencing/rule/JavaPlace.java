@@ -20,7 +20,19 @@ public record JavaPlace(
         boolean moduleHasClaims,
         boolean run,
         Bindings bindings,
-        Optional<InterfaceMethod> method) {
+        Optional<InterfaceMethod> method,
+        WriteContext context) {
+
+    /** A place that is neither in a fenced transaction nor in a non-job writer. */
+    public JavaPlace(
+            Permission permission,
+            boolean claims,
+            boolean moduleHasClaims,
+            boolean run,
+            Bindings bindings,
+            Optional<InterfaceMethod> method) {
+        this(permission, claims, moduleHasClaims, run, bindings, method, WriteContext.NONE);
+    }
 
     /** A place in code. */
     public JavaPlace(Permission permission, boolean claims, boolean moduleHasClaims, boolean run, Bindings bindings) {

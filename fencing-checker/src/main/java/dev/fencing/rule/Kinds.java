@@ -1,11 +1,19 @@
 package dev.fencing.rule;
 
 import dev.fencing.write.Write;
+import java.util.stream.Stream;
 
 /** What users call the kinds of writes. */
 final class Kinds {
 
     private Kinds() {}
+
+    /** Whether the write is DDL, which fires no row trigger and commits implicitly on MySQL, Oracle and H2. */
+    static boolean isDdl(Write.ToTable write) {
+        return write instanceof Write.NeverFenced
+                && Stream.of("TRUNCATE", "ALTER", "CREATE", "FLASHBACK")
+                        .anyMatch(verb -> write.at().is(0, verb));
+    }
 
     static String of(Write.ToTable write) {
         if (write instanceof Write.Update) {

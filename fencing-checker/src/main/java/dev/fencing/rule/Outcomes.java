@@ -1,5 +1,6 @@
 package dev.fencing.rule;
 
+import dev.fencing.proof.ClaimCheck;
 import dev.fencing.proof.ClaimProof;
 import dev.fencing.proof.ClaimVerdict;
 import dev.fencing.proof.ProofRules;
@@ -28,7 +29,12 @@ public final class Outcomes {
 
     /** Whether the number of rows that any statement in a text writes must be looked at. */
     public boolean matters(SqlText text) {
-        return isAny(text, this::matters);
+        return matters(text, WriteContext.NONE);
+    }
+
+    /** The same in a known context. Nothing fences out a writer that is not a job. */
+    public boolean matters(SqlText text, WriteContext context) {
+        return isAny(text, (write, table) -> context.nonJobReason(table).isEmpty() && matters(write, table));
     }
 
     /** Whether any statement in a text writes a fenced table, be it by a plain insert. */
@@ -51,6 +57,13 @@ public final class Outcomes {
     }
 
     private boolean matters(Write.ToTable write, TableName table) {
+        if (declarations
+                .fenced(table)
+                .filter(fenced -> !fenced.hasEpochColumn())
+                .isPresent()) {
+            // A fenced transaction throws; only a statement that checks the claim itself reports through its count.
+            return ClaimCheck.of(write, ProofRules.CODE, declarations) instanceof ClaimCheck.Checked;
+        }
         if (declarations.fenced(table).isPresent()) {
             boolean plain = write instanceof Write.Insert insert
                     && (insert.onExisting() instanceof Write.OnExisting.Fails

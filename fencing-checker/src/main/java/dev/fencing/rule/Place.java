@@ -14,6 +14,10 @@ sealed interface Place {
     /** How a bind parameter for the epoch is usually written here. */
     String placeholder();
 
+    default WriteContext context() {
+        return this instanceof Code code ? code.java().context() : WriteContext.NONE;
+    }
+
     /** A file of SQL that stands alone. */
     sealed interface SqlFile extends Place {
         @Override

@@ -21,8 +21,9 @@ import java.util.function.Predicate;
 /**
  * Which table of a history is which declared one, and since when it is protected.
  *
- * <p>A table is protected from the end of the migration that gives it its epoch column. A table that no migration gives
- * one counts as protected from the start. A renamed table stays the declared one, as long as no other takes its name.
+ * <p>A table is protected from the end of the migration that gives it its epoch column, or creates it if it needs none.
+ * A table that no migration gives one counts as protected from the start. A renamed table stays the declared one, as
+ * long as no other takes its name.
  */
 final class Protection {
 
@@ -111,6 +112,7 @@ final class Protection {
     Map<Guard, Made> neverGiven() {
         Map<Guard, Made> never = new LinkedHashMap<>(created);
         never.keySet().removeAll(givenIn.keySet());
+        never.keySet().removeIf(guard -> !guard.hasEpochColumn());
         return never;
     }
 
@@ -271,7 +273,9 @@ final class Protection {
             for (Guard guard : declared(table, now)) {
                 Optional<Column> epoch = table.column(guard.epochColumn());
                 // Columns that nobody can list may hold the epoch; then it is safer to take it that they do.
-                if (waiting.contains(guard) && (epoch.isPresent() || (table.created() && !table.columnsKnown()))) {
+                if (waiting.contains(guard)
+                        && (epoch.isPresent()
+                                || (table.created() && (!table.columnsKnown() || !guard.hasEpochColumn())))) {
                     given.add(guard);
                 }
             }
@@ -288,6 +292,7 @@ final class Protection {
                 hit.epochColumn().orElse(" "),
                 table.comparison(),
                 table.sequenceColumn(),
-                table.repository());
+                table.repository(),
+                table.fence());
     }
 }

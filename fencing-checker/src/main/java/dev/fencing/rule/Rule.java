@@ -14,6 +14,7 @@ public enum Rule {
     FencedOutSwallowed(Severity.ERROR, "A fenced-out signal is retried, looped over or ignored"),
     UnfencedClaim(Severity.ERROR, "A claim does not increment the epoch, or takes what is not free"),
     UnfencedAcknowledgement(Severity.ERROR, "A write to a claimed job does not carry the epoch of its claim"),
+    UnfencedInsert(Severity.WARNING, "A worker's insert or upsert does not check its claim under a lock"),
     EpochReset(Severity.ERROR, "An epoch is set by hand and the counter on the other side is not"),
     EpochColumnChanged(
             Severity.ERROR, "An epoch column, or a fenced table, is dropped, renamed, narrowed or made nullable"),

@@ -85,7 +85,7 @@ final class SchemaJudge {
     private void noteRenamed(SchemaChange.RenameTable rename, Step step, Schema now) {
         Optional<Integer> table = now.tables(rename.from()).stream().findFirst().map(Table::id);
         for (Guard guard : declared(rename.from(), now)) {
-            if (guard instanceof Guard.Fenced fenced && protection.holds(guard, step)) {
+            if (guard instanceof Guard.Fenced fenced && protection.holds(guard, step) && guard.hasEpochColumn()) {
                 Draft draft = draft(step, rename.at(), guard, Words.tableReplaced(fenced.table()));
                 renamed.putIfAbsent(guard, new Renamed(table, draft));
             }
@@ -168,7 +168,10 @@ final class SchemaJudge {
 
     private void cascade(ForeignKey key, Guard.Fenced guard) {
         Step step = foreignKeys.get(key.at());
-        if (step == null || !key.writesChildren()) {
+        // A cascade runs in the transaction of the parent's write, so a claim check there covers it.
+        boolean covered = !guard.hasEpochColumn()
+                && guards.named(key.parent()).stream().anyMatch(parent -> !parent.hasEpochColumn());
+        if (step == null || !key.writesChildren() || covered) {
             return;
         }
         List<String> actions = new ArrayList<>();
@@ -264,7 +267,8 @@ final class SchemaJudge {
 
     /** Whether a new table begins before every claim: it has the epoch column, and new rows start at 0. */
     private static boolean isReady(Table table, Guard guard) {
-        return (table.created() && !table.columnsKnown())
+        return !guard.hasEpochColumn()
+                || (table.created() && !table.columnsKnown())
                 || table.column(guard.epochColumn())
                         .filter(Column::startsAtZero)
                         .isPresent();

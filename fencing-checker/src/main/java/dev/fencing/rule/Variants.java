@@ -108,7 +108,8 @@ public final class Variants {
                         Rule.EpochNotFromClaim,
                         Rule.EpochNotAdvanced,
                         Rule.EpochReset,
-                        Rule.UnparsableSql)
+                        Rule.UnparsableSql,
+                        Rule.UnfencedInsert)
                 .forEach(rule -> ranks.put(rule, ranks.size() + 1));
         return ranks;
     }

@@ -177,7 +177,7 @@ final class Words {
                 "The database itself writes " + table.name() + " when a row of " + parent + " goes or changes ("
                         + actions + "), and no epoch is asked.",
                 "Leave the action out, so that the statement is refused, and write " + table.name()
-                        + " with its predicate first.");
+                        + (table.hasEpochColumn() ? " with its predicate first." : " in a fenced transaction first."));
     }
 
     static Fault truncateCascade(TableName truncated, FencedTable table) {
@@ -185,7 +185,8 @@ final class Words {
                 Rule.IndirectWrite,
                 "TRUNCATE " + truncated + " CASCADE also empties " + table.name()
                         + ", which refers to it, and no epoch is asked.",
-                "Truncate without CASCADE, after DELETE FROM " + table.name() + " WHERE " + predicate(table) + ".");
+                "Truncate without CASCADE, after DELETE FROM " + table.name()
+                        + (table.hasEpochColumn() ? " WHERE " + predicate(table) : " in a fenced transaction") + ".");
     }
 
     static Fault columnChanged(TableName table, String column, String what, String remedy) {
@@ -197,6 +198,12 @@ final class Words {
     }
 
     static Fault tableDropped(Guard table) {
+        if (!table.hasEpochColumn()) {
+            return Fault.of(
+                    Rule.EpochColumnChanged,
+                    "The fenced table " + table.name() + " is dropped.",
+                    "Create it again in the same script, or delete its declaration.");
+        }
         return Fault.of(
                 Rule.EpochColumnChanged,
                 "The fenced table " + table.name()

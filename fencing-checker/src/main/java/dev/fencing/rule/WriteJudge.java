@@ -5,7 +5,6 @@ import dev.fencing.proof.ClaimVerdict;
 import dev.fencing.proof.FenceProof;
 import dev.fencing.proof.ProofRules;
 import dev.fencing.proof.Verdict;
-import dev.fencing.rule.JavaPlace.Permission;
 import dev.fencing.rule.Protection.Hit;
 import dev.fencing.rule.Unit.Step;
 import dev.fencing.schema.Schema;
@@ -36,12 +35,14 @@ final class WriteJudge {
     private final Protection protection;
     private final Place place;
     private final TokenBindings bindings;
+    private final ClaimCheckRules claimChecks;
 
     WriteJudge(Guards guards, Protection protection, Place place, TokenBindings bindings) {
         this.guards = guards;
         this.protection = protection;
         this.place = place;
         this.bindings = bindings;
+        this.claimChecks = new ClaimCheckRules(guards.declarations(), place, bindings);
     }
 
     /**
@@ -100,7 +101,10 @@ final class WriteJudge {
                     ? fenced(step, write, kind, fenced, hit, now)
                     : claims(step, write, kind, (Guard.Claims) hit.guard(), hit);
             judged.add(one);
-            if (one.draft().isWrong()) {
+            if (one.draft()
+                    .fault()
+                    .filter(fault -> fault.rule() != Rule.UnfencedInsert)
+                    .isPresent()) {
                 return List.of(one);
             }
         }
@@ -109,9 +113,28 @@ final class WriteJudge {
 
     private Judged fenced(Step step, Write.ToTable write, String kind, Guard.Fenced guard, Hit hit, Schema now) {
         FencedTable table = guard.table();
-        Optional<Fault> forbidden = forbidden(kind, table);
+        Optional<Fault> forbidden = WritePermissions.check(place, kind, table);
         FencedTable seen = Protection.seen(table, hit);
         Dialect dialect = step.unit().source().dialect();
+        if (place.context().nonJobReason(table.name()).isPresent()
+                && write.surroundings().kind() == Surroundings.Kind.SCRIPT) {
+            return judged(
+                    step,
+                    write,
+                    table.name(),
+                    kind,
+                    NonJobRules.check(InsertColumns.resolve(write, now, dialect), seen, place.context()));
+        }
+        if (!table.hasEpochColumn()) {
+            return judged(
+                    step,
+                    write,
+                    table.name(),
+                    kind,
+                    forbidden.or(() -> claimChecks
+                            .transaction(write, table, rules(step, write))
+                            .map(fault -> mended(step, write, table.name(), fault, Optional::empty))));
+        }
         Function<Write.ToTable, Verdict> proof = w -> FenceProof.prove(
                 InsertColumns.resolve(w, now, dialect), seen, rules(step, write), guards.declarations());
         if (write instanceof Write.NeverFenced never) {
@@ -147,7 +170,8 @@ final class WriteJudge {
             return judged(step, write, table.name(), kind, forbidden.get().alsoAdvising(statement));
         }
         if (fault.isEmpty()) {
-            return right(step, write, table.name(), kind);
+            return judged(
+                    step, write, table.name(), kind, claimChecks.insert(write, table, verdict, rules(step, write)));
         }
         boolean reset = !isIndirect(write)
                 && !(place instanceof Place.Code)
@@ -319,33 +343,13 @@ final class WriteJudge {
         return write.target().name() instanceof Target.Name.Known known && table.matches(known.table());
     }
 
-    private Optional<Fault> forbidden(String kind, FencedTable table) {
-        if (!(place instanceof Place.Code code)) {
-            return Optional.empty();
-        }
-        Permission permission = code.java().permission();
-        if (permission instanceof Permission.FencedWrite fenced) {
-            boolean named = fenced.tables().isEmpty()
-                    || fenced.tables().stream()
-                            .anyMatch(
-                                    t -> t.matches(table.name()) || table.name().matches(t));
-            if (!named) {
-                return Optional.of(Words.otherTables(kind, table, code));
-            }
-            return table.repository()
-                    .filter(r -> !r.replace('$', '.').equals(fenced.className().replace('$', '.')))
-                    .map(r -> Words.otherClass(kind, table, r));
-        }
-        return Optional.of(Words.outside(kind, table, code));
-    }
-
     private ProofRules rules(Step step, Write write) {
         ProofRules rules = write.surroundings().kind() == Surroundings.Kind.SCRIPT ? place.rules() : ProofRules.ROUTINE;
         return rules.withWritesTakingTurns(step.unit().source().dialect().writesTakeTurns())
                 .withClaimTables(guards.claimed());
     }
 
-    private static boolean isIndirect(Write write) {
+    static boolean isIndirect(Write write) {
         return write.surroundings().kind() == Surroundings.Kind.TRIGGER
                 || write.surroundings().kind() == Surroundings.Kind.RULE;
     }
@@ -373,7 +377,11 @@ final class WriteJudge {
     }
 
     private static Judged right(Step step, Write write, TableName table, String kind) {
-        return new Judged(draft(step, write, List.of(table), Optional.of(kind), Optional.empty()), Optional.empty());
+        return judged(step, write, table, kind, Optional.empty());
+    }
+
+    private static Judged judged(Step step, Write write, TableName table, String kind, Optional<Fault> fault) {
+        return new Judged(draft(step, write, List.of(table), Optional.of(kind), fault), Optional.empty());
     }
 
     private static Judged judged(Step step, Write write, TableName table, String kind, Fault fault) {

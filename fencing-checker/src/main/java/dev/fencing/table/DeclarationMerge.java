@@ -32,6 +32,7 @@ final class DeclarationMerge {
     }
 
     private static FencedTable same(FencedTable one, FencedTable other) {
+        agree(one.name(), "fence", one.fence().name(), other.fence().name());
         agree(one.name(), "epoch column", one.epochColumn(), other.epochColumn());
         agree(
                 one.name(),
@@ -40,7 +41,7 @@ final class DeclarationMerge {
                 other.comparison().name());
         Optional<String> sequence = either(one.name(), "sequence column", one.sequenceColumn(), other.sequenceColumn());
         Optional<String> repository = either(one.name(), "repository", one.repository(), other.repository());
-        return new FencedTable(one.name(), one.epochColumn(), one.comparison(), sequence, repository);
+        return new FencedTable(one.name(), one.epochColumn(), one.comparison(), sequence, repository, one.fence());
     }
 
     private static ClaimTable same(ClaimTable one, ClaimTable other) {

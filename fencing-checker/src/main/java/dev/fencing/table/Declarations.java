@@ -19,8 +19,15 @@ public final class Declarations {
     private final List<ClaimTable> claims;
     private final Map<String, List<FencedTable>> fencedByName;
     private final Map<String, List<ClaimTable>> claimsByName;
+    private final Map<TableName, Spelling> spellings;
 
     public Declarations(List<FencedTable> fenced, List<ClaimTable> claims) {
+        this(fenced, claims, Map.of());
+    }
+
+    /** Declarations in which some names are quoted. Spellings are not part of equality. */
+    public Declarations(List<FencedTable> fenced, List<ClaimTable> claims, Map<TableName, Spelling> spellings) {
+        this.spellings = Map.copyOf(spellings);
         this.fenced = List.copyOf(fenced);
         this.claims = List.copyOf(claims);
         this.fencedByName = byName(this.fenced, FencedTable::name);
@@ -39,6 +46,11 @@ public final class Declarations {
         return claims;
     }
 
+    /** Returns the names that the table's declaration quotes. */
+    public Spelling spelling(TableName declared) {
+        return spellings.getOrDefault(declared, Spelling.UNQUOTED);
+    }
+
     public boolean isEmpty() {
         return fenced.isEmpty() && claims.isEmpty();
     }
@@ -50,8 +62,10 @@ public final class Declarations {
      *     a claim table
      */
     public Declarations and(Declarations other) {
+        Map<TableName, Spelling> merged = new HashMap<>(spellings);
+        other.spellings.forEach((table, spelling) -> merged.merge(table, spelling, Spelling::or));
         Declarations both = new Declarations(
-                DeclarationMerge.fenced(fenced, other.fenced), DeclarationMerge.claims(claims, other.claims));
+                DeclarationMerge.fenced(fenced, other.fenced), DeclarationMerge.claims(claims, other.claims), merged);
         for (ClaimTable table : both.claims) {
             if (both.fenced(table.name()).isPresent()) {
                 throw new DeclarationException("The table " + table.name() + " is declared as a fenced table and as a"
@@ -69,7 +83,8 @@ public final class Declarations {
         others.claims.forEach(table -> known.add(table.name()));
         return new Declarations(
                 fenced.stream().filter(table -> !known.contains(table.name())).toList(),
-                claims.stream().filter(table -> !known.contains(table.name())).toList());
+                claims.stream().filter(table -> !known.contains(table.name())).toList(),
+                spellings);
     }
 
     /** The fenced table that a statement writing {@code written} writes. */

@@ -57,13 +57,18 @@ final class QuotedNames {
         if (BARE.matcher(text).matches()) {
             return Optional.of(text.toLowerCase(Locale.ROOT));
         }
+        return quoted(text).map(name -> name.toLowerCase(Locale.ROOT));
+    }
+
+    /** Returns the name between the quotes, or empty if the text is not a quoted name. */
+    static Optional<String> quoted(String text) {
         if (text.length() > 2) {
             char first = text.charAt(0);
             char last = text.charAt(text.length() - 1);
             boolean quoted = first == '[' ? last == ']' : (first == '"' || first == '`') && last == first;
             String name = text.substring(1, text.length() - 1);
             if (quoted && !name.isBlank() && name.indexOf(last) < 0) {
-                return Optional.of(name.toLowerCase(Locale.ROOT));
+                return Optional.of(name);
             }
         }
         return Optional.empty();

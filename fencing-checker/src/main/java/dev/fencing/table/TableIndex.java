@@ -2,9 +2,12 @@ package dev.fencing.table;
 
 import dev.fencing.table.FencedTable.Comparison;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The text form of declarations, as it lies in a jar at {@link #PATH}: the tables that one module declares hold for
@@ -13,6 +16,8 @@ import java.util.stream.Collectors;
  * <p>The first line names the format. Then one table a line, its fields separated by tabs; a tab, line break or
  * backslash in a name is escaped with a backslash. A line that is not understood is an error, never passed over: it may
  * declare a table that would then go unprotected.
+ *
+ * <p>That also lets new kinds of line be added without a new version: a release that does not know them rejects them.
  */
 public final class TableIndex {
 
@@ -20,6 +25,8 @@ public final class TableIndex {
     public static final String PATH = "META-INF/fencing/tables";
 
     private static final String HEADER = "fencing-tables 1";
+    private static final String TRANSACTION = "transaction";
+    private static final String QUOTED = "quoted";
     private static final String FENCED = "fenced";
     private static final String CLAIM = "claim";
 
@@ -27,11 +34,16 @@ public final class TableIndex {
 
     /** The text of an index that holds these declarations. */
     public static String write(Declarations declarations) {
+        List<TableName> quoted = Stream.concat(
+                        declarations.fenced().stream().map(FencedTable::name),
+                        declarations.claims().stream().map(ClaimTable::name))
+                .filter(name -> !declarations.spelling(name).equals(Spelling.UNQUOTED))
+                .toList();
         StringBuilder text = new StringBuilder(HEADER).append('\n');
         for (FencedTable table : declarations.fenced()) {
             line(
                     text,
-                    FENCED,
+                    table.hasEpochColumn() ? FENCED : TRANSACTION,
                     table.name().schema().orElse(""),
                     table.name().name(),
                     table.epochColumn(),
@@ -50,6 +62,18 @@ public final class TableIndex {
                     String.join("\n", table.claimedStatuses()),
                     table.leaseColumn());
         }
+        for (TableName name : quoted) {
+            Spelling spelling = declarations.spelling(name);
+            line(
+                    text,
+                    QUOTED,
+                    name.schema().orElse(""),
+                    name.name(),
+                    spelling.schema().orElse(""),
+                    spelling.table().orElse(""),
+                    spelling.epochColumn().orElse(""),
+                    spelling.sequenceColumn().orElse(""));
+        }
         return text.toString();
     }
 
@@ -65,6 +89,7 @@ public final class TableIndex {
             throw new DeclarationException("The index " + PATH + " does not begin with '" + HEADER
                     + "': it was written by another version, so use the same version of Fencing in all modules.");
         }
+        Map<TableName, Spelling> spellings = new HashMap<>();
         List<FencedTable> fenced = new ArrayList<>();
         List<ClaimTable> claims = new ArrayList<>();
         for (String line : lines.subList(1, lines.size())) {
@@ -74,13 +99,22 @@ public final class TableIndex {
             }
             TableName name = new TableName(optional(fields.get(1)), fields.get(2));
             switch (fields.get(0)) {
-                case FENCED ->
+                case FENCED, TRANSACTION ->
                     fenced.add(new FencedTable(
                             name,
                             fields.get(3),
                             comparison(fields.get(4), line),
                             optional(fields.get(5)),
-                            optional(fields.get(6))));
+                            optional(fields.get(6)),
+                            fields.get(0).equals(FENCED) ? FencedTable.Fence.EPOCH : FencedTable.Fence.TRANSACTION));
+                case QUOTED ->
+                    spellings.put(
+                            name,
+                            new Spelling(
+                                    optional(fields.get(3)),
+                                    optional(fields.get(4)),
+                                    optional(fields.get(5)),
+                                    optional(fields.get(6))));
                 case CLAIM ->
                     claims.add(new ClaimTable(
                             name,
@@ -91,7 +125,7 @@ public final class TableIndex {
                 default -> throw unknown(line);
             }
         }
-        return new Declarations(fenced, claims);
+        return new Declarations(fenced, claims, spellings);
     }
 
     private static void line(StringBuilder text, String... fields) {

@@ -5,9 +5,11 @@ import static dev.fencing.table.FencedTable.Comparison.STRICT;
 
 import dev.fencing.table.FencedTable.Comparison;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -15,6 +17,8 @@ import java.util.Set;
  * Reads tables that are declared without Java, in build options:
  * {@code inventory:writer_epoch:STRICT,app.report_line:writer_epoch:REENTRANT:writer_seq} and
  * {@code jobs:lease_epoch:status:claimed|running:lease_expires_at}.
+ *
+ * <p>A table that is fenced by the transaction has no epoch column: {@code ledger:-:TRANSACTION}.
  *
  * <p>All fields but the table may be left out from the right; then the defaults of the annotations hold. Names may be
  * quoted as in SQL.
@@ -53,18 +57,35 @@ public final class TableOptions {
      * @throws DeclarationException if one of them cannot be understood or is declared twice
      */
     public static Declarations parse(String tables, String claimTables) {
+        Map<TableName, Spelling> spellings = new HashMap<>();
         List<FencedTable> fenced = new ArrayList<>();
         for (Entry entry : entries(tables, FENCED)) {
             fenced.add(fenced(entry));
+            spellings.put(
+                    entry.table(),
+                    Spelling.of(
+                            entry.fields().get(0),
+                            entry.field(1).orElse(""),
+                            entry.field(3).orElse("")));
         }
         List<ClaimTable> claims = new ArrayList<>();
         for (Entry entry : entries(claimTables, CLAIM)) {
             claims.add(claim(entry));
+            spellings.put(
+                    entry.table(),
+                    Spelling.of(entry.fields().get(0), entry.field(1).orElse(""), ""));
         }
-        return Declarations.none().and(new Declarations(fenced, claims));
+        return Declarations.none().and(new Declarations(fenced, claims, spellings));
     }
 
     private static FencedTable fenced(Entry entry) {
+        if (entry.field(2).filter("TRANSACTION"::equalsIgnoreCase).isPresent()) {
+            if (entry.field(3).isPresent()) {
+                throw entry.wrong("a TRANSACTION table has no sequence column: write table:-:TRANSACTION");
+            }
+            return new FencedTable(
+                    entry.table(), "", STRICT, Optional.empty(), Optional.empty(), FencedTable.Fence.TRANSACTION);
+        }
         return new FencedTable(
                 entry.table(),
                 entry.column(1).orElse(EPOCH_COLUMN),
@@ -77,7 +98,9 @@ public final class TableOptions {
         return switch (field.toUpperCase(Locale.ROOT)) {
             case "STRICT" -> STRICT;
             case "REENTRANT" -> REENTRANT;
-            default -> throw entry.wrong("'" + field + "' is no comparison: write STRICT or REENTRANT");
+            default ->
+                throw entry.wrong(
+                        "'" + field + "' is no comparison: write STRICT or REENTRANT, or TRANSACTION for that fence");
         };
     }
 

@@ -8,6 +8,7 @@ import dev.fencing.rule.Outcomes;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.SharedAllowances;
 import dev.fencing.rule.Variants;
+import dev.fencing.rule.WriteContext;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.table.Declarations;
 import java.util.ArrayList;
@@ -51,8 +52,9 @@ final class MapperCheck {
     Set<String> answering(List<MapperStatement> statements) {
         return statements.stream()
                 .filter(each -> methods.containsKey(each.method()))
-                .filter(each -> each.variants().stream().anyMatch(variant -> outcomes.matters(variant.text())))
-                .filter(each -> of(each).findings().isEmpty())
+                .filter(each ->
+                        each.variants().stream().anyMatch(variant -> outcomes.matters(variant.text(), context(each))))
+                .filter(each -> of(each).isAccepted())
                 .map(MapperStatement::method)
                 .collect(Collectors.toUnmodifiableSet());
     }
@@ -64,6 +66,12 @@ final class MapperCheck {
                         .map(each -> OF_STATEMENTS.contains(each.rule()) ? each.as(Rule.UnfencedWrite) : each)
                         .toList(),
                 found.sites());
+    }
+
+    private WriteContext context(MapperStatement statement) {
+        return Optional.ofNullable(methods.get(statement.method()))
+                .map(JavaPlace::context)
+                .orElse(WriteContext.NONE);
     }
 
     private CheckResult of(MapperStatement statement) {

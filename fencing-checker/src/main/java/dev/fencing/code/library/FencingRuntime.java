@@ -4,6 +4,7 @@ import dev.fencing.code.library.Operation.Answers;
 import dev.fencing.code.library.Operation.BeginsExecution;
 import dev.fencing.code.library.Operation.Fences;
 import dev.fencing.code.library.Operation.Gives;
+import dev.fencing.code.library.Operation.Passes;
 import java.util.Set;
 
 /** {@code fencing-runtime-core}: its answers must be looked at. */
@@ -11,6 +12,12 @@ public final class FencingRuntime {
 
     /** The proof of a claim, whose epoch is the one to write with. */
     public static final String TOKEN = "dev.fencing.runtime.FencingToken";
+
+    /** The handle of a transaction that commits only while the claim is current. */
+    public static final String TRANSACTION = "dev.fencing.runtime.FencedTransaction";
+
+    /** A running job. */
+    public static final String EXECUTION = "dev.fencing.runtime.Execution";
 
     /** A job in hand. */
     public static final String CLAIM = "dev.fencing.runtime.Claim";
@@ -22,7 +29,9 @@ public final class FencingRuntime {
     public static final Set<String> ANSWERS =
             Set.of("dev.fencing.runtime.WriteOutcome", "dev.fencing.runtime.Acknowledgement");
 
-    private static final String STATEMENT = "dev.fencing.runtime.FencedStatement";
+    /** A statement that is declared once and executed on a connection that the caller passes. */
+    public static final String STATEMENT = "dev.fencing.runtime.FencedStatement";
+
     private static final String BOUND = "dev.fencing.runtime.BoundStatement";
     private static final String BATCH = "dev.fencing.runtime.FencedBatch";
 
@@ -41,12 +50,18 @@ public final class FencingRuntime {
             .method(new Fences(), "execute")
             .types("dev.fencing.runtime.Arbiter")
             .method(new Answers(), "renew", "complete", "fail", "retryLater", "release", "confirm")
-            .types(CLAIM, "dev.fencing.runtime.Execution")
+            .types(EXECUTION, "dev.fencing.runtime.Arbiter")
+            .method(new Passes(TRANSACTION), "inTransaction", "runInTransaction")
+            .types(TRANSACTION)
+            .method(new Gives("java.sql.Connection"), "connection")
+            .types(CLAIM, EXECUTION, TRANSACTION)
             .method(new Gives(TOKEN), "token")
             .types("dev.fencing.runtime.MessageClaim.Claimed")
             .method(new Gives(CLAIM), "claim")
             .types("dev.fencing.runtime.LeaseKeeper")
+            .method(new Gives("dev.fencing.runtime.LeaseKeeper"), "of")
             .method(new BeginsExecution(), "run")
+            .method(new Passes(EXECUTION), "run")
             .build();
 
     private FencingRuntime() {}

@@ -20,6 +20,11 @@ public final class Trees {
         walk(rest, consumer);
     }
 
+    /** Visits every expression and statement in the types of a file. */
+    public static void forEach(SourceFile file, Consumer<Expression> expressions, Consumer<Statement> statements) {
+        walk(new ArrayDeque<>(file.types()), expressions, statements);
+    }
+
     public static void forEachExpression(Method method, Consumer<Expression> consumer) {
         Deque<Object> rest = new ArrayDeque<>();
         rest.push(method);

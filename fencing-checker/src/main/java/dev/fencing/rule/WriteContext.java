@@ -1,0 +1,46 @@
+package dev.fencing.rule;
+
+import dev.fencing.table.TableName;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What the surrounding Java code establishes about a statement.
+ *
+ * @param inFencedTransaction whether it is executed on the connection of a {@code FencedTransaction}
+ * @param generated whether its text is a placeholder for row writes that a library generates
+ * @param nonJobTables the tables that {@code @NonJobWriter} declares here, each with the reason
+ */
+public record WriteContext(boolean inFencedTransaction, boolean generated, Map<TableName, String> nonJobTables) {
+
+    public static final WriteContext NONE = new WriteContext(false, false, Map.of());
+
+    public WriteContext {
+        nonJobTables = Map.copyOf(nonJobTables);
+    }
+
+    /** Returns the declared reason, if the table is written here by a writer that is not a job. */
+    public Optional<String> nonJobReason(TableName table) {
+        return nonJobTables.entrySet().stream()
+                .filter(entry -> entry.getKey().matches(table))
+                .map(Map.Entry::getValue)
+                .min(Comparator.naturalOrder());
+    }
+
+    /** Lists the accepted writes of a non-job writer as allowed: no claim fences them. */
+    CheckResult classify(CheckResult result) {
+        return nonJobTables.isEmpty()
+                ? result
+                : new CheckResult(
+                        result.findings(),
+                        result.sites().stream().map(this::classify).toList());
+    }
+
+    private WriteSite classify(WriteSite site) {
+        return nonJobReason(TableName.parse(site.table()).orElseGet(() -> TableName.of(site.table())))
+                .filter(reason -> site.status() == WriteSite.Status.FENCED)
+                .map(reason -> site.allowed("Not a job: " + reason))
+                .orElse(site);
+    }
+}

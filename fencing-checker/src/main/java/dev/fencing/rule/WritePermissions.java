@@ -1,0 +1,36 @@
+package dev.fencing.rule;
+
+import dev.fencing.rule.JavaPlace.Permission;
+import dev.fencing.table.FencedTable;
+import java.util.Optional;
+
+/** Checks that Java code writes a fenced table only in a matching {@code @FencedWrite} method. */
+final class WritePermissions {
+
+    private WritePermissions() {}
+
+    static Optional<Fault> check(Place place, String kind, FencedTable table) {
+        if (!(place instanceof Place.Code code)) {
+            return Optional.empty();
+        }
+        if (!(code.java().permission() instanceof Permission.FencedWrite fenced)) {
+            Fault fault = Words.outside(kind, table, code);
+            return Optional.of(
+                    table.hasEpochColumn() || code.java().method().isPresent()
+                            ? fault
+                            : fault.advising(
+                                    "Move it into a @FencedWrite(\"" + table.name() + "\") method"
+                                            + table.repository()
+                                                    .map(name -> " of " + name)
+                                                    .orElse("")
+                                            + " that takes a FencedTransaction. If no job runs this code, declare it with @NonJobWriter."));
+        }
+        if (!fenced.tables().isEmpty() && fenced.tables().stream().noneMatch(table.name()::matches)) {
+            return Optional.of(Words.otherTables(kind, table, code));
+        }
+        return table.repository()
+                .filter(name ->
+                        !name.replace('$', '.').equals(fenced.className().replace('$', '.')))
+                .map(name -> Words.otherClass(kind, table, name));
+    }
+}

@@ -1,0 +1,13 @@
+-- dialect: mysql
+-- tables: ledger:-:TRANSACTION
+-- claimTables: jobs:lease_epoch:status
+
+UPDATE ledger SET total = :total WHERE id = :id
+   AND EXISTS (SELECT 1 FROM jobs WHERE id = :job AND lease_epoch = :epoch LOCK IN SHARE MODE);
+
+INSERT INTO ledger (id, total)
+SELECT :id, :total FROM DUAL WHERE EXISTS (SELECT 1 FROM jobs WHERE id = :job AND lease_epoch = :epoch FOR SHARE)
+ON DUPLICATE KEY UPDATE total = :total;
+
+-- expect: UnfencedWrite
+REPLACE INTO ledger (id, total) VALUES (:id, :total);
