@@ -25,7 +25,8 @@ public enum Rule {
     MutableFencedEntity(Severity.WARNING, "A JPA entity of a fenced table that the provider would flush"),
     InvalidAllowance(Severity.ERROR, "An allowance without a reason, past its date, misspelt or misplaced"),
     UnusedAllowance(Severity.WARNING, "An allowance that allows nothing"),
-    UnmediatedEffect(Severity.OFF, "An effect outside the arbiter's reach without a key or precondition");
+    UnmediatedEffect(Severity.OFF, "An effect outside the arbiter's reach without a key or precondition"),
+    UnreadInput(Severity.WARNING, "A file, or a part of one, may write and was not analysed");
 
     /** What prints a page of the documentation, for those who have but the artifacts; the page's name follows. */
     public static final String EXPLAIN = "mvn fencing:explain -Dpage=";
