@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Hands out the claims on a job table, one holder at a time, each with a newer epoch than the last.
@@ -46,15 +47,26 @@ public final class Arbiter {
     private final Dialect dialect;
     private final JobStatements statements;
     private final FencingListener listener;
-    private final QueueFront front = new QueueFront();
+    private final Acknowledger acknowledger;
+    private final JobFilter filter;
+    private final QueueFront front;
 
-    private Arbiter(DataSource dataSource, Epochs epochs, Dialect dialect, FencingListener listener) {
+    private Arbiter(
+            DataSource dataSource,
+            Epochs epochs,
+            Dialect dialect,
+            FencingListener listener,
+            JobFilter filter,
+            QueueFront front) {
         this.dataSource = dataSource;
         this.jobs = epochs.jobs();
         this.epochs = epochs;
         this.dialect = dialect;
         this.statements = new JobStatements(dialect, epochs);
         this.listener = listener;
+        this.acknowledger = new Acknowledger(dataSource, statements, listener);
+        this.filter = filter;
+        this.front = front;
     }
 
     /**
@@ -68,12 +80,36 @@ public final class Arbiter {
         return Jdbc.inOwnStatement(
                 dataSource,
                 connection -> new Arbiter(
-                        dataSource, Epochs.in(connection, jobs), Dialect.of(connection), Listeners.flightRecorder()));
+                        dataSource,
+                        Epochs.in(connection, jobs),
+                        Dialect.of(connection).forTable(connection, jobs),
+                        Listeners.flightRecorder(),
+                        JobFilter.NONE,
+                        new QueueFront()));
     }
 
     /** The same arbiter, telling this listener as well. */
     public Arbiter withListener(FencingListener added) {
-        return new Arbiter(dataSource, epochs, dialect, Listeners.both(listener, added));
+        return new Arbiter(dataSource, epochs, dialect, Listeners.both(listener, added), filter, new QueueFront());
+    }
+
+    /**
+     * Returns an arbiter whose {@link #claimDue} and {@link #completeAndClaimNext} take only jobs with one of these
+     * values in a column, such as a queue or job type. Several filters must all match. Other methods are not affected,
+     * and one keeper can run the claims of all filters. Keep the result: it remembers its position in the queue.
+     *
+     * @throws IllegalArgumentException if the column is not a plain identifier, or no value is given
+     */
+    public Arbiter withFilter(String column, Object... values) {
+        return new Arbiter(
+                dataSource, epochs, dialect, listener, filter.and(column, List.of(values)), new QueueFront());
+    }
+
+    Arbiter withFilterOf(Claim claim) {
+        Arbiter source = claim.source().orElse(this);
+        return source.filter.equals(filter)
+                ? this
+                : new Arbiter(dataSource, epochs, dialect, listener, source.filter, source.front);
     }
 
     /** The table that serialises the claims. */
@@ -107,7 +143,7 @@ public final class Arbiter {
             throw new IllegalArgumentException("a claim takes at least one job, not " + limit);
         }
         Optional<Instant> begin = front.begin();
-        ClaimRequest request = ClaimRequest.ofDue(limit, worker, micros(lease), begin);
+        ClaimRequest request = ClaimRequest.ofDue(limit, worker, micros(lease), begin, filter);
         List<Claim> claims = claim(request, lease);
         if (begin.isEmpty() || claims.size() == limit) {
             return claims;
@@ -140,14 +176,17 @@ public final class Arbiter {
      */
     public Optional<Claim> completeAndClaimNext(FencingToken done, String worker, Duration lease) throws SQLException {
         epochs.requireOwn(done);
-        ClaimRequest request = ClaimRequest.ofDue(1, worker, micros(lease), front.begin());
+        ClaimRequest request = ClaimRequest.ofDue(1, worker, micros(lease), front.begin(), filter);
+        done.state().sending();
         List<Claim> claims = claim(request.completing(done), lease);
         if (claims.isEmpty()) {
             // Refused, or done before, or nothing was found where the queue was looked at.
-            tell(Jdbc.inOwnStatement(dataSource, connection -> statements.completeIfHeld(connection, done)))
+            acknowledger
+                    .send(done, connection -> statements.completeIfHeld(connection, done))
                     .orThrow();
             claims = claim(request.fromBeginning(1), lease);
         }
+        done.state().set(ClaimState.Step.ENDED);
         return claims.stream().findFirst();
     }
 
@@ -162,7 +201,7 @@ public final class Arbiter {
         }
         Deadline deadline = Deadline.of(asked, lease);
         List<Claim> claims = claimed.stream()
-                .map(row -> new Claim(epochs.token(row.job(), row.epoch()), lease, deadline))
+                .map(row -> new Claim(epochs.token(row.job(), row.epoch()), lease, deadline, Optional.of(this), false))
                 .toList();
         claims.forEach(claim -> listener.claimed(claim.token()));
         return claims;
@@ -174,15 +213,10 @@ public final class Arbiter {
      * still be renewed.
      */
     public Acknowledgement renew(FencingToken token, Duration lease) throws SQLException {
-        return renew(token, lease, lease);
-    }
-
-    /** As {@link #renew(FencingToken, Duration)}, waiting so long for the row, in whole seconds, one at least. */
-    Acknowledgement renew(FencingToken token, Duration lease, Duration patience) throws SQLException {
         long micros = micros(lease);
-        int seconds = (int) Math.max(1, Math.min(Integer.MAX_VALUE, patience.toSeconds()));
-        Acknowledgement answer =
-                Jdbc.inOwnStatement(dataSource, connection -> statements.renew(connection, token, micros, seconds));
+        int seconds = NetworkTimeout.seconds(lease);
+        Acknowledgement answer = new RenewalConnections.Dedicated(dataSource)
+                .use(lease, seconds, connection -> statements.renew(connection, token, micros, seconds));
         if (answer.isAccepted()) {
             listener.renewed(token);
         } else {
@@ -193,12 +227,12 @@ public final class Arbiter {
 
     /** Ends the job as done. */
     public Acknowledgement complete(FencingToken token) throws SQLException {
-        return acknowledge(JobStatements.COMPLETE, token);
+        return acknowledger.send(JobStatements.COMPLETE, token);
     }
 
     /** Ends the job as done, together with what else the caller's transaction does. */
     public Acknowledgement complete(Connection connection, FencingToken token) throws SQLException {
-        return acknowledge(connection, JobStatements.COMPLETE, token);
+        return acknowledger.send(connection, JobStatements.COMPLETE, token);
     }
 
     /** Ends many jobs as done, as one batch in one transaction; the answers are in the order of the tokens. */
@@ -206,19 +240,17 @@ public final class Arbiter {
         if (tokens.size() < 2) {
             return tokens.isEmpty() ? List.of() : List.of(complete(tokens.get(0)));
         }
-        List<Acknowledgement> answers = Jdbc.inOwnTransaction(
-                dataSource, connection -> statements.acknowledgeAll(connection, JobStatements.COMPLETE, tokens));
-        return answers.stream().map(this::tell).toList();
+        return acknowledger.completeAll(tokens);
     }
 
     /** Ends the job as failed, for good. */
     public Acknowledgement fail(FencingToken token) throws SQLException {
-        return acknowledge(JobStatements.FAIL, token);
+        return acknowledger.send(JobStatements.FAIL, token);
     }
 
     /** Ends the job as failed, for good, together with what else the caller's transaction does. */
     public Acknowledgement fail(Connection connection, FencingToken token) throws SQLException {
-        return acknowledge(connection, JobStatements.FAIL, token);
+        return acknowledger.send(connection, JobStatements.FAIL, token);
     }
 
     /**
@@ -227,22 +259,22 @@ public final class Arbiter {
      * @param delay how long from now, by the database's clock, until it is due again; not negative
      */
     public Acknowledgement retryLater(FencingToken token, Duration delay) throws SQLException {
-        return acknowledge(JobStatements.RETRY_LATER, token, delayMicros(delay));
+        return acknowledger.send(JobStatements.RETRY_LATER, token, delayMicros(delay));
     }
 
     /** As {@link #retryLater(FencingToken, Duration)}, together with what else the caller's transaction does. */
     public Acknowledgement retryLater(Connection connection, FencingToken token, Duration delay) throws SQLException {
-        return acknowledge(connection, JobStatements.RETRY_LATER, token, delayMicros(delay));
+        return acknowledger.send(connection, JobStatements.RETRY_LATER, token, delayMicros(delay));
     }
 
     /** Gives the job back as it was; it is due at once. */
     public Acknowledgement release(FencingToken token) throws SQLException {
-        return acknowledge(JobStatements.RELEASE, token);
+        return acknowledger.send(JobStatements.RELEASE, token);
     }
 
     /** As {@link #release(FencingToken)}, together with what else the caller's transaction does. */
     public Acknowledgement release(Connection connection, FencingToken token) throws SQLException {
-        return acknowledge(connection, JobStatements.RELEASE, token);
+        return acknowledger.send(connection, JobStatements.RELEASE, token);
     }
 
     /**
@@ -257,13 +289,38 @@ public final class Arbiter {
 
     /**
      * Asks whether a claim stands, and keeps it standing until the caller's transaction ends: what the transaction
-     * inserts meanwhile is fenced by the arbiter. Renewals wait as long, so ask late in the transaction.
+     * inserts meanwhile is fenced by the arbiter. Call it last in the transaction, since the lock holds up renewals.
      *
      * @throws IllegalStateException if the connection commits by itself, so that there is no transaction
      */
     public Acknowledgement confirm(Connection connection, FencingToken token) throws SQLException {
         Jdbc.requireTransaction(connection);
-        return tell(onCallers(() -> statements.confirm(connection, token)));
+        try {
+            Acknowledgement answer = statements.confirm(connection, token);
+            renewIfBlocked(connection, token);
+            return acknowledger.report(answer);
+        } catch (SQLException e) {
+            throw RetryableFailure.of(e);
+        }
+    }
+
+    /**
+     * As {@link Execution#inTransaction}, for a claim that no keeper runs.
+     *
+     * @throws FencedOutException if the claim is not current; the transaction is rolled back
+     */
+    @CanIgnoreReturnValue
+    public <T extends @Nullable Object, X extends Exception> T inTransaction(
+            DataSource pool, FencingToken token, FencedTransaction.Work<T, X> work) throws SQLException, X {
+        return FencedTransaction.run(this, pool, token, work);
+    }
+
+    /** Renews in a transaction that has held up the keeper's renewals, so that it does not commit an expired lease. */
+    void renewIfBlocked(Connection connection, FencingToken token) throws SQLException {
+        Optional<Duration> lease = token.state().blockedRenewal();
+        if (lease.isPresent()) {
+            statements.renewUnlessLocked(connection, token, micros(lease.get()), 0);
+        }
     }
 
     /**
@@ -310,29 +367,8 @@ public final class Arbiter {
         return listener;
     }
 
-    private Acknowledgement acknowledge(String statement, FencingToken token, Object... before) throws SQLException {
-        return tell(Jdbc.inOwnStatement(
-                dataSource, connection -> statements.acknowledge(connection, statement, token, before)));
-    }
-
-    private Acknowledgement acknowledge(Connection connection, String statement, FencingToken token, Object... before)
-            throws SQLException {
-        return tell(onCallers(() -> statements.acknowledge(connection, statement, token, before)));
-    }
-
-    private static Acknowledgement onCallers(Question question) throws SQLException {
-        try {
-            return question.ask();
-        } catch (SQLException e) {
-            throw RetryableFailure.of(e);
-        }
-    }
-
-    private Acknowledgement tell(Acknowledgement answer) {
-        if (!answer.isAccepted()) {
-            listener.refused(answer);
-        }
-        return answer;
+    JobStatements statements() {
+        return statements;
     }
 
     static long micros(Duration lease) {
@@ -347,9 +383,5 @@ public final class Arbiter {
             throw new IllegalArgumentException("a delay is not negative: " + delay);
         }
         return delay.toNanos() / 1000;
-    }
-
-    private interface Question {
-        Acknowledgement ask() throws SQLException;
     }
 }

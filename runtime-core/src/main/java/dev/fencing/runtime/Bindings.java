@@ -11,12 +11,18 @@ import org.jspecify.annotations.Nullable;
 /** The values of one run of a fenced statement: those that the caller sets, and those that come from the token. */
 final class Bindings {
 
-    private final FencedStatement statement;
+    private final NamedSql statement;
+    private final Set<String> parameters;
     private final FencingToken token;
     private final Map<String, @Nullable Object> values = new HashMap<>();
 
     Bindings(FencedStatement statement, FencingToken token) {
+        this(statement.sql(), statement.parameters(), token);
+    }
+
+    Bindings(NamedSql statement, Set<String> parameters, FencingToken token) {
         this.statement = statement;
+        this.parameters = parameters;
         this.token = token;
     }
 
@@ -24,17 +30,19 @@ final class Bindings {
         if (name.equals(FencedStatement.EPOCH) || name.equals(FencedStatement.JOB)) {
             throw new IllegalArgumentException(":" + name + " comes from the token and cannot be passed by hand");
         }
-        if (!statement.parameters().contains(name)) {
-            throw new IllegalArgumentException("the statement has no parameter :" + name + ": " + statement);
+        if (!parameters.contains(name)) {
+            throw new IllegalArgumentException("the statement has no parameter :" + name + ": "
+                    + statement.text().strip());
         }
         values.put(name, value);
     }
 
     void requireAll() {
-        if (values.size() < statement.parameters().size()) {
-            Set<String> missing = new HashSet<>(statement.parameters());
+        if (values.size() < parameters.size()) {
+            Set<String> missing = new HashSet<>(parameters);
             missing.removeAll(values.keySet());
-            throw new IllegalStateException("not set: " + missing + " of: " + statement);
+            throw new IllegalStateException(
+                    "not set: " + missing + " of: " + statement.text().strip());
         }
     }
 

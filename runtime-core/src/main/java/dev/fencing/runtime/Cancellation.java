@@ -54,7 +54,7 @@ final class Cancellation {
         listener.cancelled(why);
         cleanUp(todo);
         synchronized (this) {
-            if (isHandlerRunning) {
+            if (isHandlerRunning && !isOwnVirtualThread()) {
                 hasInterrupted = true;
                 handler.interrupt();
             }
@@ -78,6 +78,19 @@ final class Cancellation {
             if (hasInterrupted && Thread.currentThread() == handler) {
                 Thread.interrupted();
             }
+        }
+    }
+
+    /**
+     * A handler that found the loss itself gets the exception anyway. On a virtual thread, an interrupt would also
+     * close the socket that its rollback needs.
+     */
+    private boolean isOwnVirtualThread() {
+        try {
+            return Thread.currentThread() == handler
+                    && (Boolean) Thread.class.getMethod("isVirtual").invoke(handler);
+        } catch (ReflectiveOperationException beforeJava21) {
+            return false;
         }
     }
 

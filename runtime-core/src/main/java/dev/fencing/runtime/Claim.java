@@ -1,6 +1,7 @@
 package dev.fencing.runtime;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
@@ -15,9 +16,17 @@ public final class Claim {
     private final FencingToken token;
     private final Duration lease;
     private final Deadline deadline;
+    private final Optional<Arbiter> source;
+    private final boolean isNamedLease;
     private final AtomicBoolean begun = new AtomicBoolean();
 
     Claim(FencingToken token, Duration lease, Deadline deadline) {
+        this(token, lease, deadline, Optional.empty(), false);
+    }
+
+    Claim(FencingToken token, Duration lease, Deadline deadline, Optional<Arbiter> source, boolean isNamedLease) {
+        this.source = source;
+        this.isNamedLease = isNamedLease;
         this.token = token;
         this.lease = lease;
         this.deadline = deadline;
@@ -47,11 +56,25 @@ public final class Claim {
         return deadline;
     }
 
+    /** The arbiter that made the claim, whose filter also applies to the claim that follows it. */
+    Optional<Arbiter> source() {
+        return source;
+    }
+
+    boolean isNamedLease() {
+        return isNamedLease;
+    }
+
+    Claim asNamedLease() {
+        return new Claim(token, lease, deadline, source, true);
+    }
+
     /** A claim is executed once: a second execution would write with the epoch of the first. */
     void begin() {
         if (!begun.compareAndSet(false, true)) {
             throw new IllegalStateException(token + " has been executed before; a retry needs a new claim");
         }
+        token.state().set(ClaimState.Step.RUNNING);
     }
 
     @Override

@@ -18,22 +18,24 @@ record ClaimRequest(
         String worker,
         long leaseMicros,
         Optional<Instant> front,
-        Optional<FencingToken> done) {
+        Optional<FencingToken> done,
+        JobFilter filter) {
 
     static ClaimRequest ofJob(JobId job, String worker, long leaseMicros) {
-        return new ClaimRequest(Optional.of(job), 1, worker, leaseMicros, Optional.empty(), Optional.empty());
+        return new ClaimRequest(
+                Optional.of(job), 1, worker, leaseMicros, Optional.empty(), Optional.empty(), JobFilter.NONE);
     }
 
-    static ClaimRequest ofDue(int limit, String worker, long leaseMicros, Optional<Instant> front) {
-        return new ClaimRequest(Optional.empty(), limit, worker, leaseMicros, front, Optional.empty());
+    static ClaimRequest ofDue(int limit, String worker, long leaseMicros, Optional<Instant> front, JobFilter filter) {
+        return new ClaimRequest(Optional.empty(), limit, worker, leaseMicros, front, Optional.empty(), filter);
     }
 
     /** The same from the beginning of the queue. */
     ClaimRequest fromBeginning(int newLimit) {
-        return new ClaimRequest(job, newLimit, worker, leaseMicros, Optional.empty(), done);
+        return new ClaimRequest(job, newLimit, worker, leaseMicros, Optional.empty(), done, filter);
     }
 
     ClaimRequest completing(FencingToken token) {
-        return new ClaimRequest(job, limit, worker, leaseMicros, front, Optional.of(token));
+        return new ClaimRequest(job, limit, worker, leaseMicros, front, Optional.of(token), filter);
     }
 }

@@ -14,6 +14,14 @@ record Deadline(long nanos) {
         return new Deadline(askedAtNanos + lease.toNanos());
     }
 
+    static Deadline after(Duration duration) {
+        return of(System.nanoTime(), duration);
+    }
+
+    Deadline orLater(Deadline other) {
+        return other.nanos - nanos > 0 ? other : this;
+    }
+
     boolean hasPassed() {
         return nanos - System.nanoTime() < 0;
     }

@@ -18,7 +18,7 @@ sealed interface Dialect permits PostgreSql, MariaDb, H2 {
         String product = connection.getMetaData().getDatabaseProductName();
         return switch (product.toLowerCase(Locale.ROOT)) {
             case "postgresql" -> new PostgreSql();
-            case "mariadb", "mysql" -> new MariaDb();
+            case "mariadb", "mysql" -> new MariaDb(true);
             case "h2" -> new H2();
             default -> throw new UnsupportedDatabaseException(product);
         };
@@ -32,6 +32,21 @@ sealed interface Dialect permits PostgreSql, MariaDb, H2 {
 
     /** {@link #now()} where it bounds an index scan: read once per statement. */
     String scanTime();
+
+    /** Replaces {@code {now}} by {@link #scanTime()} and {@code {later}} by {@link #later()}. */
+    default String withClock(String statement) {
+        return statement.replace("{now}", scanTime()).replace("{later}", later());
+    }
+
+    /** Returns the dialect adjusted to the column types of a job table. */
+    default Dialect forTable(Connection connection, JobTable jobs) throws SQLException {
+        return this;
+    }
+
+    /** The clause that takes the lock of an UPDATE, and skips rows for which it would have to wait. */
+    default String tryUpdateLock() {
+        return "FOR UPDATE SKIP LOCKED";
+    }
 
     /** What to put behind a SELECT so that its rows cannot be written by others until the transaction ends. */
     String shareLock();

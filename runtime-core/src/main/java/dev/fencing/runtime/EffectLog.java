@@ -104,6 +104,7 @@ public final class EffectLog {
     public void once(Connection connection, FencingToken token, String step, Effect effect) throws SQLException {
         if (record(connection, token, step)) {
             effect.run();
+            arbiter.renewIfBlocked(connection, token);
         }
     }
 
@@ -113,6 +114,7 @@ public final class EffectLog {
     public void once(Connection connection, Execution execution, String step, Effect effect) throws SQLException {
         if (record(connection, execution, step)) {
             effect.run();
+            arbiter.renewIfBlocked(connection, execution.token());
         }
     }
 

@@ -9,9 +9,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Puts the claim counter and the stored epochs right together, after one of them was restored from a backup or written
- * by hand: both move, in one transaction and under locks, to an epoch that is newer than any found on either side.
- * Nothing moves backwards, and whoever held a claim is superseded.
+ * Recovers after a restore, a failover to a lagging replica or a manual change of epochs. It moves the claim counter
+ * and the stored epochs forward in one transaction, under locks, and supersedes every holder.
+ *
+ * <p>Workers may hold epochs that the database has lost, so the new epoch is a billion above the greatest one found.
  *
  * <pre>{@code
  * EpochReset.of(arbiter)
@@ -23,27 +24,43 @@ import java.util.Optional;
 public final class EpochReset {
 
     private static final String LOCK_JOB = "SELECT {epoch} FROM {jobs} WHERE {id} = ? FOR UPDATE";
-    private static final String MOVE_JOB = """
+    private static final String MOVE_JOBS = """
             UPDATE {jobs}
                SET {epoch} = ?, {lease} = NULL,
                    {status} = CASE WHEN {status} = {claimed} THEN {pending} ELSE {status} END
-             WHERE {id} = ?
             """;
     private static final String NEWEST_JOB = "SELECT MAX({epoch}) FROM {jobs}";
     private static final String MOVE_HELD_JOBS =
             "UPDATE {jobs} SET {epoch} = ?, {lease} = NULL, {status} = {pending} WHERE {status} = {claimed}";
 
+    /** Far more claims than a replica lags by, yet one reset still fits a 32-bit column. */
+    private static final long DEFAULT_GAP = 1_000_000_000L;
+
     private final Arbiter arbiter;
     private final List<FencedRows> rows;
+    private final long gap;
 
-    private EpochReset(Arbiter arbiter, List<FencedRows> rows) {
+    private EpochReset(Arbiter arbiter, List<FencedRows> rows, long gap) {
         this.arbiter = arbiter;
         this.rows = rows;
+        this.gap = gap;
     }
 
     /** A reset of this arbiter's counter. */
     public static EpochReset of(Arbiter arbiter) {
-        return new EpochReset(arbiter, List.of());
+        return new EpochReset(arbiter, List.of(), DEFAULT_GAP);
+    }
+
+    /**
+     * Returns the same reset with another distance from the greatest epoch found.
+     *
+     * @param epochs more than the counter can have advanced in the lost history, including earlier resets; at least 1
+     */
+    public EpochReset gap(long epochs) {
+        if (epochs < 1) {
+            throw new IllegalArgumentException("The gap must be at least 1, not " + epochs + ".");
+        }
+        return new EpochReset(arbiter, rows, epochs);
     }
 
     /**
@@ -59,7 +76,7 @@ public final class EpochReset {
         }
         List<FencedRows> all = new ArrayList<>(rows);
         all.add(added);
-        return new EpochReset(arbiter, List.copyOf(all));
+        return new EpochReset(arbiter, List.copyOf(all), gap);
     }
 
     /**
@@ -67,7 +84,7 @@ public final class EpochReset {
      *
      * @return the epoch at which both sides now stand; the next claim gets a newer one
      * @throws IllegalArgumentException if the jobs share a counter, or the job is not there
-     * @throws IllegalStateException if a stored epoch is the greatest number that there is
+     * @throws IllegalStateException if a stored epoch is too large to add the gap
      */
     public long run(JobId job) throws SQLException {
         JobTable jobs = arbiter.jobs();
@@ -79,7 +96,7 @@ public final class EpochReset {
             long counter = newest(connection, NamedSql.parse(jobs.sql(LOCK_JOB).replace("?", ":job")), Optional.of(id))
                     .orElseThrow(() -> new IllegalArgumentException("no job " + job + " in " + jobs));
             long target = after(Math.max(counter, newestStored(connection, Optional.of(id))));
-            Jdbc.update(connection, jobs.sql(MOVE_JOB), target, id);
+            Jdbc.update(connection, jobs.sql(MOVE_JOBS + " WHERE {id} = ?"), target, id);
             moveRows(connection, Optional.of(id), target);
             return target;
         });
@@ -90,7 +107,7 @@ public final class EpochReset {
      *
      * @return the epoch at which both sides now stand; the next claim gets a newer one
      * @throws IllegalArgumentException if each job counts for itself
-     * @throws IllegalStateException if a stored epoch is the greatest number that there is
+     * @throws IllegalStateException if a stored epoch is too large to add the gap
      */
     public long runShared() throws SQLException {
         JobTable jobs = arbiter.jobs();
@@ -110,6 +127,27 @@ public final class EpochReset {
         });
     }
 
+    /**
+     * Resets all counters of the job table, as needed after a failover. With a shared counter this is
+     * {@link #runShared()}. Otherwise it updates every job. The rows then count towards the new epoch but keep their
+     * own, since a job that is enqueued later starts at 0.
+     *
+     * @return the new epoch; the next claim of any existing job gets a greater one
+     */
+    public long runAll() throws SQLException {
+        JobTable jobs = arbiter.jobs();
+        if (jobs.sharedCounter().isPresent()) {
+            return runShared();
+        }
+        return Jdbc.inOwnTransaction(arbiter.dataSource(), connection -> {
+            long claimed = newest(connection, NamedSql.parse(jobs.sql(NEWEST_JOB)), Optional.empty())
+                    .orElse(0L);
+            long target = after(Math.max(claimed, newestStored(connection, Optional.empty())));
+            Jdbc.update(connection, jobs.sql(MOVE_JOBS + " WHERE {epoch} < ?"), target, target);
+            return target;
+        });
+    }
+
     /** What a claim says that was given an epoch no newer than the one it replaces. */
     static SQLException isNeeded(JobTable jobs, SQLException why) {
         String counter = jobs.sharedCounter().orElse("of " + jobs);
@@ -119,12 +157,12 @@ public final class EpochReset {
                 why);
     }
 
-    private static long after(long epoch) {
-        if (epoch == Long.MAX_VALUE) {
+    private long after(long epoch) {
+        if (epoch > Long.MAX_VALUE - gap) {
             throw new IllegalStateException(
-                    "a stored epoch is " + epoch + ", and no number is newer: put that row right by hand first");
+                    "a stored epoch is " + epoch + ", and no number is newer by " + gap + ": correct that row first");
         }
-        return epoch + 1;
+        return epoch + gap;
     }
 
     private long newestStored(Connection connection, Optional<Object> job) throws SQLException {

@@ -116,7 +116,8 @@ public final class Execution {
 
     /**
      * Makes sure that the claim stands, and that it stands until the caller's transaction ends; what the transaction
-     * inserts meanwhile is fenced by the arbiter. Renewals wait as long, so call it late in the transaction.
+     * inserts meanwhile is fenced by the arbiter. Call it last in the transaction: the lease cannot be renewed from
+     * outside while the row is locked. If this transaction has already held up a renewal, the lease is renewed in it.
      *
      * @throws FencedOutException if the claim does not stand
      */
@@ -126,14 +127,14 @@ public final class Execution {
     }
 
     /**
-     * Ends the job as done, in the caller's transaction. Renewal stops first. May be called again in a fresh
-     * transaction, if this one was rolled back.
+     * Ends the job as done, in the caller's transaction. Renewal stops. May be called again in a fresh transaction, if
+     * this one was rolled back.
      *
      * @throws FencedOutException if the claim does not stand
      */
     public void complete(Connection connection) throws SQLException {
-        beforeEnd();
-        acceptUntilCommit(arbiter.complete(connection, token()));
+        throwIfCancelled();
+        cancelUnlessAccepted(arbiter.complete(connection, token()));
     }
 
     /**
@@ -142,8 +143,8 @@ public final class Execution {
      * @throws FencedOutException if the claim does not stand
      */
     public void complete() throws SQLException {
-        beforeEnd();
-        accept(arbiter.complete(token()));
+        throwIfCancelled();
+        cancelUnlessAccepted(arbiter.complete(token()));
     }
 
     /**
@@ -154,13 +155,11 @@ public final class Execution {
      * @throws FencedOutException if the claim does not stand
      */
     public Optional<Claim> completeAndClaimNext(String worker, Duration lease) throws SQLException {
-        beforeEnd();
+        throwIfCancelled();
         Optional<Claim> next = Optional.empty();
         try {
-            next = arbiter.completeAndClaimNext(token(), worker, lease);
-            renewal.acknowledged();
+            next = arbiter.withFilterOf(claim).completeAndClaimNext(token(), worker, lease);
         } catch (FencedOutException refused) {
-            renewal.acknowledged();
             cancellation.cancel(refused);
         }
         cancellation.throwIfCancelled();
@@ -173,8 +172,8 @@ public final class Execution {
      * @throws FencedOutException if the claim does not stand
      */
     public void fail(Connection connection) throws SQLException {
-        beforeEnd();
-        acceptUntilCommit(arbiter.fail(connection, token()));
+        throwIfCancelled();
+        cancelUnlessAccepted(arbiter.fail(connection, token()));
     }
 
     /**
@@ -183,8 +182,8 @@ public final class Execution {
      * @throws FencedOutException if the claim does not stand
      */
     public void fail() throws SQLException {
-        beforeEnd();
-        accept(arbiter.fail(token()));
+        throwIfCancelled();
+        cancelUnlessAccepted(arbiter.fail(token()));
     }
 
     /**
@@ -194,8 +193,8 @@ public final class Execution {
      * @throws FencedOutException if the claim does not stand
      */
     public void retryLater(Connection connection, Duration delay) throws SQLException {
-        beforeEnd();
-        acceptUntilCommit(arbiter.retryLater(connection, token(), delay));
+        throwIfCancelled();
+        cancelUnlessAccepted(arbiter.retryLater(connection, token(), delay));
     }
 
     /**
@@ -205,8 +204,8 @@ public final class Execution {
      * @throws FencedOutException if the claim does not stand
      */
     public void retryLater(Duration delay) throws SQLException {
-        beforeEnd();
-        accept(arbiter.retryLater(token(), delay));
+        throwIfCancelled();
+        cancelUnlessAccepted(arbiter.retryLater(token(), delay));
     }
 
     /**
@@ -215,8 +214,8 @@ public final class Execution {
      * @throws FencedOutException if the claim does not stand
      */
     public void release(Connection connection) throws SQLException {
-        beforeEnd();
-        acceptUntilCommit(arbiter.release(connection, token()));
+        throwIfCancelled();
+        cancelUnlessAccepted(arbiter.release(connection, token()));
     }
 
     /**
@@ -225,12 +224,8 @@ public final class Execution {
      * @throws FencedOutException if the claim does not stand
      */
     public void release() throws SQLException {
-        beforeEnd();
-        accept(arbiter.release(token()));
-    }
-
-    boolean isAcknowledged() {
-        return renewal.isAcknowledged();
+        throwIfCancelled();
+        cancelUnlessAccepted(arbiter.release(token()));
     }
 
     Gate gate() {
@@ -247,23 +242,6 @@ public final class Execution {
                 cancellation.throwIfCancelled();
             }
         };
-    }
-
-    private void beforeEnd() {
-        throwIfCancelled();
-        renewal.stop();
-        cancellation.throwIfCancelled();
-    }
-
-    private void accept(Acknowledgement answer) {
-        renewal.acknowledged();
-        cancelUnlessAccepted(answer);
-    }
-
-    /** Whoever says it in a transaction may have to say it again. */
-    private void acceptUntilCommit(Acknowledgement answer) {
-        renewal.acknowledgedUntilCommit();
-        cancelUnlessAccepted(answer);
     }
 
     private void cancelUnlessAccepted(Acknowledgement answer) {

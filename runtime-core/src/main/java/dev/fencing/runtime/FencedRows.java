@@ -147,6 +147,19 @@ public final class FencedRows {
         return NamedSql.parse(read() + " FOR UPDATE");
     }
 
+    /**
+     * Locks the rows and reads these columns, followed by the epoch. Line breaks end any comment in the caller's SQL.
+     */
+    NamedSql lockingRead(String columns) {
+        return NamedSql.parse("SELECT " + columns + "\n, " + epochColumn + " FROM " + table + " WHERE (" + condition
+                + "\n) FOR UPDATE");
+    }
+
+    /** Stores the epoch in the rows that are behind it, and restarts their sequence numbers. */
+    NamedSql stamp() {
+        return advance(sequenceColumn.isEmpty() ? "" : ", " + sequenceColumn + " = 0");
+    }
+
     /** Reads the epochs of the rows as the transaction sees them. */
     NamedSql plainRead() {
         return NamedSql.parse(read());
@@ -166,9 +179,13 @@ public final class FencedRows {
 
     /** Moves the rows that are behind to the epoch. */
     NamedSql moveForward() {
+        return advance("");
+    }
+
+    private NamedSql advance(String otherAssignments) {
         String behind = "(" + epochColumn + " < :epoch OR " + epochColumn + " IS NULL)";
-        return NamedSql.parse("UPDATE " + table + " SET " + epochColumn + " = :epoch WHERE " + behind
-                + (condition.isEmpty() ? "" : " AND (" + condition + ")"));
+        return NamedSql.parse("UPDATE " + table + " SET " + epochColumn + " = :epoch" + otherAssignments + " WHERE "
+                + behind + (condition.isEmpty() ? "" : " AND (" + condition + "\n)"));
     }
 
     /** The rows in words. */

@@ -63,21 +63,36 @@ public final class FencedTransaction {
         try (OwnConnection own = OwnConnection.forTransaction(dataSource)) {
             FencedTransaction transaction = new FencedTransaction(token, own.connection());
             own.present(arbiter.dialect(), token);
+            ClaimState.Phase before = token.state().phase();
             T result;
             try {
                 result = work.run(transaction);
             } finally {
                 transaction.connection.end();
             }
-            (transaction.completesJob
-                            ? arbiter.complete(own.connection(), token)
-                            : arbiter.confirm(own.connection(), token))
-                    .orThrow();
+            boolean endsJob = transaction.checkClaim(arbiter, own.connection(), before);
             own.commit();
+            if (endsJob) {
+                token.state().set(ClaimState.Step.ENDED);
+            }
             return result;
         } catch (SQLException e) {
             throw RetryableFailure.of(e);
         }
+    }
+
+    /** Locks the job's row and throws unless the claim is current. Returns whether the job has ended. */
+    private boolean checkClaim(Arbiter arbiter, Connection own, ClaimState.Phase before) throws SQLException {
+        // The body may have ended the job itself. The row is still checked, since a savepoint can undo that and its
+        // lock.
+        if (token.state().phase() instanceof ClaimState.Uncommitted ended
+                && !ended.equals(before)
+                && arbiter.statements().confirm(own, token) instanceof Acknowledgement.NotHeld) {
+            return true;
+        }
+        Acknowledgement answer = completesJob ? arbiter.complete(own, token) : arbiter.confirm(own, token);
+        answer.orThrow();
+        return completesJob;
     }
 
     /**

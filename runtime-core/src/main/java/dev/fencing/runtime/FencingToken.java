@@ -9,13 +9,14 @@ import java.util.Objects;
  * <p>A token comes from a claim and from nowhere else; it stays the same through renewals, and is never made up. It
  * says who is <em>newer</em>, not who is alive: holding one is no evidence that the claim still stands.
  *
- * <p>Immutable and safe for use by several threads.
+ * <p>Its job, epoch and counter never change. Thread-safe.
  */
 public final class FencingToken {
 
     private final EpochCounter counter;
     private final JobId jobId;
     private final long epoch;
+    private final ClaimState state = new ClaimState();
 
     FencingToken(EpochCounter counter, JobId jobId, long epoch) {
         if (epoch < 1) {
@@ -53,6 +54,10 @@ public final class FencingToken {
                     + "; rows that several jobs write need a shared counter");
         }
         return epoch > other.epoch;
+    }
+
+    ClaimState state() {
+        return state;
     }
 
     @Override

@@ -5,6 +5,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.sql.Types;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
@@ -20,7 +21,11 @@ final class Jdbc {
 
     static void bind(PreparedStatement statement, Object... parameters) throws SQLException {
         for (int i = 0; i < parameters.length; i++) {
-            statement.setObject(i + 1, parameters[i]);
+            if (parameters[i] instanceof Untyped untyped) {
+                statement.setObject(i + 1, untyped.text(), Types.OTHER);
+            } else {
+                statement.setObject(i + 1, parameters[i]);
+            }
         }
     }
 
@@ -39,7 +44,7 @@ final class Jdbc {
             try {
                 return statement.executeUpdate();
             } finally {
-                statement.setQueryTimeout(0); // H2 keeps it for the connection, not for the statement
+                clearTimeout(connection, statement);
             }
         }
     }
@@ -49,11 +54,19 @@ final class Jdbc {
         if (seconds == 0) {
             return statement.executeQuery();
         }
+        Connection connection = statement.getConnection();
         statement.setQueryTimeout(seconds);
         try {
             return statement.executeQuery();
         } finally {
-            statement.setQueryTimeout(0); // as above
+            clearTimeout(connection, statement);
+        }
+    }
+
+    /** H2 keeps the timeout for the connection. On a broken connection, clearing it would hide the real failure. */
+    private static void clearTimeout(Connection connection, Statement statement) throws SQLException {
+        if (!connection.isClosed()) {
+            statement.setQueryTimeout(0);
         }
     }
 
@@ -145,5 +158,14 @@ final class Jdbc {
     /** Something to do with a connection. */
     interface Work<T> {
         T run(Connection connection) throws SQLException;
+    }
+
+    /** A parameter whose type PostgreSQL infers, so that it matches an enum column as well as text. */
+    record Untyped(String text) {}
+
+    /** A final step whose failure must not hide an earlier one. */
+    interface Cleanup extends AutoCloseable {
+        @Override
+        void close() throws SQLException;
     }
 }

@@ -35,6 +35,8 @@ final class JobStatements {
     private static final String ENQUEUE = """
             INSERT INTO {jobs} ({id}, {status}, {run_at}, {epoch}) VALUES (?, {pending}, {later}, 0)
             """;
+    private static final String REOPEN =
+            "UPDATE {jobs} SET {status} = {pending} WHERE {id} = ? AND {status} IN ({done}, {failed})";
     private static final String LOOK = "SELECT {epoch}, {status} FROM {jobs} WHERE {id} = ? ";
 
     private final Dialect dialect;
@@ -64,6 +66,36 @@ final class JobStatements {
             throw unchanged(token);
         }
         return why;
+    }
+
+    /**
+     * As {@link #renew}, but returns empty at once if the claim is current and another transaction has locked the row.
+     * In auto-commit mode no lock outlasts a statement, so a process that is paused here cannot block a takeover.
+     */
+    Optional<Acknowledgement> renewUnlessLocked(
+            Connection connection, FencingToken token, long leaseMicros, int seconds) throws SQLException {
+        return isHeldAndUnlocked(connection, token)
+                ? Optional.of(renew(connection, token, leaseMicros, seconds))
+                : Optional.of(read(connection, token)).filter(state -> !state.isAccepted());
+    }
+
+    boolean isHeldAndUnlocked(Connection connection, FencingToken token) throws SQLException {
+        return Jdbc.exists(
+                connection, sql("SELECT 1 FROM {jobs}" + HELD + " " + dialect.tryUpdateLock()), parameters(token));
+    }
+
+    boolean isUnlocked(Connection connection, JobId job) throws SQLException {
+        return Jdbc.exists(connection, sql(LOOK) + dialect.tryUpdateLock(), dialect.bindable(job.value()));
+    }
+
+    /** Reads the state of the claim without a lock. */
+    Acknowledgement read(Connection connection, FencingToken token) throws SQLException {
+        return look(connection, token, "", 0);
+    }
+
+    /** Makes a job that is done or failed pending again. It keeps its epoch. */
+    void reopen(Connection connection, JobId job) throws SQLException {
+        Jdbc.update(connection, sql(REOPEN), dialect.bindable(job.value()));
     }
 
     Acknowledgement acknowledge(Connection connection, String statement, FencingToken token, Object... before)
@@ -180,6 +212,6 @@ final class JobStatements {
     }
 
     private String sql(String statement) {
-        return jobs.sql(statement).replace("{now}", dialect.scanTime()).replace("{later}", dialect.later());
+        return dialect.withClock(jobs.sql(statement));
     }
 }

@@ -6,8 +6,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The table that serialises the claims: one row per job, its epoch in it. Names only; {@code docs/runtime.md} has the
- * table and its two indexes for each database.
+ * The table that serialises the claims: one row per job, its epoch in it. Names only; {@code docs/job-tables.md} has
+ * the table and its two indexes for each database.
  *
  * <p>A job is <em>pending</em> from its {@code run_at} on, <em>claimed</em> until its lease expires, and ends as
  * <em>done</em> or <em>failed</em>. Immutable.
@@ -68,6 +68,14 @@ public final class JobTable {
 
     Set<String> columns() {
         return Set.of(names.id, names.status, names.epoch, names.lease, names.runAt, names.worker);
+    }
+
+    String leaseColumn() {
+        return names.lease;
+    }
+
+    String runAtColumn() {
+        return names.runAt;
     }
 
     String idColumn() {

@@ -1,11 +1,15 @@
 package dev.fencing.runtime;
 
-import java.time.Duration;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import javax.sql.DataSource;
 
 /**
  * Runs jobs and keeps their leases alive meanwhile.
@@ -20,79 +24,123 @@ import java.util.concurrent.atomic.AtomicLong;
  * }
  * }</pre>
  *
- * <p>Leases are renewed in the background, every third of their length, on daemon threads of its own and on connections
- * of their own. A gap between two renewals that is longer than the lease means that this process stood still; the
- * handler then goes on only after the database has said that the claim still stands. The clock is
- * {@link System#nanoTime}: it runs on while a process is stopped, though not while a machine sleeps. Then the fence
- * alone holds, as it always does.
+ * <p>A lease is renewed every third of its length, on a daemon thread that no other renewal waits for, with a network
+ * timeout. After this process has been paused past a lease, the handler continues only once the database has confirmed
+ * the claim. The clock is {@link System#nanoTime}, which runs while a process is stopped but not while a machine
+ * sleeps; the fence holds in both cases.
  *
- * <p>Safe for use by several threads; one keeper serves a whole process.
+ * <p>Thread-safe; one keeper serves a whole process.
  */
 public final class LeaseKeeper implements AutoCloseable {
 
-    /** More than one, so that a renewal which waits for a row does not hold up all others. */
-    private static final int RENEWAL_THREADS = 2;
-
     private final Arbiter arbiter;
-    private final ScheduledExecutorService renewals;
-    private final ScheduledExecutorService watch;
+    private final ExecutorService workers = Executors.newCachedThreadPool(daemons("fencing-renewal"));
+    private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, daemons("fencing-watch"));
+    private final RenewalConnections connections;
+    private final ScheduledFuture<?> housekeeping;
+    private final AtomicInteger running = new AtomicInteger();
+    private volatile boolean isClosed;
 
-    private LeaseKeeper(Arbiter arbiter) {
+    private LeaseKeeper(Arbiter arbiter, Optional<DataSource> renewals) {
         this.arbiter = arbiter;
-        this.renewals = daemons("fencing-renewal", RENEWAL_THREADS);
-        this.watch = daemons("fencing-watch", 1);
-    }
-
-    /** A keeper for the claims of this arbiter. */
-    public static LeaseKeeper of(Arbiter arbiter) {
-        return new LeaseKeeper(arbiter);
+        this.connections = renewals.isPresent()
+                ? new RenewalConnections.Dedicated(renewals.get())
+                : new ReservedConnection(arbiter.dataSource(), workers);
+        // A finished execution is not kept in memory until its next renewal would have been due.
+        timer.setRemoveOnCancelPolicy(true);
+        this.housekeeping =
+                timer.scheduleWithFixedDelay(() -> workers.execute(connections::releaseIfIdle), 1, 1, TimeUnit.SECONDS);
     }
 
     /**
-     * Runs a handler under a claim, on this thread, to its end. If the handler returns without having completed, failed
-     * or given back the job itself, the job is completed.
+     * Returns a keeper that renews through the arbiter's pool. While handlers run it keeps one connection of that pool,
+     * provided that the pool has at least three, so that handlers cannot starve the renewals.
+     */
+    public static LeaseKeeper of(Arbiter arbiter) {
+        return new LeaseKeeper(arbiter, Optional.empty());
+    }
+
+    /**
+     * Returns a keeper that borrows a connection for each renewal and keeps none.
      *
-     * @return what the handler gave back
-     * @throws ExecutionCancelledException if the claim was lost on the way, whatever the handler made of it; what the
-     *     handler threw is suppressed in it
-     * @throws IllegalStateException if the claim has been run before, or the keeper is closed
-     * @throws Exception what the handler threw; the job is still claimed then, until its lease runs out or the caller
-     *     gives it back
+     * @param renewals a small pool for the job table's database that handlers do not use; the caller closes it
+     */
+    public static LeaseKeeper of(Arbiter arbiter, DataSource renewals) {
+        return new LeaseKeeper(arbiter, Optional.of(renewals));
+    }
+
+    /**
+     * Runs a handler under a claim, on this thread. If the handler returns without having completed, failed, retried or
+     * released the job, through its execution or through an arbiter, the job is completed. For work that recurs, see
+     * {@link NamedLeases}.
+     *
+     * @return the handler's result
+     * @throws ExecutionCancelledException if the claim was lost, even if the handler caught that; an exception of the
+     *     handler is added as suppressed
+     * @throws IllegalStateException if the claim has been run before, the keeper is closed, or the handler ended the
+     *     job in a transaction that rolled back
+     * @throws Exception what the handler threw; the job stays claimed until its lease expires or the caller releases it
      */
     public <R> R run(Claim claim, ExecutionHandler<R> handler) throws Exception {
         arbiter.requireOwn(claim.token());
-        if (renewals.isShutdown()) {
-            throw new IllegalStateException("the keeper is closed");
-        }
-        claim.begin();
-        Cancellation cancellation = new Cancellation(arbiter.listener(), Thread.currentThread());
-        Renewal renewal = new Renewal(arbiter, claim, cancellation);
-        Execution execution = new Execution(arbiter, claim, renewal, cancellation);
-        ScheduledFuture<?> ticks = scheduleTicks(claim.lease(), renewal);
-        LeaseWatch leaseWatch = new LeaseWatch(renewal, renewals, watch);
+        running.incrementAndGet();
         try {
-            leaseWatch.begin();
-            R result = handler.handle(execution);
-            if (!execution.isAcknowledged()) {
-                execution.complete();
+            if (isClosed) {
+                throw new IllegalStateException("the keeper is closed");
             }
-            cancellation.throwIfCancelled();
-            return result;
-        } catch (Exception thrown) {
-            throw reasonFor(thrown, claim, cancellation);
+            claim.begin();
+            return execute(claim, handler);
         } finally {
-            ticks.cancel(false);
-            leaseWatch.end();
-            renewal.acknowledged();
-            cancellation.handlerReturned();
+            running.decrementAndGet();
+            stopIfUnused();
         }
     }
 
     /** Stops the renewals. Handlers that still run are cancelled when their leases lapse. */
     @Override
     public void close() {
-        renewals.shutdown();
-        watch.shutdown();
+        isClosed = true;
+        stopIfUnused();
+    }
+
+    Arbiter arbiter() {
+        return arbiter;
+    }
+
+    private <R> R execute(Claim claim, ExecutionHandler<R> handler) throws Exception {
+        ClaimState state = claim.token().state();
+        Cancellation cancellation = new Cancellation(arbiter.listener(), Thread.currentThread());
+        Renewal renewal = new Renewal(arbiter, claim, cancellation, connections, workers);
+        Execution execution = new Execution(arbiter, claim, renewal, cancellation);
+        LeaseWatch watch = new LeaseWatch(renewal, arbiter.listener(), timer, workers, () -> isClosed);
+        watch.begin();
+        try {
+            connections.prepare(renewal.interval());
+            R result = handler.handle(execution);
+            cancellation.throwIfCancelled();
+            if (state.phase() instanceof ClaimState.Uncommitted acknowledgement) {
+                new CommitCheck(arbiter, claim, renewal, connections).verify(acknowledgement);
+            } else if (!state.isAcknowledged()) {
+                execution.complete();
+            }
+            return result;
+        } catch (Exception thrown) {
+            throw reasonFor(thrown, claim, cancellation);
+        } finally {
+            watch.end();
+            state.set(ClaimState.Step.ENDED);
+            cancellation.handlerReturned();
+            connections.finished();
+        }
+    }
+
+    private void stopIfUnused() {
+        if (isClosed && running.get() == 0) {
+            housekeeping.cancel(false);
+            timer.shutdown();
+            workers.shutdown();
+            connections.releaseIfIdle();
+        }
     }
 
     /** A write that was bound to the claim's token alone ends the execution as well; another claim's loss does not. */
@@ -108,29 +156,12 @@ public final class LeaseKeeper implements AutoCloseable {
         return reason;
     }
 
-    private ScheduledFuture<?> scheduleTicks(Duration lease, Renewal renewal) {
-        long interval = Math.max(1, lease.toNanos() / 3);
-        AtomicLong lastTick = new AtomicLong(System.nanoTime());
-        Runnable tick = () -> {
-            Duration gap = Duration.ofNanos(System.nanoTime() - lastTick.get());
-            if (gap.compareTo(lease) > 0) {
-                arbiter.listener().paused(gap);
-            }
-            renewal.renew();
-            lastTick.set(System.nanoTime()); // after the answer: a database that is slow is no pause of this process
-        };
-        return renewals.scheduleWithFixedDelay(tick, interval, interval, TimeUnit.NANOSECONDS);
-    }
-
-    private static ScheduledExecutorService daemons(String name, int threads) {
+    private static ThreadFactory daemons(String name) {
         AtomicLong count = new AtomicLong();
-        ScheduledThreadPoolExecutor daemons = new ScheduledThreadPoolExecutor(threads, task -> {
+        return task -> {
             Thread thread = new Thread(task, name + "-" + count.incrementAndGet());
             thread.setDaemon(true);
             return thread;
-        });
-        // An execution that is over is not kept in memory until its next renewal would have been.
-        daemons.setRemoveOnCancelPolicy(true);
-        return daemons;
+        };
     }
 }

@@ -1,38 +1,52 @@
 package dev.fencing.runtime;
 
 import java.time.Duration;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks at the deadlines of one execution for as long as it lasts: a database that hangs must not keep the handler
- * going.
+ * Schedules the renewals of one execution, and cancels it when they get no answer. The timer is shared by all
+ * executions, so everything that can block (the database, listeners, cleanup) runs on a worker thread.
  */
 final class LeaseWatch {
 
+    /** Short, because an expired lease can be taken between the release of the row's lock and the next attempt. */
+    private static final Duration LOCKED_RETRY = Duration.ofMillis(50);
+
     private final Renewal renewal;
-    private final ScheduledExecutorService renewals;
-    private final ScheduledExecutorService watch;
+    private final FencingListener listener;
+    private final ScheduledExecutorService timer;
+    private final ExecutorService workers;
+    private final BooleanSupplier isKeeperClosed;
+    private long lastTick = System.nanoTime();
+    private boolean wasLapsed;
     private @Nullable ScheduledFuture<?> next;
     private boolean hasEnded;
 
-    /**
-     * @param renewals where a last renewal is asked for
-     * @param watch where the deadlines are looked at, apart from renewals that wait for an answer
-     */
-    LeaseWatch(Renewal renewal, ScheduledExecutorService renewals, ScheduledExecutorService watch) {
+    LeaseWatch(
+            Renewal renewal,
+            FencingListener listener,
+            ScheduledExecutorService timer,
+            ExecutorService workers,
+            BooleanSupplier isKeeperClosed) {
         this.renewal = renewal;
-        this.renewals = renewals;
-        this.watch = watch;
+        this.listener = listener;
+        this.timer = timer;
+        this.workers = workers;
+        this.isKeeperClosed = isKeeperClosed;
     }
 
-    void begin() {
-        lookAfter(renewal.deadline().remaining(), this::look);
+    /** The first renewal is due a third of the lease after the claim, however long the claim waited for its turn. */
+    synchronized void begin() {
+        tickAfter(renewal.deadline().remaining().toNanos()
+                - 2 * renewal.interval().toNanos());
     }
 
-    /** An execution that is over is not kept in memory until its lease would have run out. */
     synchronized void end() {
         hasEnded = true;
         if (next != null) {
@@ -40,31 +54,48 @@ final class LeaseWatch {
         }
     }
 
-    private void look() {
-        if (renewal.isAcknowledged()) {
+    private synchronized void tick() {
+        if (hasEnded) {
             return;
         }
-        if (!renewal.deadline().hasPassed()) {
-            begin();
-        } else if (renewals.isShutdown()) {
-            renewal.cancelIfLapsed();
-        } else {
-            if (!renewal.isAsking()) {
-                renewals.execute(renewal::renew);
+        long now = System.nanoTime();
+        Duration gap = Duration.ofNanos(now - lastTick);
+        lastTick = now;
+        boolean wasPaused = gap.compareTo(renewal.lease()) > 0;
+        if (wasPaused) {
+            workers.execute(() -> listener.paused(gap));
+        }
+        long remaining = renewal.trustedUntil().remaining().toNanos();
+        boolean isLapsed = remaining < 0;
+        long interval = renewal.interval().toNanos();
+        long delay = isLapsed ? interval : Math.min(interval, remaining);
+        // A lapsed lease gets one more interval, since it can be renewed unless another worker has taken the job.
+        if (isLapsed && ((wasLapsed && !wasPaused) || isKeeperClosed.getAsBoolean())) {
+            workers.execute(renewal::cancelIfLapsed);
+        } else if (renewal.isNeeded()) {
+            workers.execute(() -> renewUntil(new Deadline(now + delay)));
+        }
+        wasLapsed = isLapsed;
+        tickAfter(delay);
+    }
+
+    private void renewUntil(Deadline nextTick) {
+        while (!isKeeperClosed.getAsBoolean()) {
+            Renewal.Result result = renewal.renew();
+            if (result == Renewal.Result.SETTLED) {
+                return;
             }
-            lookAfter(renewal.lease().dividedBy(3), this::lookAgain);
+            long pause = renewal.interval().toNanos() / 4;
+            boolean isUrgent = result == Renewal.Result.ROW_LOCKED
+                    && renewal.deadline().remaining().toNanos() < pause;
+            LockSupport.parkNanos(isUrgent ? Math.min(pause, LOCKED_RETRY.toNanos()) : pause);
+            if (nextTick.hasPassed()) {
+                return;
+            }
         }
     }
 
-    /** The renewal has had its time. */
-    private void lookAgain() {
-        renewal.cancelIfLapsed();
-        begin();
-    }
-
-    private synchronized void lookAfter(Duration delay, Runnable look) {
-        if (!hasEnded && !watch.isShutdown()) {
-            next = watch.schedule(look, Math.max(0, delay.toNanos()), TimeUnit.NANOSECONDS);
-        }
+    private void tickAfter(long nanos) {
+        next = timer.schedule(this::tick, nanos, TimeUnit.NANOSECONDS);
     }
 }

@@ -25,7 +25,7 @@ final class LockThenClaim {
     private static final String LOCK_LAPSED = """
             SELECT {id}, {epoch}
               FROM {jobs}
-             WHERE {status} = {claimed} AND {lease} < {now}
+             WHERE {status} = {claimed} AND {lease} < {now} {filter}
              ORDER BY {lease}
              LIMIT {limit}
                FOR UPDATE SKIP LOCKED
@@ -34,7 +34,7 @@ final class LockThenClaim {
     private static final String LOCK_DUE = """
             SELECT {id}, {epoch}
               FROM {jobs}
-             WHERE {status} = {pending} AND {run_at} <= {now}
+             WHERE {status} = {pending} AND {run_at} <= {now} {filter}
              ORDER BY {run_at}
              LIMIT {limit}
                FOR UPDATE SKIP LOCKED
@@ -87,10 +87,12 @@ final class LockThenClaim {
                     sql(LOCK_ONE, 1),
                     dialect.bindable(request.job().get().value()));
         }
-        List<Locked> locked = new ArrayList<>(locked(connection, sql(LOCK_LAPSED, request.limit())));
+        Object[] filter =
+                request.filter().values().stream().map(dialect::bindable).toArray();
+        List<Locked> locked = new ArrayList<>(locked(connection, sql(LOCK_LAPSED, request.limit()), filter));
         int left = request.limit() - locked.size();
         if (left > 0) {
-            locked.addAll(locked(connection, sql(LOCK_DUE, left)));
+            locked.addAll(locked(connection, sql(LOCK_DUE, left), filter));
         }
         return locked;
     }
@@ -131,7 +133,7 @@ final class LockThenClaim {
     }
 
     private String sql(String statement, int limit) {
-        return jobs.sql(statement, limit).replace("{now}", dialect.scanTime()).replace("{later}", dialect.later());
+        return dialect.withClock(request.filter().applyTo(jobs.sql(statement, limit)));
     }
 
     private static List<Locked> locked(Connection connection, String sql, Object... parameters) throws SQLException {

@@ -24,16 +24,58 @@ final class MariaDb implements Dialect {
     private static final String CLAIM_ONE = """
             UPDATE {jobs}
                SET {status} = {claimed}, {worker} = ?, {epoch} = LAST_INSERT_ID({epoch} + 1),
-                   {lease} = CURRENT_TIMESTAMP(6) + INTERVAL ? MICROSECOND
+                   {lease} = {later}
              WHERE {id} = ?
-               AND ({status} = {pending} AND {run_at} <= CURRENT_TIMESTAMP(6)
-                    OR {status} = {claimed} AND {lease} < CURRENT_TIMESTAMP(6))
+               AND ({status} = {pending} AND {run_at} <= {now}
+                    OR {status} = {claimed} AND {lease} < {now})
             """;
 
     private static final String ACTIVE_TRANSACTION = "25001";
 
     /** InnoDB locks the gaps between rows at its default level, and workers that enqueue would wait for them. */
     private static final String READ_COMMITTED = "SET TRANSACTION ISOLATION LEVEL READ COMMITTED";
+
+    /** Each server takes the other's syntax for a comment. MySQL accepts its hint from 8.0.17. */
+    private static final String UTC_ON_MARIADB = "/*M! SET STATEMENT time_zone = '+00:00' FOR */ ";
+
+    private static final String UTC_ON_MYSQL = " /*+ SET_VAR(time_zone = '+00:00') */";
+
+    private static final String DATETIME_COLUMNS = """
+            SELECT 1
+              FROM information_schema.columns
+             WHERE table_schema = COALESCE(NULLIF(?, ''), DATABASE()) AND table_name = ?
+               AND column_name IN (?, ?) AND data_type = 'datetime'
+            """;
+
+    private final boolean usesUtc;
+
+    MariaDb(boolean usesUtc) {
+        this.usesUtc = usesUtc;
+    }
+
+    /** DATETIME columns hold the session's local time, so reading them as UTC would shift every stored lease. */
+    @Override
+    public Dialect forTable(Connection connection, JobTable jobs) throws SQLException {
+        int dot = jobs.name().indexOf('.');
+        String schema = jobs.name().substring(0, Math.max(0, dot));
+        String table = jobs.name().substring(dot + 1);
+        return new MariaDb(
+                !Jdbc.exists(connection, DATETIME_COLUMNS, schema, table, jobs.leaseColumn(), jobs.runAtColumn()));
+    }
+
+    /**
+     * TIMESTAMP values are added and compared as local time, which skips or repeats an hour at a clock change. A
+     * statement that reads the clock therefore runs in UTC. The session's time zone is not changed.
+     */
+    @Override
+    public String withClock(String statement) {
+        String sql = Dialect.super.withClock(statement);
+        if (!usesUtc || sql.equals(statement)) {
+            return sql;
+        }
+        int verbEnd = sql.indexOf(' ');
+        return UTC_ON_MARIADB + sql.substring(0, verbEnd) + UTC_ON_MYSQL + sql.substring(verbEnd);
+    }
 
     @Override
     public String now() {
@@ -67,7 +109,7 @@ final class MariaDb implements Dialect {
             return new LockThenClaim(this, jobs, request).run(connection);
         }
         JobId job = request.job().orElseThrow();
-        String sql = jobs.sql(CLAIM_ONE);
+        String sql = withClock(jobs.sql(CLAIM_ONE));
         try (PreparedStatement statement = connection.prepareStatement(sql, Statement.RETURN_GENERATED_KEYS)) {
             Jdbc.bind(statement, request.worker(), request.leaseMicros(), bindable(job.value()));
             if (statement.executeUpdate() == 0) {
@@ -162,7 +204,7 @@ final class MariaDb implements Dialect {
     @Override
     public Optional<String> forgetfulCommits() {
         return Optional.of("SELECT 'innodb_flush_log_at_trx_commit', @@innodb_flush_log_at_trx_commit"
-                + " FROM (SELECT 1) AS one WHERE @@innodb_flush_log_at_trx_commit = 0");
+                + " FROM (SELECT 1) AS one WHERE @@innodb_flush_log_at_trx_commit IN (0, 2)");
     }
 
     @Override

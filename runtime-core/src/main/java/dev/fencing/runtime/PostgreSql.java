@@ -53,14 +53,14 @@ final class PostgreSql implements Dialect {
             WITH {completion} lapsed AS MATERIALIZED (
                 SELECT {id} AS job
                   FROM {jobs}
-                 WHERE {status} = {claimed} AND {lease} < (SELECT clock_timestamp()) {if completed}
+                 WHERE {status} = {claimed} AND {lease} < (SELECT clock_timestamp()) {filter} {if completed}
                  ORDER BY {lease}
                  LIMIT {limit}
                    FOR UPDATE SKIP LOCKED
             ), due AS MATERIALIZED (
                 SELECT {id} AS job
                   FROM {jobs}
-                 WHERE {status} = {pending} AND {run_at} <= (SELECT clock_timestamp()) {if completed}
+                 WHERE {status} = {pending} AND {run_at} <= (SELECT clock_timestamp()) {filter} {if completed}
                  ORDER BY {run_at}
                  LIMIT {limit}
                    FOR UPDATE SKIP LOCKED
@@ -83,7 +83,7 @@ final class PostgreSql implements Dialect {
             WITH {completion} free AS MATERIALIZED (
                 SELECT {id} AS job
                   FROM {jobs}
-                 WHERE {status} = {pending} AND {run_at} BETWEEN ? AND (SELECT clock_timestamp()) {if completed}
+                 WHERE {status} = {pending} AND {run_at} BETWEEN ? AND (SELECT clock_timestamp()) {filter} {if completed}
                  ORDER BY {run_at}
                  LIMIT {limit}
                    FOR UPDATE SKIP LOCKED
@@ -140,6 +140,12 @@ final class PostgreSql implements Dialect {
         return "FOR SHARE";
     }
 
+    /** Unlike FOR UPDATE, this does not conflict with the lock that a foreign key takes. */
+    @Override
+    public String tryUpdateLock() {
+        return "FOR NO KEY UPDATE SKIP LOCKED";
+    }
+
     @Override
     public boolean claimsInOneStatement(JobTable jobs, ClaimRequest request) {
         return true;
@@ -190,8 +196,15 @@ final class PostgreSql implements Dialect {
                 .ifPresent(
                         done -> parameters.addAll(List.of(bindable(done.jobId().value()), done.epoch())));
         request.front().map(this::bindable).ifPresent(parameters::add);
+        List<Object> filter = request.filter().values().stream()
+                .map(value -> value instanceof String text ? new Jdbc.Untyped(text) : bindable(value))
+                .toList();
+        parameters.addAll(filter);
+        if (request.front().isEmpty()) {
+            parameters.addAll(filter); // once for lapsed jobs, once for due ones
+        }
         parameters.addAll(List.of(request.worker(), request.leaseMicros()));
-        String sql = jobs.sql(numbered(statement, nextEpoch, free), request.limit());
+        String sql = jobs.sql(numbered(request.filter().applyTo(statement), nextEpoch, free), request.limit());
         return Jdbc.claimed(connection, sql, parameters.toArray());
     }
 
@@ -279,7 +292,7 @@ final class PostgreSql implements Dialect {
     @Override
     public Optional<String> forgetfulCommits() {
         return Optional.of(
-                "SELECT name, setting FROM pg_settings WHERE name = 'synchronous_commit' AND setting = 'off'");
+                "SELECT name, setting FROM pg_settings WHERE name IN ('fsync', 'synchronous_commit') AND setting = 'off'");
     }
 
     /**

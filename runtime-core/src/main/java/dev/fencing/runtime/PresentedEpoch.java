@@ -27,9 +27,9 @@ public final class PresentedEpoch implements AutoCloseable {
     /** PostgreSQL runs nothing more in such a transaction, and its rollback undoes what was set in it. */
     private static final String FAILED_TRANSACTION = "25P02";
 
-    private final Withdrawal withdrawal;
+    private final Jdbc.Cleanup withdrawal;
 
-    private PresentedEpoch(Withdrawal withdrawal) {
+    private PresentedEpoch(Jdbc.Cleanup withdrawal) {
         this.withdrawal = withdrawal;
     }
 
@@ -70,7 +70,7 @@ public final class PresentedEpoch implements AutoCloseable {
     @Override
     public void close() throws SQLException {
         try {
-            withdrawal.run();
+            withdrawal.close();
         } catch (SQLException e) {
             if (!FAILED_TRANSACTION.equals(e.getSQLState())) {
                 throw e;
@@ -100,9 +100,5 @@ public final class PresentedEpoch implements AutoCloseable {
             Jdbc.bind(statement, value);
             statement.execute();
         }
-    }
-
-    private interface Withdrawal {
-        void run() throws SQLException;
     }
 }

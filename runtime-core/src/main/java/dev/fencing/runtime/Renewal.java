@@ -1,125 +1,101 @@
 package dev.fencing.runtime;
 
 import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps one lease alive, and knows until when it may be relied on.
+ * Renews one lease and knows until when the handler may rely on it. Attempts may overlap, so one that hangs does not
+ * prevent the next.
  *
- * <p>A renewal that fails for want of an answer is tried again until the deadline; one that is refused ends the
- * execution. Past the deadline nothing goes on before the database has said that the claim still stands.
+ * <p>A renewal does not wait for the lock of the job's row, which the handler's own transaction may hold for longer
+ * than the lease. Nobody can take over a locked job, so the handler continues and the renewal is tried again.
  */
 final class Renewal {
+
+    enum Result {
+        /** Renewed, refused or no longer needed. */
+        SETTLED,
+        ROW_LOCKED,
+        FAILED
+    }
 
     private final Arbiter arbiter;
     private final FencingToken token;
     private final Duration lease;
     private final Cancellation cancellation;
-    private final ReentrantLock asking = new ReentrantLock();
-    private volatile Deadline deadline;
-    private volatile boolean isStopped;
-    private volatile Word lastWord = Word.UNSAID;
+    private final RenewalConnections connections;
+    private final ExecutorService workers;
+    private final AtomicReference<Deadline> deadline;
+
+    /** The deadline, or later while the row is locked. */
+    private final AtomicReference<Deadline> trustedUntil;
+
     private volatile @Nullable Exception lastFailure;
 
-    Renewal(Arbiter arbiter, Claim claim, Cancellation cancellation) {
+    Renewal(
+            Arbiter arbiter,
+            Claim claim,
+            Cancellation cancellation,
+            RenewalConnections connections,
+            ExecutorService workers) {
         this.arbiter = arbiter;
         this.token = claim.token();
         this.lease = claim.lease();
         this.cancellation = cancellation;
-        this.deadline = claim.deadline();
+        this.connections = connections;
+        this.workers = workers;
+        this.deadline = new AtomicReference<>(claim.deadline());
+        this.trustedUntil = new AtomicReference<>(claim.deadline());
     }
 
     Deadline deadline() {
-        return deadline;
+        return Objects.requireNonNull(deadline.get());
+    }
+
+    Deadline trustedUntil() {
+        return Objects.requireNonNull(trustedUntil.get());
     }
 
     Duration lease() {
         return lease;
     }
 
-    /** Whether the job was ended or given back, for all that the handler knows. */
-    boolean isAcknowledged() {
-        return lastWord != Word.UNSAID;
+    /** The time between two renewals. */
+    Duration interval() {
+        return Duration.ofNanos(lease.toNanos() / 3);
     }
 
-    /** Called at intervals by the keeper. */
-    void renew() {
-        asking.lock();
-        try {
-            Optional<Acknowledgement> refusal = isStopped ? Optional.empty() : ask();
-            if (refusal.isPresent() && !isStopped) {
-                cancellation.cancel(FencedOutException.by(refusal.get()));
-            }
-        } finally {
-            asking.unlock();
-        }
-        cancelIfLapsed();
+    boolean isNeeded() {
+        return !token.state().isAcknowledged() && cancellation.reason().isEmpty();
     }
 
-    /** Called by the handler before it goes on. Waits for a renewal that is under way, as long as a lease at most. */
+    /** Makes one attempt in the background. */
+    Result renew() {
+        return isNeeded() ? attempt(false) : Result.SETTLED;
+    }
+
+    /** Called by the handler: after a lapse, it continues only once the database has confirmed the claim. */
     void verifyIfLapsed() {
-        if (!deadline.hasPassed()
-                || lastWord == Word.FINAL
+        if (!trustedUntil().hasPassed()
+                || token.state().phase() == ClaimState.Step.ENDED
                 || cancellation.reason().isPresent()) {
             return;
         }
-        if (lockWithinLease()) {
-            try {
-                if (deadline.hasPassed()) {
-                    ask().filter(this::endsExecution)
-                            .map(FencedOutException::by)
-                            .ifPresent(cancellation::cancel);
-                }
-            } finally {
-                asking.unlock();
-            }
-        }
+        attempt(true);
         cancelIfLapsed();
     }
 
-    /** Whether a renewal waits for its answer right now. */
-    boolean isAsking() {
-        return asking.isLocked();
-    }
-
-    /**
-     * No renewal begins after this, for it would be refused once the job is completed. Waits for one that is under way,
-     * as long as a lease at most.
-     */
-    void stop() {
-        isStopped = true;
-        if (lockWithinLease()) {
-            asking.unlock();
-        }
-    }
-
-    /** The arbiter has answered the execution's last word; what is left of the lease no longer matters. */
-    void acknowledged() {
-        lastWord = Word.FINAL;
-    }
-
-    /**
-     * The arbiter has answered in a transaction of the handler's. Nobody here sees how that ends: until then its lock
-     * keeps the claim, and if it is rolled back, the claim goes on.
-     */
-    void acknowledgedUntilCommit() {
-        if (lastWord == Word.UNSAID) {
-            lastWord = Word.UNTIL_COMMIT;
-        }
-    }
-
-    /** Once the last word is said, "no longer held" is what the handler wanted; a newer claim is not. */
-    private boolean endsExecution(Acknowledgement refusal) {
-        return lastWord == Word.UNSAID || refusal instanceof Acknowledgement.Superseded;
-    }
-
-    /** Ends the execution if its deadline has passed and no renewal has moved it. */
     void cancelIfLapsed() {
-        if (deadline.hasPassed() && lastWord == Word.UNSAID) {
+        if (trustedUntil().hasPassed() && !token.state().isAcknowledged()) {
             Exception failure = lastFailure;
             cancellation.cancel(
                     failure == null
@@ -128,43 +104,65 @@ final class Renewal {
         }
     }
 
-    private boolean lockWithinLease() {
+    private Result attempt(boolean isForHandler) {
+        long asked = System.nanoTime();
+        boolean wasLapsed = trustedUntil().hasPassed();
+        Optional<Acknowledgement> answer;
         try {
-            return asking.tryLock(lease.toNanos(), TimeUnit.NANOSECONDS);
+            answer = isForHandler ? sendFromWorker() : send();
+        } catch (SQLException | RuntimeException e) {
+            lastFailure = e;
+            // An attempt that began in time may have failed only because this process was paused.
+            if (wasLapsed) {
+                cancelIfLapsed();
+            }
+            return Result.FAILED;
+        }
+        lastFailure = null;
+        token.state().blockedRenewal(answer.isEmpty() ? Optional.of(lease) : Optional.empty());
+        if (answer.isEmpty()) {
+            trustedUntil.accumulateAndGet(Deadline.after(interval()), Deadline::orLater);
+            return Result.ROW_LOCKED;
+        }
+        if (answer.get().isAccepted()) {
+            deadline.accumulateAndGet(Deadline.of(asked, lease), Deadline::orLater);
+            trustedUntil.accumulateAndGet(deadline(), Deadline::orLater);
+            arbiter.listener().renewed(token);
+        } else if (endsExecution(answer.get(), isForHandler)) {
+            arbiter.listener().refused(answer.get());
+            cancellation.cancel(FencedOutException.by(answer.get()));
+        }
+        return Result.SETTLED;
+    }
+
+    /**
+     * After an acknowledgement a refusal is expected. A handler that is about to write still stops at a newer claim.
+     */
+    private boolean endsExecution(Acknowledgement refusal, boolean isForHandler) {
+        return token.state().phase() == ClaimState.Step.RUNNING
+                || (isForHandler && refusal instanceof Acknowledgement.Superseded);
+    }
+
+    private Optional<Acknowledgement> send() throws SQLException {
+        int seconds = NetworkTimeout.seconds(interval());
+        return connections.use(
+                lease,
+                seconds,
+                connection ->
+                        arbiter.statements().renewUnlessLocked(connection, token, Arbiter.micros(lease), seconds));
+    }
+
+    /** On the handler's thread, a framework's DataSource could return the handler's own connection. */
+    private Optional<Acknowledgement> sendFromWorker() throws SQLException {
+        try {
+            return workers.submit(this::send).get(lease.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof SQLException cause ? cause : new SQLException(e.getCause());
+        } catch (TimeoutException e) {
+            throw new SQLTimeoutException("no answer within the lease", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return false;
+            throw new SQLException("interrupted", e);
         }
-    }
-
-    /** Asks for a new deadline; gives the arbiter's answer if it refuses. */
-    private Optional<Acknowledgement> ask() {
-        if (cancellation.reason().isPresent()) {
-            return Optional.empty();
-        }
-        long asked = System.nanoTime();
-        try {
-            // The handler's own transaction may hold the row: then the claim stands, and there is no use in waiting.
-            Duration patience = lastWord == Word.UNSAID ? lease : Duration.ofSeconds(1);
-            Acknowledgement answer = arbiter.renew(token, lease, patience);
-            if (!answer.isAccepted()) {
-                return Optional.of(answer);
-            }
-            deadline = Deadline.of(asked, lease);
-            lastFailure = null;
-        } catch (SQLException | RuntimeException e) {
-            lastFailure = e; // no answer: asked again until the deadline, and then the reason in the exception
-        }
-        return Optional.empty();
-    }
-
-    /** What the execution has said about its job's end. */
-    private enum Word {
-        /** Nothing yet. */
-        UNSAID,
-        /** It was said in a transaction that may still be rolled back. */
-        UNTIL_COMMIT,
-        /** It stands. */
-        FINAL
     }
 }

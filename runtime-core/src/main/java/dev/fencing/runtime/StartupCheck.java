@@ -27,7 +27,7 @@ public final class StartupCheck {
      *
      * @param writes where the application's own connections come from
      * @param jobs the job table
-     * @param fenced the fenced tables; conditions play no part
+     * @param fenced the tables with an epoch column; conditions play no part
      * @return what was found; empty if all is well
      * @throws SQLException if the database cannot be asked, or does not allow a temporary table
      * @throws UnsupportedDatabaseException if it is none that is known here
@@ -35,21 +35,27 @@ public final class StartupCheck {
     @CheckReturnValue
     public static List<StartupFinding> run(DataSource writes, JobTable jobs, List<FencedRows> fenced)
             throws SQLException {
-        try (Connection connection = writes.getConnection()) {
-            connection.setAutoCommit(true);
-            Dialect dialect = Dialect.of(connection);
-            List<StartupFinding> findings = new ArrayList<>(jobs(connection, dialect, jobs));
-            Optional<String> counter = jobs.sharedCounter();
-            if (counter.isPresent()) {
-                findings.addAll(counter(connection, dialect, counter.get()));
-            }
-            for (FencedRows rows : fenced) {
-                findings.addAll(fenced(connection, dialect, rows));
-            }
-            findings.addAll(counting(connection, dialect));
-            findings.addAll(forgetfulCommits(connection, dialect));
-            return List.copyOf(findings);
+        List<StartupFinding> findings =
+                new ArrayList<>(Jdbc.inOwnStatement(writes, connection -> tables(connection, jobs, fenced)));
+        // One transaction, because a pooler may send the next one to a session without the temporary table.
+        findings.addAll(Jdbc.inOwnTransaction(writes, connection -> counting(connection, Dialect.of(connection))));
+        findings.addAll(
+                Jdbc.inOwnStatement(writes, connection -> forgetfulCommits(connection, Dialect.of(connection))));
+        return List.copyOf(findings);
+    }
+
+    private static List<StartupFinding> tables(Connection connection, JobTable jobs, List<FencedRows> fenced)
+            throws SQLException {
+        Dialect dialect = Dialect.of(connection);
+        List<StartupFinding> findings = new ArrayList<>(jobs(connection, dialect, jobs));
+        Optional<String> counter = jobs.sharedCounter();
+        if (counter.isPresent()) {
+            findings.addAll(counter(connection, dialect, counter.get()));
         }
+        for (FencedRows rows : fenced) {
+            findings.addAll(fenced(connection, dialect, rows));
+        }
+        return findings;
     }
 
     private static List<StartupFinding> jobs(Connection connection, Dialect dialect, JobTable jobs)
@@ -168,7 +174,8 @@ public final class StartupCheck {
     private static List<StartupFinding> counting(Connection connection, Dialect dialect) throws SQLException {
         List<StartupFinding> findings = new ArrayList<>();
         Jdbc.execute(connection, dialect.createTemporaryTable());
-        try {
+        Jdbc.Cleanup drop = () -> Jdbc.execute(connection, "DROP TABLE fencing_probe");
+        try (drop) {
             int[] inserted = batch(connection, "INSERT INTO fencing_probe (n, id) VALUES (?, ?)");
             int[] updated = batch(connection, "UPDATE fencing_probe SET n = ? WHERE id = ?");
             if (Jdbc.update(connection, "UPDATE fencing_probe SET n = 7 WHERE id = 1") == 0) {
@@ -178,8 +185,6 @@ public final class StartupCheck {
                     || Arrays.stream(updated).anyMatch(count -> count < 0)) {
                 findings.add(new StartupFinding.UnreportedBatchCounts());
             }
-        } finally {
-            Jdbc.execute(connection, "DROP TABLE fencing_probe");
         }
         return findings;
     }

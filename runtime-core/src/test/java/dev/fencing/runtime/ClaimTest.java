@@ -233,7 +233,7 @@ class ClaimTest {
         arbiter.renew(token, MINUTE).orThrow();
         service.lapse(7);
         assertThat(arbiter.rescue()).isEqualTo(1);
-        assertThat(EpochReset.of(arbiter).run(JobId.of(7))).isEqualTo(3);
+        assertThat(EpochReset.of(arbiter).run(JobId.of(7))).isEqualTo(1_000_000_002);
         arbiter.complete(service.claim(7).token()).orThrow();
 
         assertThat(service.text("SELECT status FROM jobs")).isEqualTo("done");

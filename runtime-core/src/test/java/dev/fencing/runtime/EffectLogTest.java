@@ -117,8 +117,8 @@ class EffectLogTest {
             assertThatThrownBy(() -> service.inTransaction(connection -> effects.record(connection, token, "mail-A")))
                     .isInstanceOf(IllegalStateException.class)
                     .hasMessageContaining("takes step 'mail-A' of job 7 for 'mail-a' of 7");
-            service.execute("ALTER TABLE fencing_effect MODIFY step VARCHAR(100)"
-                    + " CHARACTER SET utf8mb4 COLLATE utf8mb4_nopad_bin");
+            service.execute("ALTER TABLE fencing_effect MODIFY step VARCHAR(100)" + " CHARACTER SET utf8mb4 COLLATE "
+                    + database.exactCollation());
         }
         boolean second = service.inTransaction(connection -> effects.record(connection, token, "mail-A"));
         assertThat(second).isTrue();

@@ -28,13 +28,13 @@ class EpochResetTest {
 
         long epoch = EpochReset.of(service.arbiter()).rows(ROW_A).run(JobId.of(7));
 
-        assertThat(epoch).isEqualTo(41);
-        assertThat(service.number("SELECT lease_epoch FROM jobs")).isEqualTo(41);
+        assertThat(epoch).isEqualTo(1_000_000_040);
+        assertThat(service.number("SELECT lease_epoch FROM jobs")).isEqualTo(1_000_000_040);
         assertThat(service.numbers("SELECT writer_epoch FROM inventory ORDER BY sku"))
-                .containsExactly(41L, 0L);
-        assertThat(service.arbiter().complete(behind)).isEqualTo(new Acknowledgement.Superseded(behind, 41));
+                .containsExactly(1_000_000_040L, 0L);
+        assertThat(service.arbiter().complete(behind)).isEqualTo(new Acknowledgement.Superseded(behind, 1_000_000_040));
         FencingToken next = service.claim(7).token();
-        assertThat(next.epoch()).isEqualTo(42);
+        assertThat(next.epoch()).isEqualTo(1_000_000_041);
         assertThat(service.set(next, 2).isApplied()).isTrue();
     }
 
@@ -48,9 +48,9 @@ class EpochResetTest {
         service.execute("UPDATE jobs SET lease_epoch = 9");
 
         assertThat(EpochReset.of(service.arbiter()).rows(ROW_A).run(JobId.of(7)))
-                .isEqualTo(10);
+                .isEqualTo(1_000_000_009);
 
-        assertThat(service.number("SELECT writer_epoch FROM inventory")).isEqualTo(10);
+        assertThat(service.number("SELECT writer_epoch FROM inventory")).isEqualTo(1_000_000_009);
         assertThat(service.text("SELECT status FROM jobs")).isEqualTo("done");
     }
 
@@ -67,11 +67,11 @@ class EpochResetTest {
 
         long epoch = EpochReset.of(arbiter).rows(FencedRows.of("inventory")).runShared();
 
-        assertThat(epoch).isEqualTo(101);
-        assertThat(arbiter.complete(holder)).isEqualTo(new Acknowledgement.Superseded(holder, 101));
+        assertThat(epoch).isEqualTo(1_000_000_100);
+        assertThat(arbiter.complete(holder)).isEqualTo(new Acknowledgement.Superseded(holder, 1_000_000_100));
         assertThat(arbiter.claim(JobId.of(2), "w", MINUTE).orElseThrow().token().epoch())
-                .isEqualTo(102);
-        assertThat(EpochReset.of(arbiter).runShared()).isEqualTo(103);
+                .isEqualTo(1_000_000_101);
+        assertThat(EpochReset.of(arbiter).gap(1).runShared()).isEqualTo(1_000_000_102);
     }
 
     @ParameterizedTest
@@ -123,5 +123,27 @@ class EpochResetTest {
             reset.commit();
         }
         assertThat(service.number("SELECT nextval('job_epoch')")).isEqualTo(51);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void allJobsJumpPastEpochsThatTheDatabaseHasLost(TestDatabase database) throws Exception {
+        JobService service = JobService.on(database);
+        service.enqueue(1, 2);
+        service.stock("A", 10);
+        service.claimAndLapse(1);
+        service.claimAndLapse(1);
+        FencingToken forgotten = service.claim(1).token();
+        service.execute("UPDATE jobs SET lease_epoch = 0");
+
+        long epoch = EpochReset.of(service.arbiter())
+                .rows(FencedRows.of("inventory"))
+                .runAll();
+
+        assertThat(service.numbers("SELECT lease_epoch FROM jobs")).containsExactly(epoch, epoch);
+        assertThat(service.number("SELECT writer_epoch FROM inventory")).isZero();
+        service.set(service.claim(1).token(), 5).orThrow();
+        assertThat(service.set(forgotten, 99)).isInstanceOf(WriteOutcome.FencedOut.class);
+        assertThatThrownBy(() -> EpochReset.of(service.arbiter()).gap(0)).hasMessageContaining("at least 1");
     }
 }

@@ -223,7 +223,9 @@ class IsolationTest {
             case POSTGRESQL ->
                 "&options=-cdefault_transaction_isolation%3D"
                         + name.toLowerCase(Locale.ROOT).replace(" ", "%5C%20");
-            case MARIADB, MYSQL_DRIVER -> "&sessionVariables=tx_isolation='" + name.replace(' ', '-') + "'";
+            case MARIADB, MYSQL_DRIVER ->
+                "&sessionVariables=" + (database.isRealMySql() ? "transaction" : "tx") + "_isolation='"
+                        + name.replace(' ', '-') + "'";
             case H2 -> ";INIT=SET SESSION CHARACTERISTICS AS TRANSACTION ISOLATION LEVEL " + name;
         };
     }

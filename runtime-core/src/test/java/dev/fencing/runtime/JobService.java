@@ -1,5 +1,8 @@
 package dev.fencing.runtime;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -46,7 +49,11 @@ final class JobService {
     /** @param options what to add to the JDBC URL */
     static JobService on(TestDatabase database, String options) throws SQLException {
         String schema = TestDatabase.freshSchema();
-        JobService service = new JobService(database, schema, database.open(schema, options));
+        return on(database, schema, database.open(schema, options));
+    }
+
+    static JobService on(TestDatabase database, String schema, DataSource dataSource) throws SQLException {
+        JobService service = new JobService(database, schema, dataSource);
         service.execute(service.ddl("""
                 CREATE TABLE jobs (
                     id BIGINT PRIMARY KEY,
@@ -57,6 +64,26 @@ final class JobService {
                     worker VARCHAR(100) NULL)"""));
         service.execute("CREATE TABLE inventory (sku VARCHAR(40) PRIMARY KEY, quantity INT NOT NULL,"
                 + " writer_epoch BIGINT DEFAULT 0 NOT NULL, writer_seq BIGINT DEFAULT 0 NOT NULL)");
+        return service;
+    }
+
+    /** The runtime's tables as the jar's DDL creates them, and the inventory. */
+    static JobService withShippedTables(TestDatabase database) throws SQLException, IOException {
+        JobService service = on(database);
+        service.execute("DROP TABLE jobs");
+        String name = switch (database) {
+            case POSTGRESQL -> "postgresql";
+            case MARIADB, MYSQL_DRIVER -> database.isRealMySql() ? "mysql" : "mariadb";
+            case H2 -> "h2";
+        };
+        try (InputStream script = Arbiter.class.getResourceAsStream("schema/" + name + ".sql");
+                Connection connection = service.dataSource.getConnection()) {
+            for (String statement : new String(script.readAllBytes(), StandardCharsets.UTF_8)
+                    .strip()
+                    .split(";\\R", -1)) {
+                Jdbc.execute(connection, statement);
+            }
+        }
         return service;
     }
 

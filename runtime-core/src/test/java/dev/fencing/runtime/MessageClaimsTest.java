@@ -51,8 +51,8 @@ class MessageClaimsTest {
     void keysThatDifferInALetterOrASpaceAreTwoMessages(TestDatabase database) throws Exception {
         JobService service = service(database);
         if (database.isMariaDb()) {
-            service.execute("ALTER TABLE message_claims MODIFY id VARCHAR(100)"
-                    + " CHARACTER SET utf8mb4 COLLATE utf8mb4_nopad_bin");
+            service.execute("ALTER TABLE message_claims MODIFY id VARCHAR(100)" + " CHARACTER SET utf8mb4 COLLATE "
+                    + database.exactCollation());
         }
         MessageClaims claims = MessageClaims.of(Arbiter.of(service.dataSource, JobTable.of("message_claims")));
 

@@ -112,7 +112,7 @@ final class ProtocolModel {
         List<Job> moved = isShared
                 ? jobs.stream().filter(each -> each.status.equals("claimed")).toList()
                 : List.of(job);
-        long newest = Math.max(newestDrawn(job), job.row.epoch) + 1;
+        long newest = Math.max(newestDrawn(job), job.row.epoch) + 1_000_000_000;
         counter = newest;
         if (job.row.isThere) {
             job.row.epoch = newest;

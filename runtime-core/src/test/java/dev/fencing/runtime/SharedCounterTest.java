@@ -87,10 +87,10 @@ class SharedCounterTest {
         assertThatThrownBy(() -> arbiter.claimDue(2, "w", MINUTE)).hasMessageContaining("fallen behind");
         assertThat(service.numbers("SELECT lease_epoch FROM jobs")).containsExactly(100L, 100L);
 
-        assertThat(EpochReset.of(arbiter).runShared()).isEqualTo(101);
+        assertThat(EpochReset.of(arbiter).runShared()).isEqualTo(1_000_000_100);
         assertThat(arbiter.claimDue(2, "w", MINUTE)).hasSize(2);
         assertThat(service.numbers("SELECT lease_epoch FROM jobs ORDER BY lease_epoch"))
-                .containsExactly(102L, 103L);
+                .containsExactly(1_000_000_101L, 1_000_000_102L);
     }
 
     @ParameterizedTest

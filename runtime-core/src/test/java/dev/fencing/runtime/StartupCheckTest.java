@@ -2,29 +2,52 @@ package dev.fencing.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import java.sql.SQLException;
 import java.util.List;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What breaks fencing without a word is found at start-up. */
+@Isolated("changes global server settings")
 class StartupCheckTest {
 
     private static final JobTable JOBS = JobTable.of("jobs");
     private static final List<FencedRows> FENCED = List.of(FencedRows.of("inventory"));
 
+    private static EmbeddedPostgres durablePostgres;
+
+    /** The servers of the other tests do not flush commits, which is a finding. */
+    @BeforeAll
+    static void makeCommitsDurable() throws Exception {
+        durablePostgres = EmbeddedPostgres.builder()
+                .setServerConfig("fsync", "on")
+                .setServerConfig("synchronous_commit", "on")
+                .start();
+        flushLogAtCommit(1);
+    }
+
+    @AfterAll
+    static void restoreServers() throws Exception {
+        durablePostgres.close();
+        flushLogAtCommit(2);
+    }
+
     @ParameterizedTest
     @EnumSource
     void nothingIsFoundWhereAllIsWell(TestDatabase database) throws Exception {
-        assertThat(StartupCheck.run(JobService.on(database).dataSource, JOBS, FENCED))
-                .isEmpty();
+        assertThat(StartupCheck.run(durable(database).dataSource, JOBS, FENCED)).isEmpty();
     }
 
     @ParameterizedTest
     @EnumSource
     void anEpochThatMayBeNullIsFound(TestDatabase database) throws Exception {
-        JobService service = JobService.on(database);
+        JobService service = durable(database);
         service.execute("CREATE TABLE report_line (id INT PRIMARY KEY, writer_epoch BIGINT)");
         List<FencedRows> fenced =
                 List.of(FencedRows.of("report_line"), FencedRows.of("inventory").epochColumn("era"));
@@ -38,15 +61,15 @@ class StartupCheckTest {
     @ParameterizedTest
     @EnumSource(names = {"MARIADB", "MYSQL_DRIVER"})
     void aDriverThatCountsChangedRowsIsFound(TestDatabase database) throws Exception {
-        DataSource dataSource = JobService.on(database, "&useAffectedRows=true").dataSource;
+        DataSource dataSource = durable(database, "&useAffectedRows=true").dataSource;
         assertThat(StartupCheck.run(dataSource, JOBS, FENCED)).containsExactly(new StartupFinding.ChangedRowsCounted());
     }
 
     @Test
     void aDriverThatRewritesBatchesIsFound() throws Exception {
-        DataSource postgres = JobService.on(TestDatabase.POSTGRESQL, "&reWriteBatchedInserts=true").dataSource;
-        DataSource mariadb = JobService.on(TestDatabase.MARIADB, "&useBulkStmts=true").dataSource;
-        DataSource mysql = JobService.on(TestDatabase.MYSQL_DRIVER, "&rewriteBatchedStatements=true").dataSource;
+        DataSource postgres = durable(TestDatabase.POSTGRESQL, "&reWriteBatchedInserts=true").dataSource;
+        DataSource mariadb = durable(TestDatabase.MARIADB, "&useBulkStmts=true").dataSource;
+        DataSource mysql = durable(TestDatabase.MYSQL_DRIVER, "&rewriteBatchedStatements=true").dataSource;
         StartupFinding unreported = new StartupFinding.UnreportedBatchCounts();
         assertThat(StartupCheck.run(postgres, JOBS, FENCED)).containsExactly(unreported);
         assertThat(StartupCheck.run(mariadb, JOBS, FENCED)).containsExactly(unreported);
@@ -55,7 +78,7 @@ class StartupCheckTest {
 
     @Test
     void aTriggerOrRuleThatSwallowsWritesIsFound() throws Exception {
-        JobService service = JobService.on(TestDatabase.POSTGRESQL);
+        JobService service = durable(TestDatabase.POSTGRESQL);
         service.execute("CREATE FUNCTION drop_it() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NULL; END'");
         service.execute("CREATE FUNCTION keep_it() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NEW; END'");
         service.execute("CREATE TRIGGER dropping BEFORE UPDATE ON inventory FOR EACH ROW EXECUTE FUNCTION drop_it()");
@@ -70,23 +93,33 @@ class StartupCheckTest {
 
     @Test
     void commitsThatACrashTakesBackAreFound() throws Exception {
-        DataSource postgres = JobService.on(TestDatabase.POSTGRESQL, "&options=-csynchronous_commit%3Doff").dataSource;
+        DataSource postgres = durable(TestDatabase.POSTGRESQL, "&options=-csynchronous_commit%3Doff").dataSource;
         assertThat(StartupCheck.run(postgres, JOBS, FENCED))
                 .containsExactly(new StartupFinding.ForgetfulCommits("synchronous_commit", "off"));
 
-        JobService mariadb = JobService.on(TestDatabase.MARIADB);
-        mariadb.execute("SET GLOBAL innodb_flush_log_at_trx_commit = 0");
+        assertThat(StartupCheck.run(JobService.on(TestDatabase.POSTGRESQL).dataSource, JOBS, FENCED))
+                .containsExactly(new StartupFinding.ForgetfulCommits("fsync", "off"));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"MARIADB", "MYSQL_DRIVER"})
+    void aLogThatIsNotFlushedAtCommitIsFound(TestDatabase database) throws Exception {
+        DataSource dataSource = durable(database).dataSource;
         try {
-            assertThat(StartupCheck.run(mariadb.dataSource, JOBS, FENCED))
-                    .containsExactly(new StartupFinding.ForgetfulCommits("innodb_flush_log_at_trx_commit", "0"));
+            for (int value : new int[] {0, 2}) {
+                flushLogAtCommit(value);
+                assertThat(StartupCheck.run(dataSource, JOBS, FENCED))
+                        .containsExactly(new StartupFinding.ForgetfulCommits(
+                                "innodb_flush_log_at_trx_commit", Integer.toString(value)));
+            }
         } finally {
-            mariadb.execute("SET GLOBAL innodb_flush_log_at_trx_commit = 2");
+            flushLogAtCommit(1);
         }
     }
 
     @Test
     void aTriggerThatPutsTheOldRowBackIsFound() throws Exception {
-        JobService service = JobService.on(TestDatabase.POSTGRESQL);
+        JobService service = durable(TestDatabase.POSTGRESQL);
         service.execute("CREATE FUNCTION keep_old() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN OLD; END'");
         service.execute("CREATE TRIGGER undo BEFORE UPDATE ON inventory FOR EACH ROW EXECUTE FUNCTION keep_old()");
         service.execute("CREATE TRIGGER log BEFORE DELETE ON inventory FOR EACH ROW EXECUTE FUNCTION keep_old()");
@@ -99,26 +132,26 @@ class StartupCheckTest {
         String table = "CREATE TABLE message_claims (id VARCHAR(200) %s PRIMARY KEY, status VARCHAR(16) NOT NULL,"
                 + " run_at {timestamp} NOT NULL, lease_epoch BIGINT DEFAULT 0 NOT NULL,"
                 + " lease_expires_at {timestamp} NULL, worker VARCHAR(100) NULL)";
-        JobService folding = JobService.on(TestDatabase.MARIADB);
+        JobService folding = durable(TestDatabase.MARIADB);
         folding.execute(folding.ddl(table.formatted("COLLATE utf8mb4_general_ci")));
         assertThat(StartupCheck.run(folding.dataSource, JobTable.of("message_claims"), FENCED))
                 .containsExactly(new StartupFinding.MergingKeys("message_claims", "id", "utf8mb4_general_ci"));
         assertThat(StartupCheck.run(folding.dataSource, JobTable.of(folding.schema + ".message_claims"), FENCED))
                 .hasSize(1);
 
-        JobService exact = JobService.on(TestDatabase.MARIADB);
+        JobService exact = durable(TestDatabase.MARIADB);
         exact.execute(exact.ddl(table.formatted("COLLATE utf8mb4_nopad_bin")));
         assertThat(StartupCheck.run(exact.dataSource, JobTable.of("message_claims"), FENCED))
                 .isEmpty();
 
-        JobService postgres = JobService.on(TestDatabase.POSTGRESQL);
+        JobService postgres = durable(TestDatabase.POSTGRESQL);
         postgres.execute(
                 "CREATE COLLATION folding (provider = icu, locale = 'und-u-ks-level2', deterministic = false)");
         postgres.execute(postgres.ddl(table.formatted("COLLATE folding")));
         assertThat(StartupCheck.run(postgres.dataSource, JobTable.of("message_claims"), FENCED))
                 .containsExactly(new StartupFinding.MergingKeys("message_claims", "id", "folding"));
 
-        JobService h2 = JobService.on(TestDatabase.H2);
+        JobService h2 = durable(TestDatabase.H2);
         h2.execute(h2.ddl(table.formatted("").replace("VARCHAR(200)", "VARCHAR_IGNORECASE(200)")));
         assertThat(StartupCheck.run(h2.dataSource, JobTable.of("message_claims"), FENCED))
                 .containsExactly(new StartupFinding.MergingKeys("message_claims", "id", "VARCHAR_IGNORECASE"));
@@ -127,7 +160,7 @@ class StartupCheckTest {
     @ParameterizedTest
     @EnumSource
     void aTableThatIsMissingIsFoundOnce(TestDatabase database) throws Exception {
-        JobService service = JobService.on(database);
+        JobService service = durable(database);
         service.execute("DROP TABLE jobs");
         service.execute("DROP TABLE inventory");
 
@@ -140,7 +173,7 @@ class StartupCheckTest {
     @ParameterizedTest
     @EnumSource
     void aSharedCounterThatIsMissingIsFound(TestDatabase database) throws Exception {
-        JobService service = JobService.on(database);
+        JobService service = durable(database);
         JobTable jobs = JobTable.newBuilder("jobs").sharedCounter("job_epoch").build();
         assertThat(StartupCheck.run(service.dataSource, jobs, FENCED))
                 .singleElement()
@@ -153,7 +186,7 @@ class StartupCheckTest {
 
     @Test
     void aSequenceThatHandsOutEpochsOutOfOrderIsFound() throws Exception {
-        JobService service = JobService.on(TestDatabase.POSTGRESQL);
+        JobService service = durable(TestDatabase.POSTGRESQL);
         JobTable jobs = service.sharedCounter();
         service.execute("ALTER SEQUENCE job_epoch CACHE 20");
         assertThat(StartupCheck.run(service.dataSource, jobs, FENCED))
@@ -161,5 +194,22 @@ class StartupCheckTest {
         service.execute("ALTER SEQUENCE job_epoch CACHE 1 CYCLE");
         assertThat(StartupCheck.run(service.dataSource, jobs, FENCED))
                 .containsExactly(new StartupFinding.UnorderedCounter("job_epoch", "CYCLE"));
+    }
+
+    private static JobService durable(TestDatabase database) throws SQLException {
+        return durable(database, "");
+    }
+
+    private static JobService durable(TestDatabase database, String options) throws SQLException {
+        String schema = TestDatabase.freshSchema();
+        return database == TestDatabase.POSTGRESQL
+                ? JobService.on(database, schema, TestDatabase.openPostgres(durablePostgres, schema, options))
+                : JobService.on(database, options);
+    }
+
+    private static void flushLogAtCommit(int value) throws SQLException {
+        for (TestDatabase database : List.of(TestDatabase.MARIADB, TestDatabase.MYSQL_DRIVER)) {
+            JobService.on(database).execute("SET GLOBAL innodb_flush_log_at_trx_commit = " + value);
+        }
     }
 }

@@ -26,12 +26,7 @@ enum TestDatabase {
     POSTGRESQL {
         @Override
         DataSource open(String schema, String options) throws SQLException {
-            int port = Postgres.SERVER.getPort();
-            String url = "jdbc:postgresql://localhost:" + port + "/postgres?user=postgres";
-            run(url, "CREATE SCHEMA IF NOT EXISTS " + schema);
-            PGSimpleDataSource dataSource = new PGSimpleDataSource();
-            dataSource.setUrl(url + "&currentSchema=" + schema + options);
-            return dataSource;
+            return openPostgres(Postgres.SERVER, schema, options);
         }
     },
     MARIADB {
@@ -41,13 +36,17 @@ enum TestDatabase {
                     + "?user=root&sslMode=disable" + options);
         }
     },
-    /** MariaDB's server through MySQL's driver, which calls it MySQL. */
+    /** MySQL's driver: on MySQL in the profile {@code servers}, otherwise on MariaDB. */
     MYSQL_DRIVER {
         @Override
         DataSource open(String schema, String options) throws SQLException {
             MysqlConnectionPoolDataSource dataSource = new MysqlConnectionPoolDataSource();
-            dataSource.setUrl("jdbc:mysql://localhost:" + create(schema) + "/" + schema + "?user=root&sslMode=DISABLED"
-                    + options);
+            int port =
+                    isRealMySql() ? MySql.PORT : Maria.SERVER.getConfiguration().getPort();
+            String server = "jdbc:mysql://127.0.0.1:" + port + "/";
+            String login = "?user=root&sslMode=DISABLED";
+            run(server + login, "CREATE DATABASE IF NOT EXISTS " + schema);
+            dataSource.setUrl(server + schema + login + options);
             return dataSource;
         }
     },
@@ -81,8 +80,25 @@ enum TestDatabase {
         return "s" + SCHEMAS.incrementAndGet();
     }
 
+    boolean isRealMySql() {
+        return this == MYSQL_DRIVER && Boolean.getBoolean("fencing.test.mysql");
+    }
+
+    /** The MariaDB or MySQL collation under which all different strings are unequal. */
+    String exactCollation() {
+        return isRealMySql() ? "utf8mb4_0900_bin" : "utf8mb4_nopad_bin";
+    }
+
     boolean isMariaDb() {
         return this == MARIADB || this == MYSQL_DRIVER;
+    }
+
+    static DataSource openPostgres(EmbeddedPostgres server, String schema, String options) throws SQLException {
+        String url = "jdbc:postgresql://localhost:" + server.getPort() + "/postgres?user=postgres";
+        run(url, "CREATE SCHEMA IF NOT EXISTS " + schema);
+        PGSimpleDataSource dataSource = new PGSimpleDataSource();
+        dataSource.setUrl(url + "&currentSchema=" + schema + options);
+        return dataSource;
     }
 
     private static int create(String schema) throws SQLException {
@@ -128,6 +144,10 @@ enum TestDatabase {
                 configuration.setDataDir(folder.resolve("data").toString());
                 configuration.addArg("--user=root");
                 configuration.addArg("--innodb-flush-log-at-trx-commit=2");
+                configuration.addArg("--bind-address=127.0.0.1");
+                // Tests create hundreds of tables. Without a file for each, that needs fewer disk flushes.
+                configuration.addArg("--innodb-file-per-table=0");
+                configuration.addArg("--debug-no-sync");
                 configuration.addArg("--max-connections=300");
                 DB server = DB.newEmbeddedDB(configuration.build());
                 server.start();

@@ -1,0 +1,66 @@
+package dev.fencing.runtime;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import javax.sql.DataSource;
+
+/** Sends acknowledgements, records them in the {@link ClaimState} and reports refusals to the listener. */
+record Acknowledger(DataSource dataSource, JobStatements statements, FencingListener listener) {
+
+    private static final String SERIALIZATION_FAILURE = "40001";
+
+    Acknowledgement send(String statement, FencingToken token, Object... values) throws SQLException {
+        return send(token, connection -> statements.acknowledge(connection, statement, token, values));
+    }
+
+    Acknowledgement send(FencingToken token, Jdbc.Work<Acknowledgement> work) throws SQLException {
+        token.state().sending();
+        Acknowledgement answer;
+        try {
+            answer = Jdbc.inOwnStatement(dataSource, work);
+        } catch (SQLException e) {
+            if (!SERIALIZATION_FAILURE.equals(e.getSQLState())) {
+                throw e;
+            }
+            // Above READ COMMITTED, the statement can collide with the claim's own renewal.
+            answer = Jdbc.inOwnStatement(dataSource, work);
+        }
+        return answered(answer, ClaimState.Step.ENDED);
+    }
+
+    /** Joins the caller's transaction. */
+    Acknowledgement send(Connection connection, String statement, FencingToken token, Object... values)
+            throws SQLException {
+        boolean isFinal = statement.equals(JobStatements.COMPLETE) || statement.equals(JobStatements.FAIL);
+        ClaimState.Phase next =
+                connection.getAutoCommit() ? ClaimState.Step.ENDED : new ClaimState.Uncommitted(connection, isFinal);
+        token.state().sending();
+        try {
+            return answered(statements.acknowledge(connection, statement, token, values), next);
+        } catch (SQLException e) {
+            throw RetryableFailure.of(e);
+        }
+    }
+
+    List<Acknowledgement> completeAll(List<FencingToken> tokens) throws SQLException {
+        tokens.forEach(token -> token.state().sending());
+        List<Acknowledgement> answers = Jdbc.inOwnTransaction(
+                dataSource, connection -> statements.acknowledgeAll(connection, JobStatements.COMPLETE, tokens));
+        return answers.stream()
+                .map(answer -> answered(answer, ClaimState.Step.ENDED))
+                .toList();
+    }
+
+    Acknowledgement report(Acknowledgement answer) {
+        if (!answer.isAccepted()) {
+            listener.refused(answer);
+        }
+        return answer;
+    }
+
+    private Acknowledgement answered(Acknowledgement answer, ClaimState.Phase ifAccepted) {
+        answer.token().state().answered(answer, ifAccepted);
+        return report(answer);
+    }
+}

@@ -1,0 +1,86 @@
+package dev.fencing.runtime;
+
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Reads values that a worker will write back. One statement locks the rows and returns their values with their epochs;
+ * a row that a newer claim has written fences the reader out.
+ *
+ * <pre>{@code
+ * private static final FencedRead QUANTITY = FencedRead.locking("quantity", ITEM);
+ *
+ * int quantity = QUANTITY.bind(execution).set("sku", sku).one(connection, row -> row.getInt(1)).orElseThrow();
+ * }</pre>
+ *
+ * <p>A fenced write alone does not prevent a lost update: until the current holder has written a row, the row still
+ * accepts older epochs. Immutable; meant for a constant.
+ */
+@CheckReturnValue
+public final class FencedRead {
+
+    private final FencedRows rows;
+    private final NamedSql query;
+    private final Optional<NamedSql> stamp;
+    private final Set<String> parameters;
+
+    private FencedRead(String columns, FencedRows rows, Optional<NamedSql> stamp) {
+        rows.requireCondition();
+        if (columns.isBlank()) {
+            throw new IllegalArgumentException("Name the columns to read from " + rows.table() + ".");
+        }
+        this.rows = rows;
+        this.query = rows.lockingRead(columns);
+        this.stamp = stamp;
+        this.parameters = query.names().stream()
+                .filter(name -> !name.equals(FencedStatement.EPOCH) && !name.equals(FencedStatement.JOB))
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /**
+     * Returns a read whose write follows in the same transaction. The lock keeps all other writers out until then.
+     *
+     * @param columns an SQL select list, such as {@code "quantity, reserved"}; never user input
+     */
+    public static FencedRead locking(String columns, FencedRows rows) {
+        return new FencedRead(columns, rows, Optional.empty());
+    }
+
+    /**
+     * Returns a read whose write follows in a later transaction. A second statement stores the claim's epoch in the
+     * rows, and must be committed. Older claims are refused from then on, and a write by a newer claim fences this one
+     * out. A sequence column is set to 0, so number the writes from 1.
+     *
+     * @param columns an SQL select list; never user input
+     * @throws IllegalArgumentException if the rows are strict and have no sequence column
+     */
+    public static FencedRead stamping(String columns, FencedRows rows) {
+        if (!rows.isReentrant() && rows.sequenceColumn().isEmpty()) {
+            throw new IllegalArgumentException(
+                    "A stamp would use up the one write that " + rows.table()
+                            + " allows per claim. Make the rows reentrant, give them a sequence column, or use FencedRead.locking.");
+        }
+        return new FencedRead(columns, rows, Optional.of(rows.stamp()));
+    }
+
+    /** Binds the read to a claim. */
+    public BoundRead bind(FencingToken token) {
+        return bind(token, Gate.OPEN);
+    }
+
+    /** Binds the read to an execution, which is cancelled if the read is fenced out. */
+    public BoundRead bind(Execution execution) {
+        return bind(execution.token(), execution.gate());
+    }
+
+    private BoundRead bind(FencingToken token, Gate gate) {
+        rows.requireOrderOf(token);
+        return new BoundRead(rows, query, stamp, new Bindings(query, parameters, token), gate);
+    }
+
+    @Override
+    public String toString() {
+        return query.text();
+    }
+}

@@ -1,0 +1,34 @@
+package dev.fencing.runtime;
+
+import java.sql.SQLException;
+import java.time.Duration;
+import javax.sql.DataSource;
+
+/** Where a keeper gets the connections for its renewals. */
+sealed interface RenewalConnections permits RenewalConnections.Dedicated, ReservedConnection {
+
+    /**
+     * Runs the work on a connection in auto-commit mode.
+     *
+     * @param patience after how long a connection is no longer of use
+     * @param seconds the network timeout
+     */
+    <T> T use(Duration patience, int seconds, Jdbc.Work<T> work) throws SQLException;
+
+    /** Called before each handler starts. Waits no longer than the given time. */
+    default void prepare(Duration patience) {}
+
+    /** Called after each handler. */
+    default void finished() {}
+
+    /** Called periodically. Returns what no running handler needs. */
+    default void releaseIfIdle() {}
+
+    /** A pool that handlers do not exhaust. */
+    record Dedicated(DataSource dataSource) implements RenewalConnections {
+        @Override
+        public <T> T use(Duration patience, int seconds, Jdbc.Work<T> work) throws SQLException {
+            return Jdbc.inOwnStatement(dataSource, connection -> NetworkTimeout.within(connection, seconds, work));
+        }
+    }
+}

@@ -1,0 +1,226 @@
+package dev.fencing.runtime;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Renewal connections from a pool that handlers use too. One connection is reserved while handlers run, so that they
+ * cannot starve their own renewals. A renewal that finds it busy also asks the pool and takes whichever comes first.
+ */
+final class ReservedConnection implements RenewalConnections {
+
+    private static final Logger LOGGER = System.getLogger(LeaseKeeper.class.getName());
+    private static final long MAX_RESERVATION_NANOS = Duration.ofSeconds(2).toNanos();
+
+    /** A healthy renewal frees the reserved connection within this time. */
+    private static final Duration HANDOVER = Duration.ofMillis(20);
+
+    private final DataSource pool;
+    private final ExecutorService workers;
+
+    // All guarded by this, which is never held during I/O.
+    private final Deque<OwnConnection> idle = new ArrayDeque<>();
+    private int inUse;
+    private int waiting;
+    private int handlers;
+    private boolean isWanted;
+    private Future<?> reservation = CompletableFuture.completedFuture(true);
+    private Deadline nextReservation = Deadline.after(Duration.ofNanos(-1));
+    private Duration backoff = Duration.ofSeconds(5);
+
+    private volatile boolean isPoolLargeEnough;
+
+    ReservedConnection(DataSource pool, ExecutorService workers) {
+        this.pool = pool;
+        this.workers = workers;
+    }
+
+    @Override
+    public void prepare(Duration patience) {
+        long nanos = Math.min(patience.toNanos(), MAX_RESERVATION_NANOS);
+        Future<?> pending;
+        synchronized (this) {
+            handlers++;
+            isWanted = true;
+            if (isPoolLargeEnough && idle.size() + inUse > 0) {
+                return;
+            }
+            if (reservation.isDone() && nextReservation.hasPassed()) {
+                reservation = workers.submit(() -> reserve(nanos));
+            }
+            pending = reservation;
+        }
+        succeedsWithin(pending, nanos);
+    }
+
+    @Override
+    public synchronized void finished() {
+        handlers--;
+    }
+
+    @Override
+    public void releaseIfIdle() {
+        synchronized (this) {
+            isWanted = handlers > 0;
+        }
+        closeSurplus();
+    }
+
+    @Override
+    public <T> T use(Duration patience, int seconds, Jdbc.Work<T> work) throws SQLException {
+        OwnConnection own = take(Deadline.after(patience));
+        boolean isHealthy = false;
+        try {
+            T result = NetworkTimeout.within(own.connection(), seconds, work);
+            isHealthy = true;
+            return result;
+        } finally {
+            if (isHealthy) {
+                offer(own);
+            } else {
+                close(own);
+            }
+            synchronized (this) {
+                inUse--;
+            }
+        }
+    }
+
+    private boolean reserve(long nanos) throws SQLException {
+        OwnConnection own = OwnConnection.withAutoCommit(pool);
+        try {
+            if (!isPoolLargeEnough) {
+                measurePool(nanos);
+            }
+        } finally {
+            offer(own);
+        }
+        return isPoolLargeEnough;
+    }
+
+    /**
+     * JDBC does not expose a pool's size. Two more connections must be available, one for a handler's transaction and
+     * one for the arbiter, or the reservation itself would block the handler.
+     */
+    private void measurePool(long nanos) {
+        Future<?> probe = workers.submit(() -> {
+            Connection first = pool.getConnection();
+            try (first) {
+                pool.getConnection().close();
+            }
+            return true;
+        });
+        isPoolLargeEnough = succeedsWithin(probe, nanos);
+        if (!isPoolLargeEnough) {
+            probe.cancel(true);
+            synchronized (this) {
+                nextReservation = Deadline.after(backoff);
+                backoff = backoff.multipliedBy(2);
+            }
+            LOGGER.log(
+                    Level.WARNING,
+                    "The pool has no connection to spare for lease renewals. Enlarge it, or pass a"
+                            + " separate pool to LeaseKeeper.of(arbiter, renewals).");
+        }
+    }
+
+    private synchronized OwnConnection take(Deadline deadline) throws SQLException {
+        Deadline askPool = Deadline.after(inUse > 0 ? HANDOVER : Duration.ZERO);
+        AtomicReference<@Nullable SQLException> failure = new AtomicReference<>();
+        Future<?> borrowing = null;
+        waiting++;
+        try {
+            while (idle.isEmpty()) {
+                SQLException failed = failure.get();
+                if (failed != null) {
+                    throw failed;
+                }
+                if (deadline.hasPassed()) {
+                    throw new SQLTimeoutException("no connection became available");
+                }
+                // Again if another renewal took the connection that was borrowed for this one.
+                if (askPool.hasPassed() && (borrowing == null || borrowing.isDone())) {
+                    borrowing = workers.submit(() -> borrow(failure));
+                } else {
+                    wait(HANDOVER.toMillis());
+                }
+            }
+            inUse++;
+            return idle.remove();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new SQLException("interrupted", e);
+        } finally {
+            waiting--;
+            if (borrowing != null) {
+                borrowing.cancel(true); // or threads would pile up in front of an exhausted pool
+            }
+        }
+    }
+
+    private void borrow(AtomicReference<@Nullable SQLException> failure) {
+        try {
+            offer(OwnConnection.withAutoCommit(pool));
+        } catch (SQLException e) {
+            failure.set(e);
+        } catch (RuntimeException e) {
+            failure.set(new SQLException(e.getMessage(), e));
+        }
+    }
+
+    private void offer(OwnConnection own) {
+        synchronized (this) {
+            idle.add(own);
+            notifyAll();
+        }
+        closeSurplus();
+    }
+
+    private void closeSurplus() {
+        List<OwnConnection> surplus = new ArrayList<>();
+        synchronized (this) {
+            int needed = Math.max(waiting, isWanted && isPoolLargeEnough ? 1 : 0);
+            while (idle.size() > needed) {
+                surplus.add(idle.remove());
+            }
+        }
+        surplus.forEach(ReservedConnection::close);
+    }
+
+    private static void close(OwnConnection own) {
+        try {
+            own.close();
+        } catch (SQLException e) {
+            LOGGER.log(Level.DEBUG, "A renewal connection could not be closed.", e);
+        }
+    }
+
+    private static boolean succeedsWithin(Future<?> task, long nanos) {
+        try {
+            task.get(nanos, TimeUnit.NANOSECONDS);
+            return true;
+        } catch (ExecutionException | TimeoutException e) {
+            LOGGER.log(Level.DEBUG, "No connection was reserved for renewals.", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return false;
+    }
+}
