@@ -18,7 +18,7 @@
     <properties>
         <!-- What takes long, or needs more than the build's own dependencies, has a profile of its own. -->
         <test.groups/>
-        <test.excludedGroups>long,audits,chaos,bench,gradle,pg-parser</test.excludedGroups>
+        <test.excludedGroups>long,servers,audits,chaos,bench,gradle,pg-parser</test.excludedGroups>
         <javac.fencing>-XepOpt:Fencing:Tables=inventory:writer_epoch -XepOpt:Fencing:ClaimTables=jobs:lease_epoch:status:claimed:lease_expires_at</javac.fencing>
     </properties>
 
