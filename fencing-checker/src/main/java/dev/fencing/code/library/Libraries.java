@@ -25,6 +25,7 @@ public record Libraries(List<Library> all, Map<String, List<Library>> byType) {
             SpringData.LIBRARY,
             Panache.LIBRARY,
             Jbpm.LIBRARY,
+            Liquibase.LIBRARY,
             Vertx.LIBRARY,
             MyBatis.LIBRARY,
             MyBatisPlus.LIBRARY,
