@@ -15,7 +15,16 @@ public final class HelpPage {
 
     /** The pages that are about no rule. */
     public static final List<String> GUIDES = List.of(
-            "annotations", "chaos", "claims", "guards", "javac", "maven", "runtime", "shared-counter", "writes");
+            "annotations",
+            "chaos",
+            "claims",
+            "gradle",
+            "guards",
+            "javac",
+            "maven",
+            "runtime",
+            "shared-counter",
+            "writes");
 
     private static final String RULES = "rules/README";
 
