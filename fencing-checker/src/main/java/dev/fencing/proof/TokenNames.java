@@ -125,7 +125,7 @@ record TokenNames(Surroundings surroundings, ProofRules rules, String epoch) {
             String key = rules.placeholdersAreOneToken() ? "?" : name;
             return Optional.of(new TokenRef(key, List.of(token)));
         }
-        if (value.text().text().charAt(token.start()) == '@') {
+        if (value.text().chars().charAt(token.start()) == '@') {
             String variable = value.nameOf(token);
             return isToken(variable)
                     ? Optional.of(new TokenRef("variable " + variable, List.of(token)))

@@ -1,5 +1,6 @@
 package dev.fencing.rule;
 
+import dev.fencing.sql.Chars;
 import dev.fencing.table.TableName;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
@@ -36,7 +37,7 @@ record AllowanceComment(int start, int end, boolean wholeFile, Allowance allowan
      * All comments of the text that are allowances, or mean to be: in order, also those that stand in the body of a
      * routine.
      */
-    static List<AllowanceComment> in(String text) {
+    static List<AllowanceComment> in(Chars text) {
         List<AllowanceComment> found = new ArrayList<>();
         Matcher head = HEAD.matcher(text);
         int from = 0;
@@ -102,7 +103,7 @@ record AllowanceComment(int start, int end, boolean wholeFile, Allowance allowan
     /**
      * Where the comment's marks begin, if nothing but them stands in front of {@code at} in the comment; otherwise -1.
      */
-    private static int mark(String text, int at) {
+    private static int mark(Chars text, int at) {
         int i = at;
         while (i > 0 && (text.charAt(i - 1) == ' ' || text.charAt(i - 1) == '\t')) {
             i--;
@@ -124,7 +125,7 @@ record AllowanceComment(int start, int end, boolean wholeFile, Allowance allowan
         return i - dash >= 2 ? dash : -1;
     }
 
-    private static int lineEnd(String text, int from) {
+    private static int lineEnd(Chars text, int from) {
         for (int i = from; i < text.length(); i++) {
             if (text.charAt(i) == '\n' || text.charAt(i) == '\r') {
                 return i;

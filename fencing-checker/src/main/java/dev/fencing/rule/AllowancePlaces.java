@@ -1,23 +1,27 @@
 package dev.fencing.rule;
 
 import dev.fencing.rule.Unit.Step;
+import dev.fencing.sql.Chars;
 import dev.fencing.sql.Statement;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
 import dev.fencing.write.Write;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
 
 /** Says for which statements an allowance stands: by where its comment is, and by nothing else. */
 final class AllowancePlaces {
 
     private final Unit unit;
-    private final Map<Step, List<Write>> writes = new HashMap<>();
+
+    /** The statement last parsed, and its writes by position. Comments are looked up in order. */
+    private @Nullable Step parsed;
+
+    private List<Write> writes = List.of();
 
     AllowancePlaces(Unit unit) {
         this.unit = unit;
@@ -28,17 +32,17 @@ final class AllowancePlaces {
      *
      * @param from where that begins in the source
      * @param to where it ends, exclusive
-     * @param step the statement, if it must be that one and not only begin between the two
+     * @param step the index of the statement, if it must be that one and not only begin between the two
      * @param fault why the place is wrong
      * @param last whether no statement follows
      */
-    record Place(int from, int to, Optional<Step> step, Optional<String> fault, boolean last) {
+    record Place(int from, int to, Optional<Integer> step, Optional<String> fault, boolean last) {
 
-        static Place of(Step step) {
+        static Place of(int step) {
             return new Place(0, Integer.MAX_VALUE, Optional.of(step), Optional.empty(), false);
         }
 
-        static Place behind(Step step, boolean last) {
+        static Place behind(int step, boolean last) {
             return new Place(
                     0,
                     Integer.MAX_VALUE,
@@ -50,7 +54,7 @@ final class AllowancePlaces {
 
     /** What the comment is for; empty if it is no comment but text in a string. */
     Optional<Place> of(AllowanceComment comment) {
-        List<Step> steps = unit.steps();
+        List<Statement> steps = unit.statements();
         int before = lastBeginningBefore(comment.start());
         if (comment.wholeFile()) {
             Place file = new Place(
@@ -61,37 +65,34 @@ final class AllowancePlaces {
                     false);
             return Optional.of(file);
         }
-        if (before >= 0
-                && comment.start() < steps.get(before).statement().tokens().end()) {
-            return inside(comment, steps.get(before));
+        if (before >= 0 && comment.start() < steps.get(before).tokens().end()) {
+            return inside(comment, before);
         }
         boolean follows = before + 1 < steps.size();
         if (before >= 0) {
-            int end = steps.get(before).statement().tokens().end();
+            int end = steps.get(before).tokens().end();
             boolean sameLine = !hasLineBreak(end, comment.start());
             boolean nextOnLine = follows
                     && !hasLineBreak(
-                            comment.end(),
-                            steps.get(before + 1).statement().tokens().start());
+                            comment.end(), steps.get(before + 1).tokens().start());
             if (!follows || (sameLine && !nextOnLine)) {
-                return Optional.of(Place.behind(steps.get(before), !follows && !sameLine));
+                return Optional.of(Place.behind(before, !follows && !sameLine));
             }
         }
-        return Optional.of(
-                follows ? Place.of(steps.get(before + 1)) : new Place(0, 0, Optional.empty(), Optional.empty(), true));
+        return Optional.of(follows ? Place.of(before + 1) : new Place(0, 0, Optional.empty(), Optional.empty(), true));
     }
 
     /** A comment between the tokens of a statement: it is for the next statement of a body, or in the wrong place. */
-    private Optional<Place> inside(AllowanceComment comment, Step step) {
-        Statement statement = step.statement();
-        Tokens tokens = statement.tokens();
+    private Optional<Place> inside(AllowanceComment comment, int step) {
+        Step statement = parse(step);
+        Tokens tokens = statement.statement().tokens();
         int next = firstAt(tokens.list(), Token::end, comment.start() + 1);
         Token token = tokens.get(next);
         int from = token.start() <= comment.start() ? behindComments(comment.end()) : token.start();
         int begin = unit.text().sourceOffset(from);
-        int semicolon = unit.text().text().indexOf(';', from);
+        int semicolon = unit.text().chars().indexOf(';', from);
         int end = unit.text().sourceOffset(semicolon < 0 ? unit.text().length() : semicolon);
-        List<Write> writes = inOrder(step);
+
         int first = firstAt(writes, w -> Unit.start(w.at()), begin);
         if (first < writes.size()) {
             int start = Unit.start(writes.get(first).at());
@@ -104,11 +105,11 @@ final class AllowancePlaces {
             }
         }
         boolean data = token.kind() == TokenKind.STRING && token.start() <= comment.start();
-        return data && step.defines().isEmpty() ? Optional.empty() : Optional.of(Place.behind(step, false));
+        return data && statement.defines().isEmpty() ? Optional.empty() : Optional.of(Place.behind(step, false));
     }
 
     private int behindComments(int from) {
-        String text = unit.text().text();
+        Chars text = unit.text().chars();
         int i = from;
         while (i < text.length()) {
             if (Character.isWhitespace(text.charAt(i))) {
@@ -126,20 +127,24 @@ final class AllowancePlaces {
         return i;
     }
 
-    private List<Write> inOrder(Step step) {
-        return writes.computeIfAbsent(
-                step,
-                s -> s.writes().stream()
-                        .sorted(Comparator.comparingInt(w -> Unit.start(w.at())))
-                        .toList());
+    private Step parse(int index) {
+        Step step = parsed;
+        if (step == null || step.index() != index) {
+            step = unit.step(index);
+            parsed = step;
+            writes = step.writes().stream()
+                    .sorted(Comparator.comparingInt(w -> Unit.start(w.at())))
+                    .toList();
+        }
+        return step;
     }
 
     private int lastBeginningBefore(int offset) {
-        return firstAt(unit.steps(), s -> s.statement().tokens().start(), offset + 1) - 1;
+        return firstAt(unit.statements(), s -> s.tokens().start(), offset + 1) - 1;
     }
 
     private boolean hasLineBreak(int from, int to) {
-        String text = unit.text().text();
+        Chars text = unit.text().chars();
         for (int i = from; i < to; i++) {
             if (text.charAt(i) == '\n' || text.charAt(i) == '\r') {
                 return true;

@@ -1,11 +1,13 @@
 package dev.fencing.rule;
 
-import dev.fencing.rule.Unit.Step;
+import dev.fencing.sql.StatementDigest;
 import dev.fencing.table.TableName;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,24 +29,28 @@ final class Allowances {
     private final Guards guards;
     private final LocalDate today;
     private final AllowancePlaces places;
+    private final Digests digests;
 
     Allowances(Unit unit, Guards guards, LocalDate today) {
         this.unit = unit;
         this.guards = guards;
         this.today = today;
+        this.digests = new Digests(unit.source().dialect());
         this.places = new AllowancePlaces(unit);
     }
 
     /** What remains of the drafts of the unit, which stand in order: findings, and the map of all writes. */
     CheckResult applyTo(List<Draft> drafts) {
-        return result(drafts, AllowanceComment.in(unit.text().text()));
+        return result(drafts, AllowanceComment.in(unit.text().chars()));
     }
 
     private CheckResult result(List<Draft> drafts, List<AllowanceComment> comments) {
         List<Finding> findings = new ArrayList<>();
-        Map<Step, List<Draft>> byStep = new HashMap<>();
-        drafts.forEach(
-                d -> byStep.computeIfAbsent(d.step(), s -> new ArrayList<>(1)).add(d));
+        List<Draft> byStep = comments.isEmpty()
+                ? List.of()
+                : drafts.stream()
+                        .sorted(Comparator.comparingInt(Draft::statement))
+                        .toList();
         Map<Draft, String> allowed = new HashMap<>();
         Set<Draft> silenced = new HashSet<>();
         Set<Integer> read = new HashSet<>();
@@ -55,16 +61,25 @@ final class Allowances {
             if (first && place.isPresent()) {
                 List<Draft> near = place.get()
                         .step()
-                        .map(s -> byStep.getOrDefault(s, List.of()))
+                        .map(s -> byStep.subList(
+                                AllowancePlaces.firstAt(byStep, Draft::statement, s),
+                                AllowancePlaces.firstAt(byStep, Draft::statement, s + 1)))
                         .orElse(drafts);
                 judge(comment, place.get(), between(near, place.get()), allowed, silenced, findings);
             }
         }
         List<WriteSite> sites = new ArrayList<>();
+        IdentityHashMap<Fault, Integer> summaries = new IdentityHashMap<>();
         for (Draft draft : drafts) {
             boolean wrong = draft.isWrong() && !allowed.containsKey(draft);
             if (wrong && !silenced.contains(draft)) {
-                findings.add(finding(draft));
+                Fault fault = draft.fault().orElseThrow();
+                Integer summary = Drafts.isSummary(fault) ? summaries.putIfAbsent(fault, findings.size()) : null;
+                if (summary == null) {
+                    findings.add(finding(draft));
+                } else {
+                    findings.set(summary, findings.get(summary).alsoCovering(finding(draft)));
+                }
             }
             sites.addAll(sites(draft, wrong, allowed.getOrDefault(draft, "")));
         }
@@ -170,6 +185,7 @@ final class Allowances {
                 draft.table().map(TableName::toString),
                 fault.message(),
                 fault.remedy(),
-                fault.edits());
+                fault.edits(),
+                draft.extents().stream().map(digests::of).reduce(StatementDigest::and));
     }
 }

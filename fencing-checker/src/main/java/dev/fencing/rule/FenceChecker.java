@@ -84,7 +84,7 @@ public final class FenceChecker {
      */
     public CheckResult history(List<Migration> migrations) {
         List<Unit> units = HistoryReader.read(migrations, names());
-        Protection protection = Protection.since(guards, units, known);
+        Protection protection = Protection.since(guards, migrations, units, known);
         WriteJudge judge = new WriteJudge(guards, protection, new Place.Migration(), TokenBindings.unknown());
         HistoryCheck check = new HistoryCheck(guards, protection, judge, known);
         List<CheckResult> results = new ArrayList<>();
@@ -101,11 +101,27 @@ public final class FenceChecker {
         return Variants.all(results);
     }
 
+    /** Returns, for each migration of a history, the declared tables that can be protected when it runs. */
+    public List<Set<TableName>> protectedTables(List<Migration> migrations) {
+        Protection protection = Protection.since(guards, migrations, HistoryReader.read(migrations, names()), known);
+        List<Set<TableName>> tables = new ArrayList<>();
+        for (int i = 0; i < migrations.size(); i++) {
+            Set<TableName> names = new HashSet<>();
+            for (Guard guard : guards.all()) {
+                if (protection.holdsIn(guard, i)) {
+                    names.add(guard.name());
+                }
+            }
+            tables.add(names);
+        }
+        return tables;
+    }
+
     /** The schema that a sequence of migrations leaves, for {@link #knowing}. */
     public Schema schemaAfter(List<Migration> migrations) {
         SchemaFold fold = SchemaFold.from(known);
         for (Unit unit : HistoryReader.read(migrations, names())) {
-            for (Unit.Step step : unit.steps()) {
+            for (Unit.Step step : unit.schemaSteps()) {
                 for (SchemaChange change : step.changes()) {
                     fold.apply(change);
                 }
@@ -143,7 +159,7 @@ public final class FenceChecker {
     }
 
     private CheckResult always(SqlSource source, Place place, Bindings bindings, boolean comments) {
-        if (!relevance.mayMatter(source.text().text())) {
+        if (!relevance.mayMatter(source.text().chars())) {
             return CheckResult.empty();
         }
         Unit unit = Unit.of(source, 0);
@@ -153,7 +169,7 @@ public final class FenceChecker {
 
     /** @param protectedThen which declared tables are protected where the text runs */
     private CheckResult undoing(SqlSource source, Predicate<Guard> protectedThen) {
-        if (!relevance.mayMatter(source.text().text())) {
+        if (!relevance.mayMatter(source.text().chars())) {
             return CheckResult.empty();
         }
         Unit unit = Unit.of(source, 0);
@@ -175,6 +191,7 @@ public final class FenceChecker {
         for (String name : known.names()) {
             TableName table = TableName.of(name);
             boolean leads = !now.written(table, known).isEmpty()
+                    || known.exceedsLimit(table)
                     || known.referringTo(table).stream()
                             .anyMatch(t -> !now.declared(t, known).isEmpty());
             if (leads) {
@@ -187,8 +204,8 @@ public final class FenceChecker {
     private CheckResult allowed(List<Unit> units, List<Draft> drafts, boolean comments) {
         Map<Unit, List<Draft>> byUnit = new LinkedHashMap<>();
         units.forEach(unit -> byUnit.put(unit, new ArrayList<>()));
-        drafts.forEach(draft -> byUnit.computeIfAbsent(draft.step().unit(), u -> new ArrayList<>())
-                .add(draft));
+        drafts.forEach(draft ->
+                byUnit.computeIfAbsent(draft.unit(), u -> new ArrayList<>()).add(draft));
         List<SqlSource> texts = new ArrayList<>();
         List<CheckResult> results = new ArrayList<>();
         byUnit.forEach((unit, own) -> {

@@ -1,5 +1,6 @@
 package dev.fencing.rule;
 
+import dev.fencing.sql.StatementDigest;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -16,6 +17,7 @@ import java.util.regex.Pattern;
  * @param remedy the text that would fix it: the statement as it should be, or what to write instead
  * @param edits the changes of the file that make the statement the one that {@code remedy} shows; empty if it shows
  *     none, or if the statement does not stand in the file letter for letter
+ * @param statement identifies the SQL that the finding is about, for baselines; {@link #equals} ignores it
  */
 public record Finding(
         Rule rule,
@@ -25,10 +27,24 @@ public record Finding(
         Optional<String> table,
         String message,
         Optional<String> remedy,
-        List<Edit> edits) {
+        List<Edit> edits,
+        Optional<StatementDigest> statement) {
 
     public Finding {
         edits = List.copyOf(edits);
+    }
+
+    /** A finding that is not about a SQL statement. */
+    public Finding(
+            Rule rule,
+            String path,
+            int start,
+            int end,
+            Optional<String> table,
+            String message,
+            Optional<String> remedy,
+            List<Edit> edits) {
+        this(rule, path, start, end, table, message, remedy, edits, Optional.empty());
     }
 
     /** A finding whose remedy is advice. */
@@ -45,12 +61,12 @@ public record Finding(
 
     /** The same, reported elsewhere in the same file. */
     public Finding at(int newStart, int newEnd) {
-        return new Finding(rule, path, newStart, newEnd, table, message, remedy, edits);
+        return new Finding(rule, path, newStart, newEnd, table, message, remedy, edits, statement);
     }
 
     /** The same by another rule. */
     public Finding as(Rule other) {
-        return new Finding(other, path, start, end, table, message, remedy, edits);
+        return new Finding(other, path, start, end, table, message, remedy, edits, statement);
     }
 
     /**
@@ -66,7 +82,8 @@ public record Finding(
                 Optional.of(declared),
                 message.replace(" " + named + " ", " " + declared + " "),
                 remedy.map(text -> text.replace("FencedWrite(\"" + named + "\")", "FencedWrite(\"" + declared + "\")")),
-                edits);
+                edits,
+                statement);
     }
 
     /** The same with another word in the place of one, wherever it speaks: for a column that is an attribute. */
@@ -86,11 +103,39 @@ public record Finding(
                                 edit.start(),
                                 edit.end(),
                                 whole.matcher(edit.text()).replaceAll(with)))
-                        .toList());
+                        .toList(),
+                statement);
     }
 
     /** The same in other words, with advice for a remedy. */
     public Finding saying(String newMessage, String advice) {
-        return new Finding(rule, path, start, end, table, newMessage, Optional.of(advice));
+        return new Finding(rule, path, start, end, table, newMessage, Optional.of(advice), List.of(), statement);
+    }
+
+    /** Returns the same finding about another statement. */
+    public Finding about(StatementDigest other) {
+        return new Finding(rule, path, start, end, table, message, remedy, edits, Optional.of(other));
+    }
+
+    /** Returns this finding as the representative of another, so that a change to either statement is noticed. */
+    public Finding alsoCovering(Finding other) {
+        return other.statement
+                .map(theirs -> about(statement.map(own -> own.and(theirs)).orElse(theirs)))
+                .orElse(this);
+    }
+
+    /** Findings that read the same are duplicates, even if they come from different variants of a statement. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Finding finding && reported().equals(finding.reported());
+    }
+
+    @Override
+    public int hashCode() {
+        return reported().hashCode();
+    }
+
+    private List<Object> reported() {
+        return List.of(rule, path, start, end, table, message, remedy, edits);
     }
 }

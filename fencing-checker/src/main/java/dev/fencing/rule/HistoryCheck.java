@@ -17,7 +17,6 @@ import dev.fencing.write.Write;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -36,6 +35,8 @@ final class HistoryCheck {
     private final WriteJudge judge;
     private final SchemaJudge schemaJudge;
     private final SchemaFold fold;
+    private final LimitCheck limits;
+    private final Drafts ofWrites = new Drafts();
     private final List<Draft> drafts = new ArrayList<>();
     private final List<Living> living = new ArrayList<>();
     /** Functions that some trigger has called. */
@@ -52,6 +53,7 @@ final class HistoryCheck {
         this.protection = protection;
         this.judge = judge;
         this.schemaJudge = new SchemaJudge(guards, protection);
+        this.limits = new LimitCheck(guards, protection);
         this.fold = SchemaFold.from(known);
     }
 
@@ -83,16 +85,17 @@ final class HistoryCheck {
                 endMigration();
                 migration = unit.migration();
             }
-            unit.steps().forEach(this::step);
+            unit.forEachStep(this::step);
         }
         endMigration();
         for (Living one : living) {
             if (one.called || one.definitions.stream().anyMatch(d -> lives(d, one.step))) {
                 noteCounters(one.step);
-                writes(one.step, protection::holdsInTheEnd);
+                writes(one.step, write -> !runsAtOnce(one.step, write), protection::holdsInTheEnd);
                 endMigration();
             }
         }
+        drafts.addAll(0, ofWrites.all());
         List<Draft> ofSchema = schemaJudge.end(fold.schema());
         if (judge.judgesSchema()) {
             drafts.addAll(ofSchema);
@@ -114,6 +117,7 @@ final class HistoryCheck {
         List<Definition> defines =
                 step.defines().stream().map(SchemaChange.Define::definition).toList();
         if (!defines.isEmpty()) {
+            writes(step, write -> runsAtOnce(step, write), g -> protection.holds(g, step));
             defines.forEach(d -> d.calls().map(TableName::name).ifPresent(triggered::add));
             if (!step.writes().isEmpty()) {
                 Living one = new Living(step, defines);
@@ -124,29 +128,43 @@ final class HistoryCheck {
             return;
         }
         noteCalls(step);
-        writes(step, g -> protection.holds(g, step));
+        writes(step, write -> true, g -> protection.holds(g, step));
         noteCounters(step);
     }
 
-    private void writes(Step step, Predicate<Guard> counts) {
-        // Text that is run may be one of several, which begin with the same words: they are one write.
-        Map<String, Draft> run = new LinkedHashMap<>();
-        for (Write write : step.writes()) {
-            for (Judged judged : judge.judge(step, write, fold.schema(), counts)) {
-                Draft draft = judged.draft();
+    /** A block that defines a routine runs its own writes, whatever becomes of the routine. */
+    private static boolean runsAtOnce(Step step, Write write) {
+        Tokens tokens = step.statement().tokens();
+        return write.surroundings().kind() == Surroundings.Kind.SCRIPT
+                && !tokens.is(0, "CREATE")
+                && !tokens.is(0, "ALTER");
+    }
+
+    private void writes(Step step, Predicate<Write> selected, Predicate<Guard> counts) {
+        List<Write> writes = step.writes().stream().filter(selected).toList();
+        if (writes.isEmpty()) {
+            return;
+        }
+        ofWrites.begin(step);
+        for (Write write : writes) {
+            if (write instanceof Write.Unread unread) {
+                limits.check(step, unread, fold.schema(), counts, judge.judgesSchema())
+                        .forEach(draft -> ofWrites.add(draft, true));
+                continue;
+            }
+            List<Judged> results = judge.judge(step, write, fold.schema(), counts);
+            if (results.isEmpty()) {
+                limits.checkTarget(step, write, fold.schema(), counts).ifPresent(draft -> ofWrites.add(draft, true));
+            }
+            for (Judged judged : results) {
                 if (judged.reset().isPresent()) {
-                    resets.add(new Reset(draft, judged.reset().get()));
-                } else if (write.surroundings().boundElsewhere()) {
-                    run.merge(
-                            draft.start() + " " + draft.tables() + draft.kind(),
-                            draft,
-                            (one, other) -> one.isWrong() ? one : other);
+                    resets.add(new Reset(judged.draft(), judged.reset().get()));
                 } else {
-                    drafts.add(draft);
+                    // Alternatives of dynamic SQL that begin with the same words are one write.
+                    ofWrites.add(judged.draft(), write.surroundings().boundElsewhere());
                 }
             }
         }
-        drafts.addAll(run.values());
     }
 
     private void endMigration() {
@@ -161,8 +179,7 @@ final class HistoryCheck {
                     ? Optional.empty()
                     : Optional.of(
                             Words.reset(reset.guard().name(), reset.guard().epochColumn(), other));
-            drafts.add(new Draft(
-                    draft.step(), draft.start(), draft.end(), draft.reach(), draft.tables(), draft.kind(), fault));
+            drafts.add(draft.with(draft.kind(), fault));
         }
         resets.clear();
         counterSet = false;

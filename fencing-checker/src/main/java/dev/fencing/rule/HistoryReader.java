@@ -63,10 +63,10 @@ final class HistoryReader {
             for (int j = 0; j < texts.size(); j++) {
                 SqlSource source = migrations.get(i).texts().get(j);
                 if (texts.get(j).isEmpty()
-                        && (everything || relevance.mayMatter(source.text().text()))) {
+                        && (everything || relevance.mayMatter(source.text().chars()))) {
                     Unit unit = Unit.of(source, i);
                     texts.set(j, Optional.of(unit));
-                    unit.steps().forEach(this::learn);
+                    unit.schemaSteps().forEach(this::learn);
                 }
             }
         }

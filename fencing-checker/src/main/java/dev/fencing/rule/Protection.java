@@ -41,6 +41,7 @@ final class Protection {
     /** By their numbers, the tables as the last statement leaves them. */
     private final Map<Integer, Table> last = new HashMap<>();
 
+    private final List<Migration.Timing> timings = new ArrayList<>();
     private final Map<Guard, Integer> givenIn = new HashMap<>();
     private final Map<Guard, Made> created = new LinkedHashMap<>();
 
@@ -67,7 +68,7 @@ final class Protection {
     static Protection undoing(Guards guards, Unit undo, Schema known, Predicate<Guard> atFirst) {
         Protection protection = new Protection(guards, Optional.of(atFirst));
         protection.learnNames(List.of(undo), known);
-        for (Unit.Step step : undo.steps()) {
+        for (Unit.Step step : undo.schemaSteps()) {
             for (SchemaChange change : step.changes()) {
                 if (change instanceof SchemaChange.DropColumn drop) {
                     guards.named(drop.table()).stream()
@@ -79,17 +80,36 @@ final class Protection {
         return protection;
     }
 
-    static Protection since(Guards guards, List<Unit> units, Schema known) {
+    static Protection since(Guards guards, List<Migration> migrations, List<Unit> units, Schema known) {
         Protection protection = new Protection(guards, Optional.empty());
         protection.learnNames(units, known);
         protection.learnGivers(units, known);
+        migrations.forEach(migration -> protection.timings.add(migration.timing()));
         return protection;
     }
 
     /** Whether a write in that statement counts. */
     boolean holds(Guard guard, Unit.Step step) {
-        return holdsAfter(guard, step.unit().migration() - 1)
+        return holdsIn(guard, step.unit().migration())
                 && step.index() <= takenBy.getOrDefault(guard, Integer.MAX_VALUE);
+    }
+
+    /** Whether a migration can run while a table is protected. */
+    boolean holdsIn(Guard guard, int migration) {
+        if (holdsAfter(guard, migration - 1)) {
+            return true;
+        }
+        return switch (timings.isEmpty() ? Migration.Timing.IN_ORDER : timings.get(migration)) {
+            case IN_ORDER -> false;
+            case REPEATED -> true;
+            case OUT_OF_ORDER -> {
+                // The epoch column cannot be added before its table has been created.
+                Made creation = created.get(guard);
+                yield !holdsAfter(guard, migration)
+                        && (creation == null
+                                || migration != creation.step().unit().migration());
+            }
+        };
     }
 
     /** Whether a write counts that runs behind that migration and before the next one. */
@@ -188,7 +208,7 @@ final class Protection {
 
     private void learnNames(List<Unit> units, Schema known) {
         SchemaFold fold = SchemaFold.from(known);
-        units.forEach(u -> u.steps().forEach(s -> s.changes().forEach(fold::apply)));
+        units.forEach(u -> u.schemaSteps().forEach(s -> s.changes().forEach(fold::apply)));
         for (Table table : fold.everyTable()) {
             last.put(table.id(), table);
             for (TableName name : table.names()) {
@@ -210,7 +230,7 @@ final class Protection {
                 settle(waiting, fold.schema(), migration);
                 migration = unit.migration();
             }
-            for (Unit.Step step : unit.steps()) {
+            for (Unit.Step step : unit.schemaSteps()) {
                 for (SchemaChange change : step.changes()) {
                     waiting.removeAll(alreadyGiven(change, fold.schema()));
                     fold.apply(change);

@@ -1,5 +1,6 @@
 package dev.fencing.rule;
 
+import dev.fencing.sql.Chars;
 import dev.fencing.sql.SqlText;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -7,6 +8,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Says quickly of most texts that nothing in them can concern a declared table: they name none, run no other text, and
@@ -16,8 +19,8 @@ import java.util.Set;
  */
 final class Relevance {
 
-    /** Words that run text which cannot be seen, or that stand in an allowance. */
-    private static final List<String> ALWAYS = List.of(
+    /** Words that run text which cannot be seen. */
+    static final List<String> EXECUTING = List.of(
             "exec",
             "execute",
             "prepare",
@@ -31,10 +34,10 @@ final class Relevance {
             "dbms_job",
             "dbms_scheduler",
             "dbms_parallel_execute",
-            "gexec",
-            "fencing",
-            "fence",
-            "fenced");
+            "gexec");
+
+    /** Words that begin an allowance. */
+    private static final List<String> ALLOWING = List.of("fencing", "fence", "fenced");
 
     /** Words that a table's name follows. What follows them without being a name is only known at run time. */
     private static final List<String> BEFORE_TABLE = List.of(
@@ -60,7 +63,7 @@ final class Relevance {
     /** @param names names of tables without their schemas, in lower case */
     static Relevance to(Set<String> names) {
         Relevance relevance = new Relevance();
-        ALWAYS.forEach(word -> put(relevance.always, word));
+        Stream.concat(EXECUTING.stream(), ALLOWING.stream()).forEach(word -> put(relevance.always, word));
         BEFORE_TABLE.forEach(word -> put(relevance.beforeTable, word));
         for (String name : names) {
             boolean word = !name.isEmpty() && name.chars().allMatch(c -> isWord((char) c));
@@ -73,7 +76,7 @@ final class Relevance {
         return relevance;
     }
 
-    boolean mayMatter(String text) {
+    boolean mayMatter(Chars text) {
         int length = text.length();
         int i = 0;
         while (i < length) {
@@ -103,15 +106,13 @@ final class Relevance {
                 return true;
             }
         }
-        if (odd.isEmpty()) {
-            return false;
-        }
-        String lower = text.toLowerCase(Locale.ROOT);
-        return odd.stream().anyMatch(lower::contains);
+        return odd.stream()
+                .anyMatch(name -> IntStream.rangeClosed(0, length)
+                        .anyMatch(at -> text.regionMatches(true, at, name, 0, name.length())));
     }
 
     /** Whether the next thing in the text is a placeholder rather than a name. */
-    private static boolean isUnknown(String text, int from) {
+    private static boolean isUnknown(Chars text, int from) {
         int i = from;
         while (i < text.length() && Character.isWhitespace(text.charAt(i))) {
             i++;
@@ -119,7 +120,7 @@ final class Relevance {
         return i < text.length() && ":$#@&%?{<".indexOf(text.charAt(i)) >= 0;
     }
 
-    private static boolean has(Map<Integer, List<String>> words, int hash, String text, int start, int end) {
+    private static boolean has(Map<Integer, List<String>> words, int hash, Chars text, int start, int end) {
         List<String> same = words.get(hash);
         if (same == null) {
             return false;

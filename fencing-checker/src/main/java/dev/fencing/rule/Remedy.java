@@ -1,5 +1,6 @@
 package dev.fencing.rule;
 
+import dev.fencing.sql.Chars;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.Lexer;
 import dev.fencing.sql.SqlText;
@@ -93,7 +94,7 @@ record Remedy(String statement, List<Edit> edits) {
 
     /** The statement in the lines of its author, as far to the right of its first word as they were. */
     private static String shown(Tokens tokens, int column) {
-        String text = tokens.text().text();
+        Chars text = tokens.text().chars();
         StringBuilder shown = new StringBuilder();
         int at = 0;
         for (Token token : tokens.list()) {
@@ -115,7 +116,7 @@ record Remedy(String statement, List<Edit> edits) {
 
     /** How far to the right a statement begins; 0 if something else stands before it in its line. */
     private static int column(Tokens statement) {
-        String text = statement.text().text();
+        Chars text = statement.text().chars();
         int line = text.lastIndexOf('\n', statement.start()) + 1;
         String before = text.substring(line, statement.start());
         return before.isBlank() ? before.length() : 0;

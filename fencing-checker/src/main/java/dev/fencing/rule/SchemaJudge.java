@@ -183,14 +183,7 @@ final class SchemaJudge {
         }
         Fault fault = Words.cascade(guard.table(), key.parent(), String.join(", ", actions));
         Draft draft = draft(step, key.at(), guard, fault);
-        drafts.add(new Draft(
-                step,
-                draft.start(),
-                draft.end(),
-                draft.reach(),
-                draft.tables(),
-                Optional.of(String.join(", ", actions)),
-                draft.fault()));
+        drafts.add(draft.with(Optional.of(String.join(", ", actions)), draft.fault()));
     }
 
     private void redefined(SchemaChange.RedefineColumn redefine, Guard guard, Optional<Column> old, Step step) {
@@ -234,7 +227,10 @@ final class SchemaJudge {
                 Optional<Column> epoch = table.column(guard.epochColumn());
                 if (epoch.filter(Column::nullable).isEmpty()) {
                     nullable.remove(table.id());
-                } else if (drafts.stream().noneMatch(d -> d.start() == Unit.start(at) && d.step() == step)) {
+                } else if (drafts.stream()
+                        .noneMatch(d -> d.start() == Unit.start(at)
+                                && d.unit() == step.unit()
+                                && d.statement() == step.index())) {
                     nullable.putIfAbsent(table.id(), draft(step, at, guard, Words.columnNullable(fenced.table())));
                 }
             }
@@ -285,6 +281,6 @@ final class SchemaJudge {
     private static Draft draft(Step step, Tokens at, Guard guard, Optional<Fault> fault) {
         int start = Unit.start(at);
         int end = Unit.end(at.part(0, Math.min(3, at.size())));
-        return new Draft(step, start, end, Unit.end(at), List.of(guard.name()), Optional.empty(), fault);
+        return new Draft(step, start, end, at, List.of(guard.name()), Optional.empty(), fault);
     }
 }

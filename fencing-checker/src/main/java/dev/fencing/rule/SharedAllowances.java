@@ -33,7 +33,7 @@ public final class SharedAllowances {
         Map<String, Integer> standing = new HashMap<>();
         for (SqlSource text : texts) {
             Set<String> places = new HashSet<>();
-            AllowanceComment.in(text.text().text())
+            AllowanceComment.in(text.text().chars())
                     .forEach(c -> places.add(place(text.path(), text.text().sourceOffset(c.start()))));
             places.forEach(place -> standing.merge(place, 1, Integer::sum));
         }

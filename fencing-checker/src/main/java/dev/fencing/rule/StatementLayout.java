@@ -118,7 +118,7 @@ final class StatementLayout {
     }
 
     String written(Token token) {
-        return statement.text().text().substring(token.start(), token.end());
+        return statement.text().chars().substring(token.start(), token.end());
     }
 
     boolean isNamed(int index, String name) {

@@ -3,7 +3,6 @@ package dev.fencing.rule;
 import dev.fencing.proof.Verdict.TokenUse;
 import dev.fencing.sql.Lexer;
 import dev.fencing.sql.SqlSource;
-import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import java.util.HashMap;
 import java.util.List;
@@ -28,11 +27,11 @@ final class TokenBindings {
 
     static TokenBindings of(SqlSource source, Bindings bindings) {
         TokenBindings found = new TokenBindings(bindings);
-        for (Token token : Lexer.tokens(source.text(), source.dialect()).list()) {
-            if (token.kind() == TokenKind.PARAMETER) {
-                found.ordinals.put(token.start(), found.ordinals.size());
-            }
-        }
+        Lexer.forEach(
+                source.text(),
+                source.dialect(),
+                TokenKind.PARAMETER,
+                start -> found.ordinals.put(start, found.ordinals.size()));
         return found;
     }
 

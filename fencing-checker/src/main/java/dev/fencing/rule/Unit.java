@@ -2,43 +2,64 @@ package dev.fencing.rule;
 
 import dev.fencing.schema.SchemaChange;
 import dev.fencing.schema.SchemaChanges;
+import dev.fencing.sql.Limit;
 import dev.fencing.sql.PsqlVariables;
+import dev.fencing.sql.RowChunks;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.Statement;
 import dev.fencing.sql.Statements;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
+import dev.fencing.write.ParsedStatement;
+import dev.fencing.write.Surroundings;
 import dev.fencing.write.Write;
 import dev.fencing.write.WriteFinder;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.function.Consumer;
 
-/** One text of SQL, read once: its statements, and of each what it writes and what it does to the schema. */
+/**
+ * One SQL text, parsed statement by statement. Only statements that change the schema stay in memory, so the memory
+ * needed does not depend on how much data the text holds.
+ */
 final class Unit {
 
     private final SqlSource source;
     private final int migration;
-    private final List<Step> steps = new ArrayList<>();
+    private final List<Statement> statements;
+    private final NavigableMap<Integer, String> unfilled;
+    private final Map<String, List<Tokens>> unfilledValues = new HashMap<>();
+    private final Map<Integer, Step> schemaSteps = new LinkedHashMap<>();
 
-    private Unit(SqlSource source, int migration) {
-        this.source = source;
+    private Unit(SqlSource written, int migration) {
+        PsqlVariables.Filled filled = PsqlVariables.fillIn(written.text(), written.dialect());
+        this.source = new SqlSource(written.path(), filled.text(), written.dialect());
         this.migration = migration;
+        this.unfilled = filled.unfilled();
+        this.statements = Statements.split(source.text(), source.dialect());
     }
 
     /** @param migration which step of its history the text belongs to, from 0 */
     static Unit of(SqlSource written, int migration) {
-        SqlSource source = new SqlSource(
-                written.path(), PsqlVariables.fillIn(written.text(), written.dialect()), written.dialect());
-        Unit unit = new Unit(source, migration);
-        for (Statement statement : Statements.split(source.text(), source.dialect())) {
-            unit.steps.add(new Step(
-                    unit,
-                    unit.steps.size(),
-                    statement,
-                    statement.tokens().list().stream().anyMatch(t -> t.kind() == TokenKind.PARAMETER),
-                    SchemaChanges.in(statement, source.dialect()),
-                    WriteFinder.writesIn(statement, source.dialect())));
+        Unit unit = new Unit(written, migration);
+        for (int i = 0; i < unit.statements.size(); i++) {
+            if (!unit.statements.get(i).dataOnly()) {
+                Step step = unit.step(i);
+                // A limit reached in this pass may hide a schema change, so it must be reported in the next.
+                if (!step.changes().isEmpty()
+                        || step.writes().stream()
+                                .anyMatch(write -> write instanceof Write.Unread unread
+                                        && unread.limit() == Limit.DYNAMIC_VOLUME)) {
+                    unit.schemaSteps.put(i, step);
+                }
+            }
         }
         return unit;
     }
@@ -55,8 +76,59 @@ final class Unit {
         return migration;
     }
 
-    List<Step> steps() {
-        return steps;
+    List<Statement> statements() {
+        return statements;
+    }
+
+    /** Returns the statements that change the schema, in order. */
+    Collection<Step> schemaSteps() {
+        return schemaSteps.values();
+    }
+
+    Step step(int index) {
+        Step known = schemaSteps.get(index);
+        return known == null ? parse(index, statements.get(index)) : known;
+    }
+
+    /** Visits every statement in order. A long INSERT is visited once for each chunk of its rows. */
+    void forEachStep(Consumer<Step> action) {
+        statements.forEach(statement -> statement.batch().startPass());
+        for (int i = 0; i < statements.size(); i++) {
+            int index = i;
+            Step known = schemaSteps.get(i);
+            if (known == null) {
+                RowChunks.forEach(statements.get(i), source.dialect(), chunk -> action.accept(parse(index, chunk)));
+            } else {
+                action.accept(known);
+            }
+        }
+    }
+
+    private Step parse(int index, Statement statement) {
+        ParsedStatement parsed = WriteFinder.parse(statement, source.dialect());
+        Tokens tokens = parsed.tokens();
+        List<Write> writes = new ArrayList<>(parsed.writes());
+        unsubstituted(tokens).ifPresent(writes::add);
+        return new Step(
+                this,
+                index,
+                parsed,
+                tokens.list().stream().anyMatch(t -> t.kind() == TokenKind.PARAMETER),
+                statement.dataOnly() ? List.of() : SchemaChanges.in(parsed, source.dialect()),
+                writes);
+    }
+
+    private Optional<Write> unsubstituted(Tokens statement) {
+        List<List<Tokens>> parts = new ArrayList<>();
+        for (String value : unfilled.subMap(statement.start(), statement.end()).values()) {
+            parts.add(unfilledValues.computeIfAbsent(
+                    value, text -> List.of(Tokens.opaque(SqlText.of(text), 0, text.length()))));
+        }
+        if (parts.isEmpty()) {
+            return Optional.empty();
+        }
+        parts.add(List.of(statement));
+        return Optional.of(new Write.Unread(statement, Surroundings.script(), Limit.PSQL_SUBSTITUTION, parts, false));
     }
 
     /**
@@ -67,7 +139,7 @@ final class Unit {
     record Step(
             Unit unit,
             int index,
-            Statement statement,
+            ParsedStatement statement,
             boolean isBound,
             List<SchemaChange> changes,
             List<Write> writes) {

@@ -44,7 +44,9 @@ public final class Variants {
                 finding.end(),
                 finding.table(),
                 finding.message() + SOMETIMES,
-                finding.remedy());
+                finding.remedy(),
+                List.of(),
+                finding.statement());
     }
 
     /** The remedy is to be written into XML, where a bare {@code <} begins an element. */
@@ -60,11 +62,10 @@ public final class Variants {
 
     /** All results, with findings of some rules kept only where each result has them. */
     public static CheckResult inAll(List<CheckResult> results, List<Rule> rules) {
-        Map<Finding, Integer> counts = new LinkedHashMap<>();
-        results.forEach(r -> r.findings().stream().distinct().forEach(f -> counts.merge(f, 1, Integer::sum)));
-        List<Finding> findings = counts.entrySet().stream()
-                .filter(e -> !rules.contains(e.getKey().rule()) || isInAll(e.getKey(), results))
-                .map(Map.Entry::getKey)
+        Map<Finding, Finding> distinct = new LinkedHashMap<>();
+        results.forEach(r -> r.findings().forEach(f -> distinct.merge(f, f, Finding::alsoCovering)));
+        List<Finding> findings = distinct.values().stream()
+                .filter(f -> !rules.contains(f.rule()) || isInAll(f, results))
                 .toList();
         return new CheckResult(findings, all(results).sites());
     }
@@ -85,7 +86,8 @@ public final class Variants {
             places.merge(
                     finding.start() + finding.table().orElse(""),
                     finding,
-                    (one, other) -> rank(one.rule()) <= rank(other.rule()) ? one : other);
+                    (one, other) ->
+                            rank(one.rule()) <= rank(other.rule()) ? one.alsoCovering(other) : other.alsoCovering(one));
         }
         return List.copyOf(places.values());
     }

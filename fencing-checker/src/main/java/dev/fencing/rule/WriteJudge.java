@@ -399,6 +399,6 @@ final class WriteJudge {
                         && !toTable.target().written().isEmpty()
                 ? Unit.end(toTable.target().written())
                 : Unit.end(write.at().part(0, Math.min(1, write.at().size())));
-        return new Draft(step, start, Math.max(start, words), Unit.end(write.at()), tables, kind, fault);
+        return new Draft(step, start, Math.max(start, words), step.statement().extentOf(write), tables, kind, fault);
     }
 }

@@ -1,5 +1,6 @@
 package dev.fencing.schema;
 
+import dev.fencing.sql.Limit;
 import dev.fencing.table.TableName;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -14,14 +15,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * What a database looks like after the statements that were read: tables, other names for them, what runs by itself.
  */
 public final class Schema {
-
-    /** So many names are followed from one; a longer chain than this is no chain that people write. */
-    private static final int FARTHEST = 1_000;
 
     final Map<Integer, Table> tables = new LinkedHashMap<>();
     final Map<String, List<Table>> tablesByName = new HashMap<>();
@@ -127,17 +126,34 @@ public final class Schema {
      * partition's or child's rows are rows of its parents; a statement on a parent writes its children's rows.
      */
     public Optional<Reached> reached(TableName written, Predicate<Reached> sought) {
-        Set<Object> seen = new HashSet<>();
+        return search(written, sought, new ArrayDeque<>());
+    }
+
+    /** Whether more tables lie behind a name than {@link Limit#ALIAS_DEPTH} lets {@link #reached} visit. */
+    public boolean exceedsLimit(TableName written) {
+        if (tables.size() + views.size() + synonyms.size() < Limit.ALIAS_DEPTH.value()) {
+            return false;
+        }
         Deque<Reached> open = new ArrayDeque<>();
+        return search(written, any -> false, open).isEmpty() && !open.isEmpty();
+    }
+
+    /** Searches breadth first; {@code open} keeps what was not visited. */
+    private Optional<Reached> search(TableName written, Predicate<Reached> sought, Deque<Reached> open) {
+        Set<Object> seen = new HashSet<>();
+        Set<Integer> ancestors = new HashSet<>();
         open.add(new Reached(written, Optional.empty(), Optional.empty()));
-        while (!open.isEmpty() && seen.size() < FARTHEST) {
-            Reached next = open.remove();
-            boolean isNew = seen.add(next.table().<Object>map(Table::id).orElse(next.name()));
-            if (isNew && (next.table().isPresent() || !follow(next, open)) && sought.test(next)) {
-                return Optional.of(next);
-            }
-            if (isNew && next.table().isPresent()) {
-                relatives(next, open);
+        // The step from a name to its table is not a level.
+        for (int depth = 0; depth <= Limit.ALIAS_DEPTH.value() + 1 && !open.isEmpty(); depth++) {
+            for (int left = open.size(); left > 0; left--) {
+                Reached next = open.remove();
+                boolean isNew = seen.add(next.table().<Object>map(Table::id).orElse(next.name()));
+                if (isNew && (next.table().isPresent() || !follow(next, open)) && sought.test(next)) {
+                    return Optional.of(next);
+                }
+                if (isNew && next.table().isPresent()) {
+                    relatives(next, ancestors, open);
+                }
             }
         }
         return Optional.empty();
@@ -172,18 +188,13 @@ public final class Schema {
         return new Reached(from.table(), Optional.empty(), Optional.of(step));
     }
 
-    private void relatives(Reached reached, Deque<Reached> open) {
+    private void relatives(Reached reached, Set<Integer> ancestors, Deque<Reached> open) {
         Table table = reached.table().orElseThrow();
-        for (Set<Integer> related : List.of(table.parents, table.children)) {
-            for (int id : related) {
-                Table relative = tables.get(id);
-                // Only one way from each: a partition's siblings are not written with it.
-                if (relative != null
-                        && (related == table.parents
-                                || reached.table().get().parents.isEmpty())) {
-                    open.add(new Reached(relative.name(), Optional.of(relative), reached.through()));
-                }
-            }
-        }
+        // A partition's siblings are not written with it.
+        Set<Integer> children = ancestors.contains(table.id()) ? Set.of() : table.children;
+        ancestors.addAll(table.parents);
+        Stream.concat(table.parents.stream(), children.stream())
+                .flatMap(id -> table(id).stream())
+                .forEach(relative -> open.add(new Reached(relative.name(), Optional.of(relative), reached.through())));
     }
 }

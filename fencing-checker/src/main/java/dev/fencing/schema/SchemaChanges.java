@@ -1,13 +1,17 @@
 package dev.fencing.schema;
 
 import dev.fencing.sql.Dialect;
-import dev.fencing.sql.Lexer;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.Statement;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
+import dev.fencing.write.NestedSql;
+import dev.fencing.write.ParsedStatement;
+import dev.fencing.write.WriteFinder;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -16,8 +20,8 @@ import java.util.Set;
  * Finds what a statement does to the schema.
  *
  * <p>A change counts wherever the statement makes it at once: at its beginning, behind a guard ({@code IF OBJECT_ID(…)
- * IS NOT NULL DROP TABLE …}), in a batch without semicolons, in an anonymous block, in a constant string that a block
- * runs. The body of a routine or trigger changes nothing when it is defined.
+ * IS NOT NULL DROP TABLE …}), in a batch without semicolons, in an anonymous block, in dynamic SQL. The body of a
+ * routine or trigger changes nothing when it is defined.
  */
 public final class SchemaChanges {
 
@@ -83,41 +87,75 @@ public final class SchemaChanges {
             Set.of("GRANT", "REVOKE", "DENY", "AFTER", "BEFORE", "FOR", "ON", "SHOW", ",");
 
     private static final int LONGEST_MODIFIERS = 16;
-    private static final int DEEPEST_STRING = 3;
 
     private SchemaChanges() {}
 
     /** The changes that the statement makes, in order; none if it makes none that concern a table's rows. */
     public static List<SchemaChange> in(Statement statement, Dialect dialect) {
+        return in(WriteFinder.parse(statement, dialect), dialect);
+    }
+
+    /** The same for a parsed statement. Nested SQL comes from the traversal that found its writes. */
+    public static List<SchemaChange> in(ParsedStatement statement, Dialect dialect) {
         List<SchemaChange> changes = new ArrayList<>();
-        read(statement.tokens(), dialect, 0, changes);
+        read(statement.tokens(), statement.nested(), dialect, changes);
         return List.copyOf(changes);
     }
 
-    private static void read(Tokens tokens, Dialect dialect, int depth, List<SchemaChange> into) {
+    private static void read(Tokens tokens, List<NestedSql> nested, Dialect dialect, List<SchemaChange> into) {
         if (RenameGrammar.read(tokens, into)) {
             return;
         }
         if (tokens.is(0, "SELECT") && dialect.selectIntoCreatesTable(false)) {
             CreateGrammar.selectInto(tokens, into);
         }
+        Deque<NestedSql> pending = new ArrayDeque<>(nested);
         int at = 0;
         while (at < tokens.size()) {
+            readNested(tokens, pending, tokens.get(at).start(), dialect, into);
             int object = objectAt(tokens, at);
             if (object < 0) {
-                if (depth < DEEPEST_STRING && isRun(tokens, at)) {
-                    read(Lexer.tokens(content(tokens, at), dialect), dialect, depth + 1, into);
-                } else if (tokens.is(at, "EXEC") || tokens.is(at, "EXECUTE")) {
+                if (tokens.is(at, "EXEC") || tokens.is(at, "EXECUTE")) {
                     RenameGrammar.procedure(tokens.part(at, tokens.size()), into);
                 }
                 at++;
                 continue;
             }
             boolean definesBody = !tokens.is(at, "DROP") && isBody(tokens, object);
-            int end = definesBody ? tokens.size() : endOf(tokens, object + 1);
+            int end = definesBody ? endOfDefinition(tokens, object) : endOf(tokens, object + 1);
             change(tokens.part(at, end), object - at, dialect, into);
+            while (definesBody
+                    && !pending.isEmpty()
+                    && pending.element().origin().start() < tokens.get(end - 1).end()) {
+                pending.remove();
+            }
             at = end;
         }
+        readNested(tokens, pending, tokens.end(), dialect, into);
+    }
+
+    /** Reads the nested SQL that begins before a position. */
+    private static void readNested(
+            Tokens outer, Deque<NestedSql> pending, int before, Dialect dialect, List<SchemaChange> into) {
+        while (!pending.isEmpty() && pending.element().origin().start() < before) {
+            NestedSql sql = pending.remove();
+            read(located(outer, sql), sql.nested(), dialect, into);
+        }
+    }
+
+    /** A body that is a string or a function call ends at the semicolon; any other takes the rest of the code. */
+    private static int endOfDefinition(Tokens tokens, int object) {
+        boolean closed = false;
+        for (int i = object + 1; i < tokens.size() && !tokens.is(i, "BEGIN"); i++) {
+            if (tokens.is(i, ";")) {
+                return closed ? i : tokens.size();
+            }
+            closed |= (tokens.is(i - 1, "AS")
+                            && !tokens.is(i - 2, "EXECUTE")
+                            && tokens.get(i).kind() == TokenKind.STRING)
+                    || (tokens.is(i - 1, "EXECUTE") && (tokens.is(i, "FUNCTION") || tokens.is(i, "PROCEDURE")));
+        }
+        return tokens.size();
     }
 
     private static void change(Tokens part, int object, Dialect dialect, List<SchemaChange> into) {
@@ -187,34 +225,18 @@ public final class SchemaChanges {
         return tokens.size();
     }
 
-    /** Whether the token is a constant string that the statement runs: a DO block, {@code EXECUTE '…'}. */
-    private static boolean isRun(Tokens tokens, int at) {
-        if (tokens.get(at).kind() != TokenKind.STRING || at == 0) {
-            return false;
-        }
-        if (tokens.is(0, "DO")) {
-            return true;
-        }
-        int before = tokens.is(at - 1, "(") ? at - 2 : at - 1;
-        return tokens.is(before, "EXECUTE")
-                || tokens.is(before, "EXEC")
-                || tokens.is(before, "IMMEDIATE")
-                || tokens.is(before, "SP_EXECUTESQL")
-                || (tokens.is(before, "FROM") && tokens.is(0, "PREPARE"));
-    }
-
-    /** The text of a string constant, with its places in the source if it says the same there letter for letter. */
-    private static SqlText content(Tokens tokens, int at) {
-        Token token = tokens.get(at);
-        String written = tokens.text().text().substring(token.start(), token.end());
-        int inside = written.indexOf(token.value());
-        return inside >= 0
-                ? tokens.text()
-                        .slice(
-                                token.start() + inside,
-                                token.start() + inside + token.value().length())
-                : SqlText.builder()
-                        .appendAt(token.value(), tokens.text().sourceOffset(token.start()))
-                        .build();
+    /** Changes in a string with escapes are located at its quote: version 1 baselines depend on that position. */
+    private static Tokens located(Tokens outer, NestedSql sql) {
+        Token origin = sql.origin();
+        int start = outer.text().sourceOffset(origin.start());
+        boolean verbatim = outer.text().sourceOffset(origin.end() - 1) != start
+                && outer.text().chars().substring(origin.start(), origin.end()).contains(origin.value());
+        return origin.kind() != TokenKind.STRING || verbatim
+                ? sql.tokens()
+                : new Tokens(
+                        SqlText.builder()
+                                .appendWithHoles(sql.tokens().text().text(), start)
+                                .build(),
+                        sql.tokens().list());
     }
 }

@@ -9,23 +9,25 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The expressions that code assigns to its variables ({@code SET @sql = …}), and which of them reach a place. */
 public final class AssignedValues {
 
-    /** More values than anybody gives one variable; beyond them nothing is said of it. */
-    private static final int MOST = 16;
+    private static final int MOST = Limit.DYNAMIC_ALTERNATIVES.value();
 
     /** More pieces than anybody adds to a text under conditions. */
     private static final int MOST_OPTIONS = 64;
 
-    /** A text of more parts is written by a generator; nothing is said of it. */
-    private static final int MOST_PARTS = 1_000;
+    private static final int MOST_PARTS = Limit.DYNAMIC_APPENDS.value();
 
     private final Map<String, NavigableMap<Integer, Value>> byName;
     private final Branches branches;
+    private final List<Tokens> expressions;
+    private final Map<String, List<Tokens>> assigned = new HashMap<>();
+    private final Map<String, List<Tokens>> appended = new HashMap<>();
 
     AssignedValues(List<Value> values, Branches branches) {
         Map<String, NavigableMap<Integer, Value>> sorted = new HashMap<>();
@@ -33,6 +35,20 @@ public final class AssignedValues {
                 sorted.computeIfAbsent(value.name(), name -> new TreeMap<>()).put(value.at(), value));
         this.byName = Map.copyOf(sorted);
         this.branches = branches;
+        this.expressions = expressionsOf(values.stream());
+        sorted.forEach((name, own) -> {
+            assigned.put(name, expressionsOf(own.values().stream()));
+            appended.put(name, expressionsOf(own.values().stream().filter(Value::adds)));
+        });
+    }
+
+    private static List<Tokens> expressionsOf(Stream<Value> values) {
+        return values.flatMap(value -> value.expression().stream()).toList();
+    }
+
+    /** Returns every expression that is assigned to any variable. */
+    public List<Tokens> expressions() {
+        return expressions;
     }
 
     /**
@@ -83,7 +99,11 @@ public final class AssignedValues {
      * <p>Where the code runs straight from the variable's first assignment to the place, and what is assigned behind
      * the place cannot come round to it, it is the last one before it. Otherwise any of the batch may have run last.
      */
-    public List<Text> reaching(String name, int place) {
+    public List<Text> reaching(String name, int place, BiConsumer<Limit, List<Tokens>> skipped) {
+        return reporting(name, reaching(name, place), skipped);
+    }
+
+    private List<Text> reaching(String name, int place) {
         NavigableMap<Integer, Value> values = values(name);
         Map.Entry<Integer, Value> last = values.lowerEntry(place);
         boolean comesRound = last != null && branches.mayComeRoundTo(place) && values.higherKey(last.getKey()) != null;
@@ -161,7 +181,11 @@ public final class AssignedValues {
     }
 
     /** All that the variable may hold, wherever it is used; none if that is not known. */
-    public List<Text> anywhere(String name) {
+    public List<Text> anywhere(String name, BiConsumer<Limit, List<Tokens>> skipped) {
+        return reporting(name, anywhere(name), skipped);
+    }
+
+    private List<Text> anywhere(String name) {
         Collection<Value> values = values(name).values();
         List<Value> whole = values.stream().filter(value -> !value.adds()).toList();
         if (whole.size() > MOST || whole.stream().anyMatch(Value::mentionsItself)) {
@@ -173,5 +197,17 @@ public final class AssignedValues {
 
     private NavigableMap<Integer, Value> values(String name) {
         return byName.getOrDefault(name, Collections.emptyNavigableMap());
+    }
+
+    /** Returns the texts, after reporting the assignments that they leave out because there are too many. */
+    private List<Text> reporting(String name, List<Text> texts, BiConsumer<Limit, List<Tokens>> skipped) {
+        List<Tokens> appends = appended.getOrDefault(name, List.of());
+        Limit limit = appends.size() >= MOST_PARTS ? Limit.DYNAMIC_APPENDS : Limit.DYNAMIC_ALTERNATIVES;
+        if (texts.isEmpty() && values(name).size() > MOST) {
+            skipped.accept(limit, assigned.getOrDefault(name, List.of()));
+        } else if (appends.size() > MOST - 2 && texts.stream().anyMatch(Text::mayGoOn)) {
+            skipped.accept(limit, appends);
+        }
+        return texts;
     }
 }

@@ -8,18 +8,18 @@ import org.jspecify.annotations.Nullable;
 /** Statements that share their variables: what stands between two {@code GO}, or all that one connection runs. */
 public final class Batch {
 
-    /** A text that is run may be read once for each place that runs it, as long as all of that stays below this. */
-    private static final int READINGS = 20;
-
+    /** Characters of dynamic SQL that any script may execute, however short it is. */
     private static final long SHORT = 1_000_000;
 
+    private static final String INSERT = "INSERT";
+
     private final SqlText text;
-    private final List<Tokens> statements;
+    private final List<Statement> statements;
     private final AtomicLong readings = new AtomicLong();
     private volatile @Nullable Variables variables;
     private volatile @Nullable AssignedValues values;
 
-    Batch(SqlText text, List<Tokens> statements) {
+    Batch(SqlText text, List<Statement> statements) {
         this.text = text;
         this.statements = statements;
     }
@@ -36,7 +36,12 @@ public final class Batch {
      * @return whether more may be read: many places that run one long text would take long
      */
     public boolean mayReadMore(int length) {
-        return readings.addAndGet(length) < SHORT + (long) READINGS * text.length();
+        return readings.addAndGet(length) < SHORT + (long) Limit.DYNAMIC_VOLUME.value() * text.length();
+    }
+
+    /** Resets the count of {@link #mayReadMore} for another pass over the statements. */
+    public void startPass() {
+        readings.set(0);
     }
 
     /** What is known of its variables; read once, when first asked for. */
@@ -59,11 +64,23 @@ public final class Batch {
         return known;
     }
 
-    /** All statements, each with its end: what was cut by a client's delimiter has none in the text. */
+    /** The statements that can affect a variable, each ended by a semicolon. */
     private Tokens tokens() {
         List<Token> all = new ArrayList<>();
-        for (Tokens statement : statements) {
-            all.addAll(statement.list());
+        boolean inserted = false;
+        for (Statement each : statements) {
+            Tokens statement = each.tokens();
+            int start = statement.start();
+            if (!each.dataOnly() && Lexer.exceeded(statement).isEmpty()) {
+                all.addAll(statement.list());
+                inserted = false;
+            } else if (!inserted && text.chars().regionMatches(true, start, INSERT, 0, INSERT.length())) {
+                // An INSERT replaces LAST_INSERT_ID(); one keyword represents any number of them.
+                all.add(new Token(TokenKind.WORD, start, start + INSERT.length(), INSERT));
+                inserted = true;
+            } else {
+                continue;
+            }
             all.add(new Token(TokenKind.SYMBOL, statement.end(), statement.end(), ";"));
         }
         return new Tokens(text, all);

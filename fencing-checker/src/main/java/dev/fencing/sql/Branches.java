@@ -13,7 +13,7 @@ import java.util.TreeSet;
 final class Branches {
 
     /** Words behind which a statement may run or not, or at another time than those before it. */
-    private static final Set<String> BRANCHES = Set.of(
+    static final Set<String> BRANCHES = Set.of(
             "ELSE",
             "ELSEIF",
             "ELSIF",

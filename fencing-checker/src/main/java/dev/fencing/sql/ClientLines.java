@@ -50,11 +50,11 @@ final class ClientLines {
     private static final Set<String> PSQL_SENDS =
             Set.of("g", "gx", "gset", "gexec", "gdesc", "watch", "crosstabview", "p", "r", "c", "connect");
 
-    private final String text;
+    private final Chars text;
     private final Dialect.ClientCommands kind;
     private String delimiter = "";
 
-    ClientLines(String text, Dialect dialect) {
+    ClientLines(Chars text, Dialect dialect) {
         this.text = text;
         this.kind = dialect.clientCommands();
     }

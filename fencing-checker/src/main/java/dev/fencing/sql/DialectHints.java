@@ -35,13 +35,13 @@ final class DialectHints {
     private DialectHints() {}
 
     /** The id of the one dialect that the text hints at; {@code auto} if there are none or several. */
-    static String in(String text) {
+    static String in(Chars text) {
         Set<String> found = found(HINTS, NAMES, text);
         Set<String> told = found.isEmpty() ? found(FAINT, List.of("oracle", "postgresql"), text) : found;
         return told.size() == 1 ? told.iterator().next() : "auto";
     }
 
-    private static Set<String> found(Pattern pattern, List<String> names, String text) {
+    private static Set<String> found(Pattern pattern, List<String> names, Chars text) {
         Set<String> found = new HashSet<>();
         Matcher hints = pattern.matcher(text).region(0, Math.min(text.length(), ENOUGH));
         while (found.size() < 2 && hints.find()) {

@@ -40,6 +40,6 @@ public final class Dialects {
 
     /** The dialect that the text itself betrays; {@code auto} if it betrays none, or several. */
     public static Dialect detect(SqlText text) {
-        return named(DialectHints.in(text.text()));
+        return named(DialectHints.in(text.chars()));
     }
 }

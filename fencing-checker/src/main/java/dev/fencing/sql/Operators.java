@@ -11,7 +11,7 @@ final class Operators {
      * The length of the operator that begins at {@code from}: one of those that all databases share, or with
      * {@code custom} any run of operator characters, as PostgreSQL reads them (manual, "Lexical Structure").
      */
-    static int length(String text, int from, int limit, boolean custom) {
+    static int length(Chars text, int from, int limit, boolean custom) {
         char c = text.charAt(from);
         if (c == '?') {
             // The JSON operators, and the marks by which JDBC escapes them.
@@ -20,7 +20,7 @@ final class Operators {
         return custom && CUSTOM.indexOf(c) >= 0 ? customLength(text, from, limit) : commonLength(text, from, limit);
     }
 
-    private static int customLength(String text, int from, int limit) {
+    private static int customLength(Chars text, int from, int limit) {
         int end = from;
         boolean mayEndInSign = false;
         while (end < limit && CUSTOM.indexOf(text.charAt(end)) >= 0) {
@@ -51,7 +51,7 @@ final class Operators {
         return Math.max(1, end - from);
     }
 
-    private static int commonLength(String text, int from, int limit) {
+    private static int commonLength(Chars text, int from, int limit) {
         char a = text.charAt(from);
         char b = from + 1 < limit ? text.charAt(from + 1) : ' ';
         char c = from + 2 < limit ? text.charAt(from + 2) : ' ';

@@ -12,11 +12,11 @@ final class Placeholders {
     /** Longer than any expression somebody writes between braces; keeps the search for the end short. */
     private static final int LONGEST = 512;
 
-    private final String text;
+    private final Chars text;
     private final int limit;
     private final Dialect dialect;
 
-    Placeholders(String text, int limit, Dialect dialect) {
+    Placeholders(Chars text, int limit, Dialect dialect) {
         this.text = text;
         this.limit = limit;
         this.dialect = dialect;

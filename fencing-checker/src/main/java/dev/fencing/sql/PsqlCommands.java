@@ -9,11 +9,11 @@ final class PsqlCommands {
     /** The name of what may be any command. */
     static final String ANY = "?";
 
-    private final String text;
+    private final Chars text;
     private final int limit;
     private final List<Command> commands = new ArrayList<>();
 
-    private PsqlCommands(String text, int limit) {
+    private PsqlCommands(Chars text, int limit) {
         this.text = text;
         this.limit = limit;
     }
@@ -46,7 +46,7 @@ final class PsqlCommands {
     }
 
     /** Whether a line of the text begins with a command, or a statement ends with one that keeps its row. */
-    static boolean areIn(String text) {
+    static boolean areIn(Chars text) {
         for (int at = text.indexOf('\\'); at >= 0; at = text.indexOf('\\', at + 1)) {
             boolean letter = at + 1 < text.length() && Character.isLetter(text.charAt(at + 1));
             if (letter && (text.startsWith("gset", at + 1) || beginsLine(text, at))) {
@@ -56,7 +56,7 @@ final class PsqlCommands {
         return false;
     }
 
-    private static boolean beginsLine(String text, int at) {
+    private static boolean beginsLine(Chars text, int at) {
         int before = at - 1;
         while (before >= 0 && (text.charAt(before) == ' ' || text.charAt(before) == '\t')) {
             before--;
@@ -65,7 +65,7 @@ final class PsqlCommands {
     }
 
     /** The commands from {@code from} up to {@code to}, in order; none of them stands in a comment. */
-    static List<Command> between(String text, int from, int to) {
+    static List<Command> between(Chars text, int from, int to) {
         PsqlCommands reader = new PsqlCommands(text, to);
         reader.read(from);
         return reader.commands;

@@ -1,11 +1,16 @@
 package dev.fencing.sql;
 
 import dev.fencing.sql.PsqlValues.Value;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.IntConsumer;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * The text that psql sends for a script: what {@code \set name text} says stands in the place of {@code :name},
@@ -17,50 +22,74 @@ import java.util.function.IntConsumer;
  */
 public final class PsqlVariables {
 
-    /** More text than anybody lets variables stand for; what comes after is not filled in. */
-    private static final int MOST = 1_000_000;
-
     private static final Set<String> BEFORE_CONDITIONS = Set.of("WHERE", "AND", "OR", "NOT", "ON", "WHEN");
 
     private static final Set<String> BEHIND_VALUES = Set.of("IS", "IN", "LIKE", "ILIKE", "BETWEEN", "COLLATE", "NOT");
 
     private final SqlText script;
-    private final String text;
+    private final Chars text;
     private final SqlText.Builder sent = SqlText.builder();
     private final PsqlValues values = new PsqlValues();
+    private final NavigableMap<Integer, String> unfilled = new TreeMap<>();
+    private final Map<String, String> distinct = new HashMap<>();
     private int copied;
     private int filled;
 
     private PsqlVariables(SqlText script) {
         this.script = script;
-        this.text = script.text();
+        this.text = script.chars();
     }
+
+    /**
+     * A script after substitution.
+     *
+     * @param unfilled by their position in {@code text}, the values left out past {@link Limit#PSQL_SUBSTITUTION}
+     */
+    public record Filled(SqlText text, NavigableMap<Integer, String> unfilled) {}
 
     /** The script with its variables filled in; the script itself if it says nothing to psql. */
-    public static SqlText fillIn(SqlText script, Dialect dialect) {
+    public static Filled fillIn(SqlText script, Dialect dialect) {
         boolean psql = dialect.clientCommands() == Dialect.ClientCommands.PSQL
                 || dialect.clientCommands() == Dialect.ClientCommands.ANY;
-        return psql && PsqlCommands.areIn(script.text())
-                ? new PsqlVariables(script).filledIn(Statements.split(script, dialect))
-                : script;
+        return psql && PsqlCommands.areIn(script.chars())
+                ? new PsqlVariables(script).filledIn(Statements.split(script, dialect), dialect)
+                : new Filled(script, Collections.emptyNavigableMap());
     }
 
-    private SqlText filledIn(List<Statement> statements) {
+    private Filled filledIn(List<Statement> statements, Dialect dialect) {
         Tokens before = Tokens.none(script);
         int from = 0;
         for (Statement statement : statements) {
             Tokens next = statement.tokens();
             run(before, from, next.start());
-            for (int i = 0; i < next.size(); i++) {
-                fill(next, i);
+            if (IntStream.range(next.start(), next.end()).anyMatch(at -> text.charAt(at) == ':')) {
+                fillStatement(statement, dialect);
             }
-            before = next;
+            before = Lexer.exceeded(next).isEmpty() ? next : Tokens.none(script);
             from = statement.copyData() ? behindData(next.end()) : next.end();
         }
-        return filled == 0
-                ? script
-                : sent.append(script.slice(copied, text.length())).build();
+        return new Filled(
+                filled == 0
+                        ? script
+                        : sent.append(script.slice(copied, text.length())).build(),
+                unfilled);
     }
+
+    private void fillStatement(Statement statement, Dialect dialect) {
+        // Chunks repeat their head and tail, so substitutions are collected first and applied in order.
+        Map<Integer, Substitution> found = new TreeMap<>();
+        RowChunks.forEach(statement, dialect, chunk -> {
+            Tokens tokens = chunk.tokens();
+            int size = Lexer.exceeded(tokens).isEmpty() ? tokens.size() : 0;
+            for (int i = 0; i < size; i++) {
+                Token token = tokens.get(i);
+                valueAt(tokens, i).ifPresent(value -> found.put(token.start(), new Substitution(token, value)));
+            }
+        });
+        found.values().forEach(each -> fill(each.token(), each.value()));
+    }
+
+    private record Substitution(Token token, String value) {}
 
     private void run(Tokens before, int from, int to) {
         for (PsqlCommands.Command command : PsqlCommands.between(text, Math.min(from, to), to)) {
@@ -73,10 +102,10 @@ public final class PsqlVariables {
         return end < 0 ? from : end + 3;
     }
 
-    private void fill(Tokens statement, int i) {
+    private Optional<String> valueAt(Tokens statement, int i) {
         Token token = statement.get(i);
         if (token.kind() != TokenKind.PARAMETER || text.charAt(token.start()) != ':') {
-            return;
+            return Optional.empty();
         }
         String name = statement.nameOf(token);
         char quote = text.charAt(token.start() + 1);
@@ -84,24 +113,23 @@ public final class PsqlVariables {
         Optional<Value> value = values.of(name);
         if (value.isPresent() && value.get() instanceof Value.Known known) {
             String mark = String.valueOf(quote);
-            fill(token, quoted ? mark + known.text().replace(mark, mark + mark) + mark : known.text());
+            return Optional.of(quoted ? mark + known.text().replace(mark, mark + mark) + mark : known.text());
         } else if (!quoted && isCondition(statement, i)) {
-            fill(token, 1, place -> sent.hole(place));
+            return Optional.of(String.valueOf(SqlText.HOLE));
         } else if (value.isPresent() && isValue(statement, i)) {
-            fill(token, "(SELECT \"" + name.replace("\"", "\"\"") + "\" FROM \"\\gset\")");
+            return Optional.of("(SELECT \"" + name.replace("\"", "\"\"") + "\" FROM \"\\gset\")");
         }
+        return Optional.empty();
     }
 
     private void fill(Token token, String value) {
-        fill(token, value.length(), place -> sent.appendAt(value, place));
-    }
-
-    private void fill(Token token, int length, IntConsumer filling) {
-        if (filled + length > MOST) {
+        int length = value.length();
+        if (filled + length > Limit.PSQL_SUBSTITUTION.value()) {
+            unfilled.put(sent.length() + token.start() - copied, distinct.computeIfAbsent(value, same -> same));
             return;
         }
         sent.append(script.slice(copied, token.start()));
-        filling.accept(script.sourceOffset(token.start()));
+        sent.appendWithHoles(value, script.sourceOffset(token.start()));
         copied = token.end();
         filled += length + 1;
     }

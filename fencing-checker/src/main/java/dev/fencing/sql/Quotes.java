@@ -9,11 +9,11 @@ final class Quotes {
     /** No quote begins here. */
     static final int NO_QUOTE = -2;
 
-    private final String text;
+    private final Chars text;
     private final int limit;
     private final Dialect dialect;
 
-    Quotes(String text, int limit, Dialect dialect) {
+    Quotes(Chars text, int limit, Dialect dialect) {
         this.text = text;
         this.limit = limit;
         this.dialect = dialect;

@@ -14,7 +14,7 @@ final class Scanner {
     /** To know that a quote is not closed, all of the text behind it is searched. */
     private static final int MOST_UNCLOSED = 50;
 
-    private final String text;
+    private final Chars text;
     private final int limit;
     private final Dialect dialect;
     private final Quotes quotes;
@@ -35,7 +35,7 @@ final class Scanner {
     int start;
     int end;
 
-    Scanner(String text, int from, int limit, Dialect dialect) {
+    Scanner(Chars text, int from, int limit, Dialect dialect) {
         this.text = text;
         this.position = from;
         this.end = from;
@@ -53,11 +53,6 @@ final class Scanner {
     /** Gives the comments that are passed over to {@code into} from now on. */
     void collectComments(List<Statement.Comment> into) {
         comments = into;
-    }
-
-    /** Passes over comments without keeping them. */
-    void ignoreComments() {
-        comments = null;
     }
 
     /** Goes on from {@code offset}, as if what stands before had been passed over. */

@@ -1,24 +1,20 @@
 package dev.fencing.sql;
 
-import java.util.ArrayList;
 import java.util.List;
 
 /** Goes through a script once and notes where each statement begins and ends. */
 final class Splitter {
 
-    private final SqlText source;
-    private final String text;
     private final Dialect dialect;
     private final Scanner scanner;
     private final ClientLines client;
     private final BodyNesting body;
     private final SideBySide sideBySide;
 
-    private final List<Statement> statements = new ArrayList<>();
-    private final List<Part> batch = new ArrayList<>();
-    private int batchStart;
+    private final StatementIndex statements;
+    private final DataOnly dataOnly = new DataOnly();
 
-    private List<Statement.Comment> comments = new ArrayList<>();
+    private boolean batchHasVariables;
     private int first = -1;
     private int last;
     private boolean copies;
@@ -26,18 +22,14 @@ final class Splitter {
     private boolean previousIsFrom;
 
     Splitter(SqlText source, Dialect dialect) {
-        this.source = source;
-        this.text = source.text();
+        Chars text = source.chars();
         this.dialect = dialect;
         this.scanner = new Scanner(text, 0, text.length(), dialect);
         this.client = new ClientLines(text, dialect);
         this.body = new BodyNesting(dialect);
         this.sideBySide = new SideBySide(dialect);
-        scanner.collectComments(comments);
+        this.statements = new StatementIndex(source, dialect);
     }
-
-    /** A statement whose batch is not complete yet. */
-    private record Part(int from, int to, List<Statement.Comment> comments, boolean copyData, boolean rowsRun) {}
 
     List<Statement> split() {
         while (scanner.next()) {
@@ -68,6 +60,7 @@ final class Splitter {
         }
         last = scanner.end;
         body.see(scanner);
+        dataOnly.see(scanner);
         sideBySide.see(scanner);
         if (copies) {
             fromStdin |= previousIsFrom && scanner.isWord("STDIN");
@@ -78,7 +71,7 @@ final class Splitter {
     private void begin() {
         first = scanner.start;
         copies = scanner.isWord("COPY");
-        scanner.ignoreComments();
+        dataOnly.begin(scanner);
     }
 
     /** Passes over a command of the client program; false if none stands here. */
@@ -92,12 +85,11 @@ final class Splitter {
             case ENDS_STATEMENT -> finish();
             case RUNS_ROWS -> {
                 finish();
-                runRows();
+                statements.runRows();
             }
             case ENDS_BATCH -> {
                 finish();
                 finishBatch();
-                batchStart = command.end();
             }
             case IS_STATEMENT -> {
                 finish();
@@ -129,23 +121,14 @@ final class Splitter {
         return true;
     }
 
-    /** Without a statement before it, such a command sends the last one again. */
-    private void runRows() {
-        int before = batch.size() - 1;
-        if (before >= 0) {
-            Part query = batch.get(before);
-            batch.set(before, new Part(query.from, query.to, query.comments, query.copyData, true));
-        }
-    }
-
     private void finish() {
         add(false);
     }
 
     private void add(boolean copyData) {
         if (first >= 0) {
-            batch.add(new Part(first, last, comments.isEmpty() ? List.of() : List.copyOf(comments), copyData, false));
-            comments = new ArrayList<>();
+            statements.append(first, last, dataOnly.holds(), copyData);
+            batchHasVariables |= dataOnly.usesVariable();
         }
         first = -1;
         copies = false;
@@ -153,21 +136,10 @@ final class Splitter {
         previousIsFrom = false;
         body.reset();
         sideBySide.reset();
-        scanner.collectComments(comments);
     }
 
     private void finishBatch() {
-        List<Tokens> parts = new ArrayList<>();
-        for (Part part : batch) {
-            parts.add(Lexer.lazily(source, part.from, part.to, dialect));
-        }
-        Batch shared = dialect.atNamesAreVariables() && text.indexOf('@', batchStart) >= 0
-                ? new Batch(source, List.copyOf(parts))
-                : Batch.alone(source);
-        for (int i = 0; i < batch.size(); i++) {
-            Part part = batch.get(i);
-            statements.add(new Statement(parts.get(i), part.comments, part.copyData, part.rowsRun, shared));
-        }
-        batch.clear();
+        statements.endBatch(batchHasVariables && dialect.atNamesAreVariables());
+        batchHasVariables = false;
     }
 }

@@ -18,12 +18,12 @@ public final class SqlText {
     /** Stands for text that is only known at run time. The same character in real input is replaced by U+FFFD. */
     public static final char HOLE = '\uE000';
 
-    private final String text;
+    private final Chars text;
     private final int[] starts;
     private final int[] sources;
     private final boolean[] linear;
 
-    private SqlText(String text, int[] starts, int[] sources, boolean[] linear) {
+    private SqlText(Chars text, int[] starts, int[] sources, boolean[] linear) {
         this.text = text;
         this.starts = starts;
         this.sources = sources;
@@ -32,15 +32,37 @@ public final class SqlText {
 
     /** A whole file: each character stands where it is. */
     public static SqlText of(String text) {
-        return new Builder().append(text, 0).build();
+        return of(Chars.of(text));
+    }
+
+    /** The same for text that may be too large to copy. */
+    public static SqlText of(Chars text) {
+        int hole = text.indexOf(HOLE);
+        if (hole < 0 && !text.isEmpty()) {
+            return new SqlText(text, new int[] {0}, new int[] {0}, new boolean[] {true});
+        }
+        Builder cleaned = new Builder();
+        int from = 0;
+        while (hole >= 0) {
+            cleaned.add(text.subSequence(from, hole), from, true).append(String.valueOf(HOLE), hole);
+            from = hole + 1;
+            hole = text.indexOf(HOLE, from);
+        }
+        return cleaned.add(text.subSequence(from, text.length()), from, true).build();
     }
 
     public static Builder builder() {
         return new Builder();
     }
 
-    public String text() {
+    /** Returns the characters without copying them. */
+    public Chars chars() {
         return text;
+    }
+
+    /** Returns the text as a string. This copies a large file to the heap: prefer {@link #chars()} for scripts. */
+    public String text() {
+        return text.toString();
     }
 
     public int length() {
@@ -81,7 +103,7 @@ public final class SqlText {
         int segment = found >= 0 ? found : Math.max(0, -found - 2);
         while (at < to) {
             int end = segment + 1 < starts.length ? Math.min(to, starts[segment + 1]) : to;
-            slice.add(text.substring(at, end), sourceOffset(at), linear[segment]);
+            slice.add(text.subSequence(at, end), sourceOffset(at), linear[segment]);
             at = end;
             segment++;
         }
@@ -116,7 +138,7 @@ public final class SqlText {
             if (linear[i]) {
                 placed.append(outer.slice(sources[i], sources[i] + (end - starts[i])));
             } else {
-                placed.add(text.substring(starts[i], end), outer.sourceOffset(sources[i]), false);
+                placed.add(text.subSequence(starts[i], end), outer.sourceOffset(sources[i]), false);
             }
         }
         return placed.build();
@@ -124,13 +146,13 @@ public final class SqlText {
 
     @Override
     public String toString() {
-        return text;
+        return text.toString();
     }
 
     /** Puts text together from pieces that stand in different places. */
     public static final class Builder {
 
-        private final StringBuilder text = new StringBuilder();
+        private final Chars.Builder text = new Chars.Builder();
         private int[] starts = new int[4];
         private int[] sources = new int[4];
         private boolean[] linear = new boolean[4];
@@ -164,7 +186,7 @@ public final class SqlText {
         public Builder append(SqlText other) {
             for (int i = 0; i < other.starts.length; i++) {
                 int end = i + 1 < other.starts.length ? other.starts[i + 1] : other.text.length();
-                add(other.text.substring(other.starts[i], end), other.sources[i], other.linear[i]);
+                add(other.text.subSequence(other.starts[i], end), other.sources[i], other.linear[i]);
             }
             return this;
         }
@@ -173,7 +195,7 @@ public final class SqlText {
             return text.length();
         }
 
-        private Builder add(String piece, int source, boolean isLinear) {
+        private Builder add(CharSequence piece, int source, boolean isLinear) {
             if (piece.isEmpty()) {
                 return this;
             }
@@ -186,13 +208,13 @@ public final class SqlText {
             sources[segments] = source;
             linear[segments] = isLinear;
             segments++;
-            text.append(piece);
+            text.append(Chars.of(piece));
             return this;
         }
 
         public SqlText build() {
             return new SqlText(
-                    text.toString(),
+                    text.build(),
                     Arrays.copyOf(starts, segments),
                     Arrays.copyOf(sources, segments),
                     Arrays.copyOf(linear, segments));

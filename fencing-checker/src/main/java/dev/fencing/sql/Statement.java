@@ -1,22 +1,15 @@
 package dev.fencing.sql;
 
-import java.util.List;
-
 /**
  * One statement of a script, without its terminator.
  *
  * @param tokens its tokens
- * @param leadingComments the comments that stand before its first token and after the statement before, in order
+ * @param dataOnly whether it certainly changes nothing but rows: no schema, variable or control flow
  * @param copyData whether the lines behind it were data ({@code COPY … FROM stdin}) and were passed over
  * @param rowsRun whether the client runs what its rows say as statements ({@code \gexec})
  * @param batch what it shares its variables with
  */
-public record Statement(Tokens tokens, List<Comment> leadingComments, boolean copyData, boolean rowsRun, Batch batch) {
-
-    /** A statement that stands alone. */
-    public Statement(Tokens tokens, List<Comment> leadingComments, boolean copyData) {
-        this(tokens, leadingComments, copyData, false, Batch.alone(tokens.text()));
-    }
+public record Statement(Tokens tokens, boolean dataOnly, boolean copyData, boolean rowsRun, Batch batch) {
 
     /**
      * A comment of the text.

@@ -3,11 +3,11 @@ package dev.fencing.sql;
 /** What strings and quoted names say once their marks and escapes are resolved, and where each part of it stands. */
 public final class StringContents {
 
-    private final String text;
+    private final Chars text;
     private final Dialect dialect;
     private final Sink sink;
 
-    private StringContents(String text, Dialect dialect, Sink sink) {
+    private StringContents(Chars text, Dialect dialect, Sink sink) {
         this.text = text;
         this.dialect = dialect;
         this.sink = sink;
@@ -26,7 +26,7 @@ public final class StringContents {
     /** The content of a string token as SQL text of its own, each character placed where it stands in the source. */
     public static SqlText of(SqlText text, Token string, Dialect dialect) {
         SqlText.Builder content = SqlText.builder();
-        new StringContents(text.text(), dialect, new Sink() {
+        new StringContents(text.chars(), dialect, new Sink() {
                     @Override
                     public void plain(int from, int to) {
                         content.append(text.slice(from, to));
@@ -42,7 +42,7 @@ public final class StringContents {
     }
 
     /** The content of the string or quoted name between {@code start} and {@code end}. */
-    static String value(String text, int start, int end, Dialect dialect) {
+    static String value(Chars text, int start, int end, Dialect dialect) {
         StringBuilder content = new StringBuilder();
         new StringContents(text, dialect, new Sink() {
                     @Override

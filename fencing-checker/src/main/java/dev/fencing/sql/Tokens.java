@@ -38,6 +38,11 @@ public final class Tokens {
         return new Tokens(text, List.of());
     }
 
+    /** Returns a range that is not tokenised as one hole, so that a finding can refer to it. */
+    public static Tokens opaque(SqlText text, int from, int to) {
+        return new Tokens(text, List.of(new Token(TokenKind.HOLE, from, to, "")));
+    }
+
     public SqlText text() {
         return text;
     }
@@ -78,7 +83,7 @@ public final class Tokens {
         if (token.kind() == TokenKind.PARAMETER && name.isEmpty()) {
             return "? at " + token.start();
         }
-        boolean marked = token.kind() == TokenKind.PARAMETER && text.text().charAt(token.start()) == '@';
+        boolean marked = token.kind() == TokenKind.PARAMETER && text.chars().charAt(token.start()) == '@';
         return marked ? "@" + name : name;
     }
 
@@ -98,7 +103,7 @@ public final class Tokens {
 
     /** The text from the first token to the last, comments and white space included. */
     public String asWritten() {
-        return text.text().substring(start(), end());
+        return text.chars().substring(start(), end());
     }
 
     @Override

@@ -58,7 +58,7 @@ final class VariableReader {
 
     private final Tokens tokens;
     private final List<Token> code;
-    private final String text;
+    private final Chars text;
     private final Set<String> parameters;
     private final boolean words;
     private final Set<String> declared = new HashSet<>();
@@ -73,7 +73,7 @@ final class VariableReader {
     private VariableReader(Tokens code, Set<String> parameters, boolean words) {
         this.tokens = code;
         this.code = code.list();
-        this.text = code.text().text();
+        this.text = code.text().chars();
         this.parameters = parameters;
         this.words = words;
         this.selected = new SelectedValues(code);

@@ -67,7 +67,7 @@ record BoundValues(List<Optional<String>> values) {
 
     /** PostgreSQL's {@code $2}; every other parameter stands for the next value. */
     private static boolean isNumbered(Tokens text, Token parameter) {
-        return text.text().text().charAt(parameter.start()) == '$'
+        return text.text().chars().charAt(parameter.start()) == '$'
                 && !parameter.value().isEmpty()
                 && parameter.value().length() < 6
                 && parameter.value().chars().allMatch(c -> c >= '0' && c <= '9');

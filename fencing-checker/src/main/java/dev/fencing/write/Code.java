@@ -1,11 +1,13 @@
 package dev.fencing.write;
 
 import dev.fencing.sql.Dialect;
+import dev.fencing.sql.Limit;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Tokens to be searched for writes: a statement, the body of a routine, or text that is run. Knows its parentheses. */
@@ -19,6 +21,7 @@ final class Code {
     private final boolean holes;
     private final int lastUnclosed;
     private int @Nullable [] around;
+    private Optional<Limit> exceeded = Optional.empty();
 
     Code(Tokens tokens, Dialect dialect) {
         this.tokens = tokens;
@@ -111,12 +114,12 @@ final class Code {
     /** Whether the token at {@code i} is a placeholder that text is put in place of: {@code ${x}}. */
     boolean isPutInPlace(int i) {
         return isKind(i, TokenKind.PARAMETER)
-                && tokens.text().text().startsWith("${", list.get(i).start());
+                && tokens.text().chars().startsWith("${", list.get(i).start());
     }
 
     /** The first character of the token as it stands in the text. */
     char firstCharacter(int i) {
-        return tokens.text().text().charAt(list.get(i).start());
+        return tokens.text().chars().charAt(list.get(i).start());
     }
 
     /** Whether text that is only known at run time stands between them, outside parentheses. */
@@ -209,5 +212,17 @@ final class Code {
 
     Tokens part(int from, int to) {
         return tokens.part(Math.min(from, to), to);
+    }
+
+    /** Records that the tables of the current statement could not all be determined. */
+    void exceeds(Limit limit) {
+        exceeded = Optional.of(limit);
+    }
+
+    /** Returns the limit exceeded since the last call, if any. */
+    Optional<Limit> takeExceeded() {
+        Optional<Limit> limit = exceeded;
+        exceeded = Optional.empty();
+        return limit;
     }
 }

@@ -72,9 +72,6 @@ final class CodeReader {
             "IF", "WHILE", "DECLARE", "SET", "EXEC", "EXECUTE", "PRINT", "ELSE", "RETURN", "USE", "CREATE", "ALTER",
             "BEGIN");
 
-    /** Tokens of the bounds of a FORALL. */
-    private static final int LONGEST_FOR_ALL = 60;
-
     private final Reading reading;
     private final Code code;
     private final RoutineReader routines;
@@ -128,7 +125,7 @@ final class CodeReader {
             return code.size();
         }
         if (reading.level() == 0 && ShellLine.is(code)) {
-            ShellLine.read(reading, code.tokens(), 0);
+            ShellLine.read(reading, code.tokens());
             return code.size();
         }
         if (isVariable()) {
@@ -187,9 +184,8 @@ final class CodeReader {
 
     /** Oracle's {@code FORALL i IN … UPDATE …}: where the statement begins that it runs; {@code i} if there is none. */
     private int behindForAll(int i) {
-        int to = Math.min(code.size(), i + LONGEST_FOR_ALL);
-        int verb = code.findAny(i, to, ";", "INSERT", "UPDATE", "DELETE", "MERGE", "EXECUTE");
-        return verb < to && !code.is(verb, ";") ? verb : i;
+        int verb = code.findAny(i + 1, code.size(), ";", "FORALL", "INSERT", "UPDATE", "DELETE", "MERGE", "EXECUTE");
+        return verb < code.size() && !code.isAny(verb, ";", "FORALL") ? verb : i;
     }
 
     private void nested(int i) {
@@ -246,6 +242,7 @@ final class CodeReader {
                             return main;
                         }
                         if (code.isKind(main, TokenKind.WORD)) {
+                            reading.with(code.part(i, Clauses.end(code, main)));
                             statement(main);
                         } else {
                             statementEnd = Clauses.end(code, i);
@@ -271,6 +268,8 @@ final class CodeReader {
             return false;
         }
         int end = Clauses.end(code, i);
+        // A limit reached in an earlier query hid no write.
+        code.takeExceeded();
         boolean found = switch (upper(i)) {
             case "UPDATE" -> UpdateReader.read(reading, i, end);
             case "DELETE" -> DeleteReader.read(reading, i, end);
@@ -282,6 +281,7 @@ final class CodeReader {
             case "BULK" -> OtherWrites.bulk(reading, i, end);
             default -> false;
         };
+        code.takeExceeded().ifPresent(limit -> reading.unread(code.part(i, end), limit));
         if (found && code.is(i, "INSERT")) {
             rowsOf(i, end);
         }

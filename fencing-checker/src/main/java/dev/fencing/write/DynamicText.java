@@ -5,6 +5,7 @@ import dev.fencing.sql.SqlText;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.Variables;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -59,7 +60,8 @@ final class DynamicText {
 
     private void run(int at, TextRunner runner, List<Range> arguments, int end) {
         for (Range text : runner.textsAmong(arguments, code)) {
-            run(at, text, end, BoundValues.NONE);
+            // Another server or a scheduler runs it, so it does not change the schema here and now.
+            read(at, text, end, variables(BoundValues.NONE));
         }
     }
 
@@ -193,9 +195,9 @@ final class DynamicText {
     /** The lines for a shell that the first argument of {@code xp_cmdshell} may be, as far as they are known. */
     private void shell(int from, int end) {
         for (Range line : Lists.ranges(code, from, end).stream().limit(1).toList()) {
-            for (SqlText text : texts.of(reading, TextRunner.value(line, code)).known()) {
-                ShellLine.read(reading, Lexer.tokens(text, code.dialect()), reading.level());
-            }
+            TextExpressions.Texts said = texts.of(reading, TextRunner.value(line, code));
+            said.unread().report(reading, code.part(from, end), !said.complete());
+            said.known().forEach(text -> ShellLine.read(reading, Lexer.tokens(text, code.dialect())));
         }
     }
 
@@ -259,31 +261,36 @@ final class DynamicText {
     }
 
     private void run(int at, Range expression, int end, BoundValues values) {
+        run(at, expression, end, variables(values));
+    }
+
+    private void run(int at, Range expression, int end, Function<Tokens, Variables> variables) {
+        read(at, expression, end, variables).forEach(inner -> reading.executes(code.get(expression.from()), inner));
+    }
+
+    private Function<Tokens, Variables> variables(BoundValues values) {
         Variables around = reading.surroundings().variables();
-        run(at, expression, end, text -> around.and(values.in(text)));
+        return text -> around.and(values.in(text));
     }
 
     /** Reads the texts that the expression may be; {@code variables} says what names stand for in one of them. */
-    private void run(int at, Range expression, int end, Function<Tokens, Variables> variables) {
-        boolean readable =
-                reading.level() < RoutineReader.DEEPEST && reading.batch().mayReadMore(0);
-        TextExpressions.Texts said =
-                readable ? texts.of(reading, expression) : new TextExpressions.Texts(List.of(), false);
-        if (!said.complete()) {
-            reading.found(new Write.UnknownText(code.part(at, Math.max(end, at + 1)), reading.surroundings()));
+    private List<Reading> read(int at, Range expression, int end, Function<Tokens, Variables> variables) {
+        TextExpressions.Texts said = texts.of(reading, expression);
+        Tokens statement = code.part(at, Math.min(code.size(), Math.max(end, at + 1)));
+        if (!said.unread().report(reading, statement, !said.complete()) && !said.complete()) {
+            reading.found(new Write.UnknownText(statement, reading.surroundings()));
         }
+        List<Reading> passes = new ArrayList<>();
         for (SqlText text : said.known()) {
             reading.batch().mayReadMore(text.length());
-            Tokens tokens = Lexer.tokens(text, code.dialect());
-            Surroundings inside =
-                    reading.surroundings().with(variables.apply(tokens)).inExecutedText();
-            CodeReader.read(new Reading(
-                    new Code(tokens, code.dialect()),
-                    inside,
-                    false,
-                    reading.level() + 1,
-                    reading.batch(),
-                    reading.writes()));
+            reading.nested(text, reading.surroundings().inExecutedText(), reading.batch())
+                    .ifPresent(inner -> {
+                        inner.surround(inner.surroundings()
+                                .with(variables.apply(inner.code().tokens())));
+                        CodeReader.read(inner);
+                        passes.add(inner);
+                    });
         }
+        return passes;
     }
 }

@@ -97,8 +97,6 @@ final class ExecutedRows {
 
     private void run(Tokens expression) {
         Code alone = new Code(expression, reading.dialect());
-        new DynamicText(new Reading(
-                        alone, reading.surroundings(), false, reading.level(), reading.batch(), reading.writes()))
-                .whole();
+        new DynamicText(reading.over(alone)).whole();
     }
 }

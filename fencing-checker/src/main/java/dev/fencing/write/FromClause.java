@@ -1,5 +1,6 @@
 package dev.fencing.write;
 
+import dev.fencing.sql.Limit;
 import dev.fencing.sql.Tokens;
 import dev.fencing.table.TableName;
 import java.util.ArrayList;
@@ -19,10 +20,10 @@ record FromClause(List<Item> items, int end) {
      * More tables than any database lets one statement write. Each of them joins all the others: time would grow with
      * the square of their number.
      */
-    static final int MOST_TARGETS = 64;
+    static final int MOST_TARGETS = Limit.WRITTEN_TABLES.value();
 
     /** Why a statement that writes more than {@link #MOST_TARGETS} tables is not read. */
-    static final String TOO_MANY = "it joins more tables than any database lets one statement write";
+    static final String TOO_MANY = "it exceeds the limit of " + Limit.WRITTEN_TABLES.description();
 
     FromClause {
         items = List.copyOf(items);

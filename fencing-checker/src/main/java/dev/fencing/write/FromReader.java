@@ -1,5 +1,6 @@
 package dev.fencing.write;
 
+import dev.fencing.sql.Limit;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
@@ -18,9 +19,6 @@ import java.util.Optional;
  * @param inside in how many queries of an outer FROM clause it stands
  */
 record FromReader(Code code, int to, Map<String, Range> ctes, int inside) {
-
-    /** Deeper parentheses around joins than anybody writes; what is inside counts as one unknown table. */
-    private static final int DEEPEST = 50;
 
     FromClause read(int from, int depth) {
         List<Item> items = new ArrayList<>();
@@ -103,10 +101,12 @@ record FromReader(Code code, int to, Map<String, Range> ctes, int inside) {
         if (close > at) {
             if (isQuery(at + 1)) {
                 subquery = Optional.of(new Range(at + 1, close));
-            } else if (depth < DEEPEST) {
+            } else if (depth < Limit.JOIN_DEPTH.value()) {
                 inner = new FromReader(code, close, ctes, inside)
                         .read(at + 1, depth + 1)
                         .items();
+            } else {
+                code.exceeds(Limit.JOIN_DEPTH);
             }
             i = close + 1;
         } else {

@@ -68,7 +68,7 @@ final class OtherWrites {
         Code code = reading.code();
         int program = code.findAny(verb, end, "PROGRAM");
         if (program + 1 < end && code.isKind(program + 1, TokenKind.STRING)) {
-            ShellLine.read(reading, code.part(program + 1, program + 2), reading.level());
+            ShellLine.read(reading, code.part(program + 1, program + 2));
         }
         int at = code.is(verb + 1, "BINARY") ? verb + 2 : verb + 1;
         Optional<TableNames.Found> table = TableNames.at(code, at);
@@ -159,7 +159,7 @@ final class OtherWrites {
     static void imported(Reading reading) {
         Code code = reading.code();
         Tokens tokens = code.tokens();
-        String line = tokens.text().text().substring(code.get(1).end(), tokens.end());
+        String line = tokens.text().chars().substring(code.get(1).end(), tokens.end());
         String[] words = line.strip().split("\\s+", -1);
         Optional<TableName> table =
                 words.length < 2 ? Optional.empty() : TableName.parse(words[words.length - 1].replace("'", "\""));

@@ -1,5 +1,6 @@
 package dev.fencing.write;
 
+import dev.fencing.sql.Limit;
 import dev.fencing.sql.Tokens;
 import dev.fencing.write.FromClause.Item;
 import java.util.ArrayList;
@@ -11,9 +12,6 @@ import java.util.Set;
 
 /** Finds the tables behind a query that is written through: SQL Server's updatable CTEs, Oracle's inline views. */
 final class QueryTargets {
-
-    /** Queries that select from queries, deeper than anybody writes them. */
-    private static final int DEEPEST = 20;
 
     private QueryTargets() {}
 
@@ -48,7 +46,11 @@ final class QueryTargets {
             List<Written> into) {
         Code code = reading.code();
         Range bare = DerivedColumns.withoutParentheses(code, query);
-        if (!code.is(bare.from(), "SELECT") || depth > DEEPEST) {
+        if (depth > Limit.QUERY_DEPTH.value()) {
+            code.exceeds(Limit.QUERY_DEPTH);
+            return;
+        }
+        if (!code.is(bare.from(), "SELECT")) {
             return;
         }
         SelectItems items = SelectItems.of(code, bare);

@@ -2,7 +2,12 @@ package dev.fencing.write;
 
 import dev.fencing.sql.Batch;
 import dev.fencing.sql.Dialect;
+import dev.fencing.sql.Lexer;
+import dev.fencing.sql.Limit;
+import dev.fencing.sql.SqlText;
+import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
+import dev.fencing.sql.Tokens;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -21,20 +26,68 @@ final class Reading {
     private Surroundings surroundings;
     private boolean procedural;
 
-    /**
-     * A pass that begins.
-     *
-     * @param procedural whether the code is the body of a routine or block, with variables of its own
-     * @param level in how many texts that are run the code stands
-     * @param batch what a script's statement shares its variables with
-     */
-    Reading(Code code, Surroundings surroundings, boolean procedural, int level, Batch batch, List<Write> writes) {
+    private final List<NestedSql> executed;
+    private final Map<Tokens, Tokens> withClauses;
+    private Optional<Tokens> with = Optional.empty();
+
+    /** Starts a pass over a top-level statement. */
+    Reading(Code code, Surroundings surroundings, Batch batch) {
         this.code = code;
         this.surroundings = surroundings;
-        this.procedural = procedural;
+        this.level = 0;
+        this.batch = batch;
+        this.writes = new ArrayList<>();
+        this.executed = new ArrayList<>();
+        this.withClauses = new HashMap<>();
+    }
+
+    private Reading(Reading outer, Code code, int level, Batch batch, List<NestedSql> executed) {
+        this.code = code;
+        this.surroundings = outer.surroundings;
         this.level = level;
         this.batch = batch;
-        this.writes = writes;
+        this.writes = outer.writes;
+        this.executed = executed;
+        this.withClauses = outer.withClauses;
+    }
+
+    /** Returns another pass at the same level that adds to the same result. */
+    Reading over(Code other) {
+        return new Reading(this, other, level, batch, executed);
+    }
+
+    /**
+     * Returns a pass over the content of a string. This is the only way into nested SQL: past a limit it reports the
+     * content as unread and returns nothing.
+     */
+    Optional<Reading> nested(SqlText content, Surroundings inside, Batch shared) {
+        Optional<Limit> exceeded = level >= Limit.NESTED_SQL.value()
+                ? Optional.of(Limit.NESTED_SQL)
+                : Lexer.exceeded(content, 0, content.length(), dialect());
+        if (exceeded.isPresent()) {
+            found(new Write.Unread(Tokens.opaque(content, 0, content.length()), inside, exceeded.get()));
+            return Optional.empty();
+        }
+        Reading inner = new Reading(
+                this, new Code(Lexer.tokens(content, dialect()), dialect()), level + 1, shared, new ArrayList<>());
+        inner.surround(inside);
+        return Optional.of(inner);
+    }
+
+    /** Records that this code executes the code of a finished nested pass, so that its schema changes count. */
+    void executes(Token origin, Reading inner) {
+        executed.add(new NestedSql(origin, inner.code.tokens(), inner.executed));
+    }
+
+    /** Records a statement that begins with a WITH clause, unless it is part of the last such statement. */
+    void with(Tokens statement) {
+        if (with.isEmpty() || with.get().end() <= statement.start()) {
+            with = Optional.of(statement);
+        }
+    }
+
+    ParsedStatement result() {
+        return new ParsedStatement(code.tokens(), writes, executed, withClauses);
     }
 
     Code code() {
@@ -55,10 +108,6 @@ final class Reading {
 
     int level() {
         return level;
-    }
-
-    List<Write> writes() {
-        return writes;
     }
 
     Surroundings surroundings() {
@@ -83,6 +132,17 @@ final class Reading {
 
     void found(Write write) {
         writes.add(write);
+        enclosing(write.at()).ifPresent(statement -> withClauses.put(write.at(), statement));
+    }
+
+    /** Reports a write whose tables are not all known; its WITH clause may name them. */
+    void unread(Tokens write, Limit limit) {
+        found(new Write.Unread(
+                write, surroundings, limit, List.of(List.of(enclosing(write).orElse(write))), false));
+    }
+
+    private Optional<Tokens> enclosing(Tokens write) {
+        return with.filter(statement -> write.start() >= statement.start() && write.start() < statement.end());
     }
 
     /** The statement at {@code verb} cannot be read. */

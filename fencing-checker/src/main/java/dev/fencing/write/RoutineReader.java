@@ -1,12 +1,10 @@
 package dev.fencing.write;
 
 import dev.fencing.sql.Batch;
-import dev.fencing.sql.Lexer;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.StringContents;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
-import dev.fencing.sql.Tokens;
 import dev.fencing.sql.Variables;
 import dev.fencing.table.TableName;
 import java.util.HashSet;
@@ -22,9 +20,6 @@ final class RoutineReader {
 
     /** {@code CREATE OR REPLACE EDITIONABLE PROCEDURE}. */
     private static final int SHORTEST_HEAD = 5;
-
-    /** Texts within texts, deeper than anybody writes them. */
-    static final int DEEPEST = 8;
 
     private final Reading reading;
     private final Code code;
@@ -91,10 +86,10 @@ final class RoutineReader {
     /** H2's {@code CREATE ALIAS name AS $$ Java $$}: a function whose source stands there. */
     private Optional<Result> alias(int at, int kind) {
         int source = bodyString(kind);
-        if (source >= 0 && reading.level() < DEEPEST) {
+        if (source >= 0) {
             SqlText content = StringContents.of(code.tokens().text(), code.get(source), code.dialect());
             Surroundings head = new Surroundings(Surroundings.Kind.ROUTINE, Optional.empty(), Optional.empty());
-            ForeignBody.read(reading, Lexer.tokens(content, code.dialect()), head);
+            reading.nested(content, head, Batch.alone(content)).ifPresent(ForeignBody::read);
         }
         return nothing(at);
     }
@@ -181,24 +176,26 @@ final class RoutineReader {
 
     /** Reads a string that holds code. */
     private void text(int string, Surroundings head, Set<String> parameters, String language) {
-        if (language.equals("c") || language.equals("internal") || reading.level() >= DEEPEST) {
+        if (language.equals("c") || language.equals("internal")) {
             return;
         }
         SqlText content = StringContents.of(code.tokens().text(), code.get(string), code.dialect());
-        Tokens body = Lexer.tokens(content, code.dialect());
-        if (!language.isEmpty() && !language.equals("sql") && !language.startsWith("plpg")) {
-            ForeignBody.read(reading, body, head);
-            return;
-        }
-        Surroundings inside = head.with(Variables.in(body, parameters));
-        boolean procedural = !language.equals("sql");
-        CodeReader.read(new Reading(
-                new Code(body, code.dialect()),
-                inside,
-                procedural,
-                reading.level() + 1,
-                Batch.alone(content),
-                reading.writes()));
+        reading.nested(content, head, Batch.alone(content)).ifPresent(inner -> {
+            if (!language.isEmpty() && !language.equals("sql") && !language.startsWith("plpg")) {
+                ForeignBody.read(inner);
+                return;
+            }
+            Surroundings inside = head.with(Variables.in(inner.code().tokens(), parameters));
+            if (language.equals("sql")) {
+                inner.surround(inside);
+            } else {
+                inner.enter(inside);
+            }
+            CodeReader.read(inner);
+            if (head.kind() == Surroundings.Kind.SCRIPT) {
+                reading.executes(code.get(string), inner);
+            }
+        });
     }
 
     /** The names of the parameters behind the name of a routine, without those that only carry something out. */

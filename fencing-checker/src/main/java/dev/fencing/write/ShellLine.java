@@ -1,7 +1,7 @@
 package dev.fencing.write;
 
 import dev.fencing.sql.Batch;
-import dev.fencing.sql.Lexer;
+import dev.fencing.sql.Chars;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.StringContents;
 import dev.fencing.sql.TokenKind;
@@ -24,7 +24,7 @@ final class ShellLine {
         if (code.size() < 2 || code.isKind(0, TokenKind.STRING)) {
             return false;
         }
-        String text = code.tokens().text().text();
+        Chars text = code.tokens().text().chars();
         int start = code.get(0).start();
         for (String mark : MARKS) {
             if (text.regionMatches(true, start, mark, 0, mark.length())) {
@@ -35,34 +35,27 @@ final class ShellLine {
     }
 
     /** Notes the writes in all that is quoted in the line. */
-    static void read(Reading reading, Tokens line, int level) {
+    static void read(Reading reading, Tokens line) {
         bulkCopy(reading, line);
         for (int i = 0; i < line.size(); i++) {
             TokenKind kind = line.get(i).kind();
             if (kind == TokenKind.STRING || kind == TokenKind.QUOTED_NAME) {
-                quoted(reading, StringContents.of(line.text(), line.get(i), reading.dialect()), level + 1);
+                quoted(reading, StringContents.of(line.text(), line.get(i), reading.dialect()));
             }
         }
     }
 
-    private static void quoted(Reading reading, SqlText content, int level) {
-        if (level >= RoutineReader.DEEPEST) {
-            return;
-        }
-        Tokens tokens = Lexer.tokens(content, reading.dialect());
-        // Other text that is quoted may be a line for a shell again.
-        boolean sql = CodeReader.VERBS.stream().anyMatch(verb -> tokens.is(0, verb));
-        if (!tokens.isEmpty() && sql) {
-            CodeReader.read(new Reading(
-                    new Code(tokens, reading.dialect()),
-                    reading.surroundings().inExecutedText(),
-                    false,
-                    level,
-                    Batch.alone(content),
-                    reading.writes()));
-        } else {
-            read(reading, tokens, level);
-        }
+    private static void quoted(Reading reading, SqlText content) {
+        reading.nested(content, reading.surroundings().inExecutedText(), Batch.alone(content))
+                .ifPresent(inner -> {
+                    Tokens tokens = inner.code().tokens();
+                    // Quoted text that is not SQL may be another shell command.
+                    if (CodeReader.VERBS.stream().anyMatch(verb -> tokens.is(0, verb))) {
+                        CodeReader.read(inner);
+                    } else {
+                        read(inner, tokens);
+                    }
+                });
     }
 
     /** SQL Server's {@code bcp shop.dbo.inventory in stock.csv} fills a table. */

@@ -1,8 +1,10 @@
 package dev.fencing.write;
 
+import dev.fencing.sql.Limit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * The expressions one of which an expression is: the branches of a CASE, the arguments of {@code COALESCE} and
@@ -10,34 +12,39 @@ import java.util.Optional;
  */
 final class TextChoices {
 
-    private static final int DEEPEST = 8;
-
     private final Code code;
-    private final int most;
+    private final Consumer<Limit> exceeded;
     private final List<Range> found = new ArrayList<>();
 
-    private TextChoices(Code code, int most) {
+    private TextChoices(Code code, Consumer<Limit> exceeded) {
         this.code = code;
-        this.most = most;
+        this.exceeded = exceeded;
     }
 
     /**
-     * The choices that are no choice themselves; the expression alone if it is none, or if it is one of more than
-     * {@code most}. A NULL is no text.
+     * The choices that are no choice themselves; the expression alone if it is none, or if there are too many. A NULL
+     * is no text.
      */
-    static List<Range> of(Code code, Range expression, int most) {
-        TextChoices choices = new TextChoices(code, most);
+    static List<Range> of(Code code, Range expression, Consumer<Limit> exceeded) {
+        TextChoices choices = new TextChoices(code, exceeded);
         choices.add(expression, 0);
-        return choices.found.isEmpty() || choices.found.size() > most ? List.of(expression) : choices.found;
+        if (choices.found.size() > Limit.DYNAMIC_ALTERNATIVES.value()) {
+            exceeded.accept(Limit.DYNAMIC_ALTERNATIVES);
+            return List.of(expression);
+        }
+        return choices.found.isEmpty() ? List.of(expression) : choices.found;
     }
 
     private void add(Range expression, int depth) {
         Range bare = DerivedColumns.withoutParentheses(code, expression);
-        if (found.size() > most) {
+        if (found.size() > Limit.DYNAMIC_ALTERNATIVES.value()) {
             return;
         }
-        Optional<List<Range>> choices = depth < DEEPEST ? choices(bare) : Optional.empty();
-        if (choices.isPresent()) {
+        Optional<List<Range>> choices = choices(bare);
+        if (choices.isPresent() && depth >= Limit.DYNAMIC_DEPTH.value()) {
+            exceeded.accept(Limit.DYNAMIC_DEPTH);
+            found.add(bare);
+        } else if (choices.isPresent()) {
             choices.get().forEach(choice -> add(choice, depth + 1));
         } else if (!isNull(bare)) {
             found.add(bare);

@@ -1,6 +1,7 @@
 package dev.fencing.write;
 
 import dev.fencing.sql.AssignedValues;
+import dev.fencing.sql.Limit;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.StringContents;
 import dev.fencing.sql.Token;
@@ -17,13 +18,9 @@ import java.util.Optional;
  */
 final class TextExpressions {
 
-    /** More pieces than any text is put together from; what comes after is a hole. */
-    private static final int MOST_PIECES = 10_000;
-
-    /** More alternatives than anybody writes; beyond them nothing is known. */
-    private static final int MOST_ALTERNATIVES = 16;
-
-    private static final int DEEPEST = 8;
+    private static final int MOST_PIECES = Limit.DYNAMIC_PIECES.value();
+    private static final int MOST_ALTERNATIVES = Limit.DYNAMIC_ALTERNATIVES.value();
+    private static final int DEEPEST = Limit.DYNAMIC_DEPTH.value();
 
     /** Where no variable is tried out. */
     private static final int ONE_WAY = -1;
@@ -32,6 +29,7 @@ final class TextExpressions {
     private final int before;
     private Optional<AssignedValues> own;
     private int pieces;
+    private UnreadParts unread = new UnreadParts();
     private int way = ONE_WAY;
     private int ways = 1;
     private Optional<String> varying = Optional.empty();
@@ -53,8 +51,9 @@ final class TextExpressions {
      *
      * @param known the texts of which at least the beginning is known
      * @param complete whether it can be no other
+     * @param unread what was skipped at a limit
      */
-    record Texts(List<SqlText> known, boolean complete) {
+    record Texts(List<SqlText> known, boolean complete, UnreadParts unread) {
 
         Texts {
             known = List.copyOf(known);
@@ -64,19 +63,25 @@ final class TextExpressions {
     /** The texts that the expression may be. */
     Texts of(Reading reading, Range expression) {
         pieces = 0;
+        unread = new UnreadParts();
+        if (!reading.batch().mayReadMore(0)) {
+            skip(reading, Limit.DYNAMIC_VOLUME, expression);
+            return new Texts(List.of(), false, unread);
+        }
         List<SqlText> texts = new ArrayList<>();
         collect(reading, expression, 0, texts);
         // To run no text at all, as where nothing was added to one, does nothing.
         texts.removeIf(text -> texts.size() > 1 && text.text().isBlank());
         List<SqlText> known =
                 texts.stream().filter(TextExpressions::saysSomething).toList();
-        return new Texts(known, !known.isEmpty() && known.size() == texts.size());
+        return new Texts(known, !known.isEmpty() && known.size() == texts.size(), unread);
     }
 
     private void collect(Reading reading, Range expression, int depth, List<SqlText> into) {
-        for (Range choice : TextChoices.of(code, expression, MOST_ALTERNATIVES)) {
+        for (Range choice : TextChoices.of(code, expression, limit -> skip(reading, limit, expression))) {
             Optional<List<AssignedValues.Text>> variable = variable(reading, choice);
             if (into.size() > MOST_ALTERNATIVES || depth > DEEPEST) {
+                skip(reading, depth > DEEPEST ? Limit.DYNAMIC_DEPTH : Limit.DYNAMIC_ALTERNATIVES, choice);
                 into.add(SqlText.builder().hole(place(choice)).build());
             } else if (variable.isPresent() && !variable.get().isEmpty()) {
                 variable.get().forEach(text -> collect(reading, text, place(choice), depth + 1, into));
@@ -128,7 +133,24 @@ final class TextExpressions {
     }
 
     private TextExpressions at(AssignedValues.Value value, Tokens expression) {
-        return new TextExpressions(new Code(expression, code.dialect()), value.at(), Optional.of(own()), pieces);
+        TextExpressions there =
+                new TextExpressions(new Code(expression, code.dialect()), value.at(), Optional.of(own()), pieces);
+        there.unread = unread;
+        return there;
+    }
+
+    private void skip(Reading reading, Limit limit, Range range) {
+        skip(reading, limit, code.part(range.from(), range.to()));
+    }
+
+    /** Records an expression as unread. A variable in it may lead to any assigned value. */
+    private void skip(Reading reading, Limit limit, Tokens expression) {
+        unread.add(limit, List.of(expression));
+        for (AssignedValues values : List.of(own(), reading.batch().values())) {
+            if (expression.list().stream().anyMatch(token -> values.has(expression.nameOf(token)))) {
+                unread.add(limit, values.expressions());
+            }
+        }
     }
 
     private AssignedValues own() {
@@ -156,6 +178,12 @@ final class TextExpressions {
         int start = bare.from();
         for (int i = bare.from(); i <= bare.to(); i = i < bare.to() ? code.next(i) : i + 1) {
             if (i == bare.to() || code.isAny(i, "||", "+", ",")) {
+                if (pieces >= MOST_PIECES && start < i) {
+                    Range rest = new Range(start, bare.to());
+                    skip(reading, Limit.DYNAMIC_PIECES, rest);
+                    into.hole(place(rest));
+                    return;
+                }
                 piece(reading, new Range(start, i), into, depth);
                 start = i + 1;
             }
@@ -168,7 +196,9 @@ final class TextExpressions {
             return;
         }
         int place = code.tokens().text().sourceOffset(code.get(from).start());
-        if (++pieces > MOST_PIECES || depth > DEEPEST) {
+        pieces++;
+        if (depth > DEEPEST) {
+            skip(reading, Limit.DYNAMIC_DEPTH, range);
             into.hole(place);
             return;
         }
@@ -252,6 +282,7 @@ final class TextExpressions {
     private void append(Reading reading, AssignedValues.Text held, SqlText.Builder into, int depth, int place) {
         for (AssignedValues.Value part : held.parts()) {
             if (part.expression().isEmpty() || depth > DEEPEST) {
+                part.expression().ifPresent(expression -> skip(reading, Limit.DYNAMIC_DEPTH, expression));
                 into.hole(place);
                 continue;
             }
@@ -289,12 +320,12 @@ final class TextExpressions {
         AssignedValues shared = reading.batch().values();
         boolean isShared = name.startsWith("@") && shared.has(name);
         if (isShared && isOfBatch(reading)) {
-            return Optional.of(shared.reaching(name, place));
+            return Optional.of(shared.reaching(name, place, unread::add));
         }
         if (own().has(name)) {
-            return Optional.of(own().reaching(name, place));
+            return Optional.of(own().reaching(name, place, unread::add));
         }
-        return isShared ? Optional.of(shared.anywhere(name)) : Optional.empty();
+        return isShared ? Optional.of(shared.anywhere(name, unread::add)) : Optional.empty();
     }
 
     /** Whether the code is the batch's own, and not that of a text that it runs. */

@@ -64,7 +64,7 @@ final class Unterminated {
     }
 
     private static Matcher verbs(Reading reading, int from, int to) {
-        return VERB.matcher(reading.code().tokens().text().text()).region(from, to);
+        return VERB.matcher(reading.code().tokens().text().chars()).region(from, to);
     }
 
     private static void found(Reading reading, Matcher verbs) {

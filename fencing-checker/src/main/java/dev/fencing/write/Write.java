@@ -1,5 +1,6 @@
 package dev.fencing.write;
 
+import dev.fencing.sql.Limit;
 import dev.fencing.sql.Tokens;
 import java.util.List;
 import java.util.Optional;
@@ -96,6 +97,25 @@ public sealed interface Write {
 
     /** Text that a routine runs and about which nothing is known: {@code EXECUTE p_sql}. */
     record UnknownText(Tokens at, Surroundings surroundings) implements Write {}
+
+    /**
+     * SQL that was not analysed because it exceeds a limit.
+     *
+     * @param parts the unread SQL, in groups; a group that many statements share is the same list each time
+     * @param executed whether it is executed although not even its first word is known
+     */
+    record Unread(Tokens at, Surroundings surroundings, Limit limit, List<List<Tokens>> parts, boolean executed)
+            implements Write {
+
+        public Unread {
+            parts = List.copyOf(parts);
+        }
+
+        /** All of {@code at} is unread. */
+        Unread(Tokens at, Surroundings surroundings, Limit limit) {
+            this(at, surroundings, limit, List.of(List.of(at)), false);
+        }
+    }
 
     /** Where the rows of an INSERT come from. */
     sealed interface Source {

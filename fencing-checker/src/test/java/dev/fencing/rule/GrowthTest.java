@@ -71,7 +71,7 @@ class GrowthTest {
 
         assertThat(result.findings()).extracting(Finding::rule).contains(Rule.MissingEpochPredicate);
         if (runs > 1) {
-            assertThat(result.findings()).extracting(Finding::rule).contains(Rule.UnverifiableSql);
+            assertThat(result.findings()).extracting(Finding::rule).contains(Rule.UnparsableSql);
         }
     }
 

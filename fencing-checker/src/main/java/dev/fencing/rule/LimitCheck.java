@@ -1,0 +1,137 @@
+package dev.fencing.rule;
+
+import dev.fencing.schema.Schema;
+import dev.fencing.sql.Limit;
+import dev.fencing.sql.SqlText;
+import dev.fencing.sql.Tokens;
+import dev.fencing.table.TableName;
+import dev.fencing.write.Target;
+import dev.fencing.write.Write;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Reports SQL that exceeds a {@link Limit}: {@code UnparsableSql} if it names a protected table in one statement with a
+ * write verb, otherwise {@code UnreadInput} if it may write. It looks only at words, including those in strings.
+ */
+final class LimitCheck {
+
+    private static final Set<String> WRITES = Set.of(
+            "insert",
+            "update",
+            "delete",
+            "merge",
+            "replace",
+            "upsert",
+            "truncate",
+            "copy",
+            "load",
+            "into",
+            "alter",
+            "drop",
+            "rename",
+            "bcp",
+            "flashback",
+            "writetext",
+            "updatetext");
+
+    /** A word, the end of a statement, a hole, or an escaped line break that would otherwise join the next word. */
+    private static final Pattern WORD =
+            Pattern.compile("\\\\[nrt]|[\\p{L}_][\\p{L}\\p{N}_]{0,255}+|[;" + SqlText.HOLE + "]");
+
+    private static final String REMEDY = "Split or simplify the statement, or allow it: " + AllowanceComment.FORM;
+
+    private final Guards guards;
+    private final Protection protection;
+
+    /** Many statements can share the same unread assignments, which are scanned once. */
+    private final IdentityHashMap<List<Tokens>, Scan> scans = new IdentityHashMap<>();
+
+    private record Scan(Set<Guard> written, boolean mayWrite) {}
+
+    LimitCheck(Guards guards, Protection protection) {
+        this.guards = guards;
+        this.protection = protection;
+    }
+
+    /**
+     * Returns the findings for unread SQL, one for each table.
+     *
+     * @param counts which declared tables are protected at this point
+     * @param isSql whether the text is known to be executed; if not, only errors are reported
+     */
+    List<Draft> check(Unit.Step step, Write.Unread unread, Schema now, Predicate<Guard> counts, boolean isSql) {
+        List<Scan> found = unread.parts().stream()
+                .map(part -> scans.computeIfAbsent(part, p -> scan(p, now)))
+                .toList();
+        List<Draft> errors = guards.all().stream()
+                .filter(counts)
+                .filter(guard -> found.stream().anyMatch(scan -> scan.written().contains(guard)))
+                .map(Guard::name)
+                .distinct()
+                .map(table -> draft(step, unread, unread.limit(), List.of(table)))
+                .toList();
+        boolean mayWrite = unread.executed() || found.stream().anyMatch(Scan::mayWrite);
+        return errors.isEmpty() && mayWrite && isSql && guards.all().stream().anyMatch(counts)
+                ? List.of(draft(step, unread, unread.limit(), List.of()))
+                : errors;
+    }
+
+    /** Returns the finding for a write whose target could not be followed to its tables. */
+    Optional<Draft> checkTarget(Unit.Step step, Write write, Schema now, Predicate<Guard> counts) {
+        boolean exceeds = write instanceof Write.ToTable toTable
+                && toTable.target().name() instanceof Target.Name.Known known
+                && now.exceedsLimit(known.table());
+        return exceeds && guards.all().stream().anyMatch(counts)
+                ? Optional.of(draft(step, write, Limit.ALIAS_DEPTH, List.of()))
+                : Optional.empty();
+    }
+
+    private Scan scan(List<Tokens> parts, Schema now) {
+        Set<Guard> written = new HashSet<>();
+        boolean mayWrite = false;
+        for (Tokens part : parts) {
+            Matcher words = WORD.matcher(part.text().chars()).region(part.start(), part.end());
+            Set<Guard> named = new HashSet<>();
+            boolean verb = false;
+            while (words.find()) {
+                String word = words.group().toLowerCase(Locale.ROOT);
+                if (word.equals(";")) {
+                    named.clear();
+                    verb = false;
+                    continue;
+                }
+                verb |= WRITES.contains(word);
+                mayWrite |= verb || Relevance.EXECUTING.contains(word) || word.charAt(0) == SqlText.HOLE;
+                protection.written(TableName.of(word), now).forEach(hit -> named.add(hit.guard()));
+                if (verb) {
+                    written.addAll(named);
+                }
+            }
+        }
+        return new Scan(written, mayWrite);
+    }
+
+    private static Draft draft(Unit.Step step, Write write, Limit limit, List<TableName> tables) {
+        String message = "This SQL may write "
+                + (tables.isEmpty() ? "a protected table" : tables.get(0).toString())
+                + " and was not analysed: it exceeds the limit of " + limit.description() + ".";
+        Fault fault = Fault.of(tables.isEmpty() ? Rule.UnreadInput : Rule.UnparsableSql, message, REMEDY);
+        Tokens at = write.at();
+        return new Draft(
+                step,
+                Unit.start(at),
+                Unit.end(at.part(0, Math.min(1, at.size()))),
+                step.statement().extentOf(write),
+                tables,
+                tables.isEmpty() ? Optional.empty() : Optional.of("statement"),
+                Optional.of(fault));
+    }
+}

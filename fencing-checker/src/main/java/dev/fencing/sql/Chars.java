@@ -1,0 +1,211 @@
+package dev.fencing.sql;
+
+import java.nio.CharBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Immutable text with the search methods of {@link String} that need not be on the heap. The text of a large file stays
+ * in its buffer, and so do slices and concatenations of it; only {@link #substring} and {@link #toString} copy.
+ */
+public final class Chars implements CharSequence {
+
+    /** Below this length a copy takes less memory than a view. */
+    private static final int SHORTEST_VIEW = 256;
+
+    private final @Nullable String string;
+    private final List<Piece> pieces;
+    private final int length;
+
+    /** The piece last accessed. A data race only costs a search, because pieces are immutable. */
+    private Piece recent = Piece.EMPTY;
+
+    /** The characters from {@code start} to {@code end} are in {@code buffer}, {@code shift} positions later. */
+    private record Piece(CharBuffer buffer, int start, int end, int shift) {
+        static final Piece EMPTY = new Piece(CharBuffer.allocate(0), 0, 0, 0);
+    }
+
+    private Chars(@Nullable String string, List<Piece> pieces, int length) {
+        this.string = string;
+        this.pieces = pieces;
+        this.length = length;
+    }
+
+    /** Returns the text as {@code Chars}. A {@link CharBuffer} is not copied and must not change afterwards. */
+    public static Chars of(CharSequence text) {
+        if (text instanceof Chars chars) {
+            return chars;
+        }
+        return text instanceof CharBuffer buffer
+                ? new Chars(null, List.of(new Piece(buffer, 0, buffer.length(), buffer.position())), buffer.length())
+                : new Chars(text.toString(), List.of(), text.length());
+    }
+
+    @Override
+    public int length() {
+        return length;
+    }
+
+    @Override
+    public char charAt(int index) {
+        if (string != null) {
+            return string.charAt(index);
+        }
+        Piece piece = recent;
+        if (index < piece.start || index >= piece.end) {
+            piece = pieces.get(pieceAt(Objects.checkIndex(index, length)));
+            recent = piece;
+        }
+        return piece.buffer.get(index + piece.shift);
+    }
+
+    private int pieceAt(int index) {
+        int low = 0;
+        int high = pieces.size() - 1;
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (pieces.get(middle).end <= index) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
+    }
+
+    @Override
+    public Chars subSequence(int from, int to) {
+        if (string != null || to - from < SHORTEST_VIEW) {
+            return of(substring(from, to));
+        }
+        Objects.checkFromToIndex(from, to, length);
+        List<Piece> part = new ArrayList<>();
+        for (Piece piece : pieces.subList(pieceAt(from), pieceAt(to - 1) + 1)) {
+            part.add(new Piece(
+                    piece.buffer,
+                    Math.max(piece.start, from) - from,
+                    Math.min(piece.end, to) - from,
+                    piece.shift + from));
+        }
+        return new Chars(null, part, to - from);
+    }
+
+    public String substring(int from, int to) {
+        if (string != null) {
+            return string.substring(from, to);
+        }
+        Objects.checkFromToIndex(from, to, length);
+        char[] copy = new char[to - from];
+        for (int i = from; i < to; i++) {
+            copy[i - from] = charAt(i);
+        }
+        return new String(copy);
+    }
+
+    public int indexOf(char wanted) {
+        return indexOf(wanted, 0);
+    }
+
+    public int indexOf(char wanted, int from) {
+        if (string != null) {
+            return string.indexOf(wanted, from);
+        }
+        for (int i = Math.max(0, from); i < length; i++) {
+            if (charAt(i) == wanted) {
+                return i;
+            }
+        }
+        return -1;
+    }
+
+    /** Returns the first position of a non-empty string at or after {@code from}, or -1. */
+    public int indexOf(String wanted, int from) {
+        int at = indexOf(wanted.charAt(0), from);
+        while (at >= 0 && !startsWith(wanted, at)) {
+            at = indexOf(wanted.charAt(0), at + 1);
+        }
+        return at;
+    }
+
+    public int lastIndexOf(char wanted, int from) {
+        for (int i = Math.min(from, length - 1); i >= 0; i--) {
+            if (charAt(i) == wanted) {
+                return i;
+            }
+        }
+        return -1;
+    }
+
+    public boolean startsWith(String prefix, int at) {
+        return string != null ? string.startsWith(prefix, at) : regionMatches(false, at, prefix, 0, prefix.length());
+    }
+
+    /** See {@link String#regionMatches(boolean, int, String, int, int)}. */
+    public boolean regionMatches(boolean ignoreCase, int at, String other, int from, int count) {
+        if (string != null) {
+            return string.regionMatches(ignoreCase, at, other, from, count);
+        }
+        if (at < 0 || at > length - count) {
+            return false;
+        }
+        for (int i = 0; i < count; i++) {
+            char mine = charAt(at + i);
+            char theirs = other.charAt(from + i);
+            if (mine != theirs && !(ignoreCase && folded(mine) == folded(theirs))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static char folded(char c) {
+        return Character.toLowerCase(Character.toUpperCase(c));
+    }
+
+    @Override
+    public String toString() {
+        return substring(0, length);
+    }
+
+    /** Concatenates texts, copying strings and sharing buffers. */
+    static final class Builder {
+
+        private final List<Piece> pieces = new ArrayList<>();
+        private final StringBuilder pending = new StringBuilder();
+        private int length;
+
+        int length() {
+            return length;
+        }
+
+        void append(Chars text) {
+            if (text.string != null) {
+                pending.append(text.string);
+            } else {
+                flush();
+                for (Piece piece : text.pieces) {
+                    pieces.add(new Piece(piece.buffer, piece.start + length, piece.end + length, piece.shift - length));
+                }
+            }
+            length += text.length;
+        }
+
+        private void flush() {
+            if (!pending.isEmpty()) {
+                int start = length - pending.length();
+                pieces.add(new Piece(CharBuffer.wrap(pending.toString()), start, length, -start));
+                pending.setLength(0);
+            }
+        }
+
+        Chars build() {
+            if (pieces.isEmpty()) {
+                return of(pending);
+            }
+            flush();
+            return new Chars(null, List.copyOf(pieces), length);
+        }
+    }
+}

@@ -1,0 +1,66 @@
+package dev.fencing.sql;
+
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.stream.Stream;
+
+/**
+ * Identifies a statement by its tokens, whatever its position, layout, comments and length. Baselines store values
+ * derived from it: a change to the computation needs a new baseline version.
+ *
+ * @param hash 128 bits in hexadecimal
+ * @param complete whether all of the statement is known before run time
+ */
+public record StatementDigest(String hash, boolean complete) {
+
+    /** Returns the digest of the SQL in a range, in constant memory. */
+    public static StatementDigest of(SqlText text, int from, int to, Dialect dialect) {
+        MessageDigest digest = sha256();
+        Scanner scanner = new Scanner(text.chars(), from, to, dialect);
+        boolean complete = true;
+        while (scanner.next()) {
+            complete &= scanner.kind != TokenKind.HOLE;
+            update(digest, text.chars(), scanner.start, scanner.end);
+        }
+        return new StatementDigest(hex(digest), complete);
+    }
+
+    /** Returns the digest of tokens of any language. */
+    public static StatementDigest of(Stream<? extends CharSequence> tokens) {
+        MessageDigest digest = sha256();
+        tokens.forEachOrdered(token -> update(digest, token, 0, token.length()));
+        return new StatementDigest(hex(digest), true);
+    }
+
+    /** Returns the digest of a statement that may be this one or the other. */
+    public StatementDigest and(StatementDigest other) {
+        return new StatementDigest(of(Stream.of(hash, other.hash)).hash, complete && other.complete);
+    }
+
+    private static void update(MessageDigest digest, CharSequence text, int from, int to) {
+        for (int i = from; i < to; i++) {
+            char c = text.charAt(i);
+            // Line ends depend on the checkout.
+            if (c != '\r') {
+                digest.update((byte) (c >> 8));
+                digest.update((byte) c);
+            }
+        }
+        // U+FFFF is not a character, so it can separate tokens.
+        digest.update((byte) 0xff);
+        digest.update((byte) 0xff);
+    }
+
+    private static String hex(MessageDigest digest) {
+        return HexFormat.of().formatHex(digest.digest(), 0, 16);
+    }
+
+    private static MessageDigest sha256() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException impossible) {
+            throw new IllegalStateException("Every Java platform has SHA-256", impossible);
+        }
+    }
+}

@@ -1,0 +1,18 @@
+package dev.fencing.write;
+
+import dev.fencing.sql.Token;
+import dev.fencing.sql.Tokens;
+import java.util.List;
+
+/**
+ * SQL in a string that a statement executes on its own connection: a {@code DO} block or dynamic SQL.
+ *
+ * @param origin the first token of the string expression, in the enclosing code
+ * @param nested what this SQL executes in turn
+ */
+public record NestedSql(Token origin, Tokens tokens, List<NestedSql> nested) {
+
+    public NestedSql {
+        nested = List.copyOf(nested);
+    }
+}
