@@ -54,9 +54,7 @@ public record Baseline(List<BaselineEntry> entries) {
         List<ReportedFinding> findings = new ArrayList<>();
         List<ReportedFinding> heldBack = new ArrayList<>(report.heldBack());
         for (ReportedFinding finding : report.findings()) {
-            Integer remaining = left.get(Key.of(finding));
-            if (remaining != null && remaining > 0) {
-                left.put(Key.of(finding), remaining - 1);
+            if (take(left, Key.of(finding)) || take(left, Key.legacy(finding))) {
                 heldBack.add(finding);
             } else {
                 findings.add(finding);
@@ -70,25 +68,46 @@ public record Baseline(List<BaselineEntry> entries) {
         return new Report(findings, heldBack, stale, report.sites(), report.coverage());
     }
 
+    private static boolean take(Map<Key, Integer> left, Key key) {
+        int remaining = left.getOrDefault(key, 0);
+        if (remaining > 0) {
+            left.put(key, remaining - 1);
+        }
+        return remaining > 0;
+    }
+
     private static BaselineEntry entry(ReportedFinding finding) {
         String line = Printable.clean(finding.place().source().strip());
         String text = line.length() > 120 ? Printable.clean(line.substring(0, 120)) + "…" : line;
         return new BaselineEntry(
-                finding.place().path(), finding.rule().id(), finding.fingerprint(), 1, text.replace('\n', ' '));
+                finding.place().path(),
+                finding.rule().id(),
+                finding.fingerprint(),
+                1,
+                text.replace('\n', ' '),
+                BaselineEntry.CURRENT);
     }
 
     private static BaselineEntry count(BaselineEntry entry, int count) {
-        return new BaselineEntry(entry.path(), entry.rule(), entry.fingerprint(), count, entry.text());
+        return new BaselineEntry(entry.path(), entry.rule(), entry.fingerprint(), count, entry.text(), entry.version());
     }
 
-    private record Key(String path, String rule, String fingerprint) {
+    private record Key(String path, String rule, String fingerprint, int version) {
 
         static Key of(ReportedFinding finding) {
-            return new Key(finding.place().path(), finding.rule().id(), finding.fingerprint());
+            return new Key(finding.place().path(), finding.rule().id(), finding.fingerprint(), BaselineEntry.CURRENT);
+        }
+
+        static Key legacy(ReportedFinding finding) {
+            return new Key(
+                    finding.place().path(),
+                    LegacyFingerprints.rule(finding.finding()).id(),
+                    finding.legacyFingerprint(),
+                    BaselineEntry.LEGACY);
         }
 
         static Key of(BaselineEntry entry) {
-            return new Key(entry.path(), entry.rule(), entry.fingerprint());
+            return new Key(entry.path(), entry.rule(), entry.fingerprint(), entry.version());
         }
     }
 }

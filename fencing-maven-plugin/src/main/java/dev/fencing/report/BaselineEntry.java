@@ -8,5 +8,10 @@ package dev.fencing.report;
  * @param fingerprint what the findings say; it does not change when lines move
  * @param count how many of them there are, so that a further one is not held back
  * @param text the source line of the first, for whoever reads the file
+ * @param version how the fingerprint was computed: {@link #LEGACY} or {@link #CURRENT}
  */
-public record BaselineEntry(String path, String rule, String fingerprint, int count, String text) {}
+public record BaselineEntry(String path, String rule, String fingerprint, int count, String text, int version) {
+
+    static final int LEGACY = 1;
+    static final int CURRENT = 2;
+}

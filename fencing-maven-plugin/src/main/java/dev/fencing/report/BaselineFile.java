@@ -15,7 +15,7 @@ import java.util.List;
 /** The form of {@code fencing-baseline.json}: one entry an object, sorted, so that a diff shows what was added. */
 public final class BaselineFile {
 
-    private static final int VERSION = 1;
+    private static final int VERSION = BaselineEntry.CURRENT;
     private static final String ANEW = "; write it anew with fencing:baseline";
 
     private BaselineFile() {}
@@ -25,12 +25,16 @@ public final class BaselineFile {
         root.put("version", VERSION);
         ArrayNode findings = root.putArray("findings");
         for (BaselineEntry entry : baseline.entries()) {
-            findings.addObject()
+            ObjectNode finding = findings.addObject()
                     .put("path", entry.path())
                     .put("rule", entry.rule())
                     .put("fingerprint", entry.fingerprint())
                     .put("count", entry.count())
                     .put("text", entry.text());
+            // A module rewrites only its own entries of a shared file; those of the others keep their version.
+            if (entry.version() != VERSION) {
+                finding.put("version", entry.version());
+            }
         }
         return root.toPrettyString() + "\n";
     }
@@ -43,7 +47,7 @@ public final class BaselineFile {
     public static Baseline read(String text) {
         JsonNode root;
         try {
-            root = mapper().readTree(text);
+            root = mapper().readTree(text.startsWith("\uFEFF") ? text.substring(1) : text);
         } catch (StreamConstraintsException odd) {
             throw new IllegalArgumentException("it is nested deeper or longer than a baseline is" + ANEW, odd);
         } catch (JsonProcessingException notJson) {
@@ -51,9 +55,10 @@ public final class BaselineFile {
             String where = at == null ? "" : " at line " + at.getLineNr() + ", column " + at.getColumnNr();
             throw new IllegalArgumentException("it is no JSON" + where + ANEW, notJson);
         }
-        if (root.path("version").asInt() != VERSION || !root.path("findings").isArray()) {
-            throw new IllegalArgumentException("it has no \"version\": " + VERSION + " and \"findings\"" + ANEW);
+        if (!root.has("version") || !root.path("findings").isArray()) {
+            throw new IllegalArgumentException("it has no \"version\" and \"findings\"" + ANEW);
         }
+        int version = version(root);
         List<BaselineEntry> entries = new ArrayList<>();
         for (JsonNode finding : root.get("findings")) {
             entries.add(new BaselineEntry(
@@ -61,9 +66,20 @@ public final class BaselineFile {
                     text(finding, "rule"),
                     text(finding, "fingerprint"),
                     finding.path("count").asInt(1),
-                    finding.path("text").asText("")));
+                    finding.path("text").asText(""),
+                    finding.has("version") ? version(finding) : version));
         }
         return new Baseline(entries);
+    }
+
+    private static int version(JsonNode node) {
+        int version = node.path("version").asInt();
+        if (version < BaselineEntry.LEGACY || version > VERSION) {
+            throw new IllegalArgumentException(
+                    "its \"version\" is " + node.path("version")
+                            + ", and this plugin reads versions 1 and 2; upgrade the plugin, or delete the file and run fencing:baseline");
+        }
+        return version;
     }
 
     private static String text(JsonNode finding, String field) {

@@ -58,7 +58,7 @@ public final class ConsoleReport {
                 .append(oneLine(reported.finding().message()));
         if (!place.source().isBlank()) {
             text.append('\n')
-                    .append(Printable.withCaret(place.source(), place.column())
+                    .append(Printable.withCaret(place.source(), place.sourceColumn())
                             .indent(4)
                             .stripTrailing());
         }

@@ -1,62 +1,54 @@
 package dev.fencing.report;
 
 import dev.fencing.rule.Finding;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
+import dev.fencing.sql.Chars;
+import dev.fencing.sql.StatementDigest;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * Names a finding by what it says rather than by where it stands, so that it keeps its name when lines move.
- *
- * <p>The name is made of the rule, the table and the statement's text with its white space evened out. Equal statements
- * in one file share a name; whoever compares must count them.
+ * Computes the version 2 fingerprints of the findings in one file: a hash of the rule, the table and exactly the
+ * statement. Equal statements share a fingerprint, so callers must count them.
  */
 final class Fingerprints {
 
-    private static final int LONGEST = 4_000;
+    private static final Pattern WORD = Pattern.compile("\\S{1,1000}");
 
-    private Fingerprints() {}
+    private final Chars text;
+    private final Optional<JavaTokens> java;
 
-    static String of(Finding finding, String text) {
-        String name = finding.rule().id() + "\n" + finding.table().orElse("") + "\n" + statement(finding, text);
-        byte[] hash = sha256().digest(name.getBytes(StandardCharsets.UTF_8));
-        return HexFormat.of().formatHex(hash, 0, 16);
+    Fingerprints(String path, Chars text) {
+        this.text = text;
+        this.java = path.endsWith(".java") ? Optional.of(new JavaTokens(text)) : Optional.empty();
     }
 
-    /** The text from the finding to the end of its statement: a semicolon, an end tag, or an empty line. */
-    private static String statement(Finding finding, String text) {
+    String of(Finding finding) {
+        Stream<String> head = Stream.of(
+                finding.rule().id(),
+                finding.table().orElse(""),
+                finding.statement().map(StatementDigest::hash).orElse(""));
+        return StatementDigest.of(Stream.concat(head, source(finding))).hash();
+    }
+
+    /** Returns the source that identifies the finding where its SQL does not. */
+    private Stream<String> source(Finding finding) {
         int start = Math.max(0, Math.min(finding.start(), text.length()));
-        int least = Math.max(start, Math.min(finding.end(), text.length()));
-        StringBuilder statement = new StringBuilder();
-        boolean gap = false;
-        int lineEnds = 0;
-        for (int at = start; at < text.length() && statement.length() < LONGEST; at++) {
-            char c = text.charAt(at);
-            if (Character.isWhitespace(c)) {
-                gap = true;
-                lineEnds += c == '\n' ? 1 : 0;
-                continue;
-            }
-            boolean past = at >= least;
-            if (past && (c == ';' || lineEnds > 1 || text.startsWith("</", at))) {
-                break;
-            }
-            if (gap && statement.length() > 0) {
-                statement.append(' ');
-            }
-            gap = false;
-            lineEnds = 0;
-            statement.append(c);
+        int end = Math.max(start, Math.min(finding.end(), text.length()));
+        if (java.isPresent()) {
+            // SQL that a library generates, or that has parts computed at run time, does not show which rows it writes.
+            boolean literal =
+                    finding.statement().filter(StatementDigest::complete).isPresent()
+                            && java.get().isLiteral(start);
+            return literal ? Stream.empty() : java.get().statement(start, end);
         }
-        return statement.toString();
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("Every Java platform has SHA-256", impossible);
+        if (finding.statement().isPresent()) {
+            return Stream.empty();
         }
+        // A finding without a range is about the whole file.
+        Matcher words = start == end ? WORD.matcher(text) : WORD.matcher(text).region(start, end);
+        return words.results().map(MatchResult::group);
     }
 }

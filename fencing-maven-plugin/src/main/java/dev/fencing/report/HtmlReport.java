@@ -3,6 +3,7 @@ package dev.fencing.report;
 import dev.fencing.rule.WriteSite.Status;
 import io.jstach.jstache.JStache;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -14,6 +15,9 @@ import java.util.TreeMap;
  * <p>The page stands alone, can be read and filtered without scripts, and escapes all that it shows.
  */
 public final class HtmlReport {
+
+    /** How many writes are listed per table, file and status. A dump can have millions. */
+    private static final int MOST_LISTED = 1_000;
 
     private HtmlReport() {}
 
@@ -60,6 +64,14 @@ public final class HtmlReport {
 
     /** A declared table and all writes to it. */
     record Table(String name, long fenced, long allowed, long violating, List<Path> paths) {
+
+        long unlisted() {
+            return fenced + allowed + violating - paths.size();
+        }
+
+        boolean hasUnlisted() {
+            return unlisted() > 0;
+        }
 
         boolean untouched() {
             return paths.isEmpty();
@@ -116,7 +128,18 @@ public final class HtmlReport {
                 count(writes, Status.FENCED),
                 count(writes, Status.ALLOWED),
                 count(writes, Status.VIOLATING),
-                writes.stream().map(HtmlReport::path).toList());
+                listed(writes));
+    }
+
+    private static List<Path> listed(List<ReportedSite> writes) {
+        Map<List<Object>, Integer> seen = new HashMap<>();
+        List<Path> listed = new ArrayList<>();
+        for (ReportedSite write : writes) {
+            if (seen.merge(List.of(write.site().path(), write.site().status()), 1, Integer::sum) <= MOST_LISTED) {
+                listed.add(path(write));
+            }
+        }
+        return listed;
     }
 
     private static long count(List<ReportedSite> writes, Status status) {
@@ -145,7 +168,7 @@ public final class HtmlReport {
     /** The source line from the place on, as far as a table cell bears it. */
     private static String shown(Place place) {
         String line = place.source();
-        String rest = line.substring(Math.min(place.column() - 1, line.length()));
+        String rest = line.substring(Math.min(place.sourceColumn() - 1, line.length()));
         return Printable.clean(rest.length() > 200 ? rest.substring(0, 200) + "…" : rest);
     }
 }

@@ -1,5 +1,7 @@
 package dev.fencing.report;
 
+import dev.fencing.sql.Chars;
+import java.nio.CharBuffer;
 import java.util.Arrays;
 
 /**
@@ -9,15 +11,15 @@ import java.util.Arrays;
  */
 public final class Lines {
 
-    private final String text;
+    private final Chars text;
     private final int[] starts;
 
-    private Lines(String text, int[] starts) {
+    private Lines(Chars text, int[] starts) {
         this.text = text;
         this.starts = starts;
     }
 
-    public static Lines of(String text) {
+    public static Lines of(CharSequence text) {
         int[] starts = new int[16];
         int count = 1;
         for (int at = 0; at < text.length(); at++) {
@@ -30,7 +32,7 @@ public final class Lines {
                 starts[count++] = at + 1;
             }
         }
-        return new Lines(text, Arrays.copyOf(starts, count));
+        return new Lines(Chars.of(text), Arrays.copyOf(starts, count));
     }
 
     /** The line that holds {@code offset}, counted from 1. An offset past the end stands on the last line. */
@@ -46,11 +48,16 @@ public final class Lines {
 
     /** A line, counted from 1, without its end. */
     public String text(int line) {
+        return view(line).toString();
+    }
+
+    /** The same without a copy: one line can be a whole dump. */
+    CharSequence view(int line) {
         int end = line < starts.length ? starts[line] : text.length();
         while (end > starts[line - 1] && (text.charAt(end - 1) == '\n' || text.charAt(end - 1) == '\r')) {
             end--;
         }
-        return text.substring(starts[line - 1], end);
+        return CharBuffer.wrap(text, starts[line - 1], end);
     }
 
     private int clamp(int offset) {

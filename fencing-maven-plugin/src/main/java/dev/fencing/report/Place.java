@@ -8,13 +8,22 @@ package dev.fencing.report;
  * @param column in UTF-16 units, counted from 1
  * @param endLine the line of its end; at least {@code line}
  * @param endColumn the column behind its last character
- * @param source the line that it begins in, without its end
+ * @param source the line that it begins in, without its end; of a very long line, the part around the column
+ * @param sourceColumn the column within {@code source}, counted from 1
  */
-public record Place(String path, int line, int column, int endLine, int endColumn, String source) {
+public record Place(String path, int line, int column, int endLine, int endColumn, String source, int sourceColumn) {
+
+    /** Characters of a line that are kept on each side of the column. */
+    private static final int CONTEXT = 500;
 
     static Place of(String path, Lines lines, int start, int end) {
         int line = lines.line(start);
-        return new Place(path, line, lines.column(start), lines.line(end), lines.column(end), lines.text(line));
+        int column = lines.column(start);
+        CharSequence whole = lines.view(line);
+        int from = Math.max(0, column - CONTEXT);
+        String source = whole.subSequence(from, Math.min(whole.length(), column + CONTEXT))
+                .toString();
+        return new Place(path, line, column, lines.line(end), lines.column(end), source, column - from);
     }
 
     @Override

@@ -4,6 +4,8 @@ import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Severity;
 import dev.fencing.rule.WriteSite;
+import dev.fencing.sql.Chars;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,17 +37,18 @@ public record Report(
      *
      * @param texts the text of each file that the result names, by its path
      */
-    public static Report of(CheckResult result, Map<String, String> texts, Coverage coverage) {
+    public static Report of(CheckResult result, Map<String, ? extends CharSequence> texts, Coverage coverage) {
         Map<String, Lines> lines = new HashMap<>();
+        Map<String, Fingerprints> fingerprints = new HashMap<>();
         List<ReportedFinding> findings = result.findings().stream()
                 .filter(f -> f.rule().defaultSeverity() != Severity.OFF)
-                .map(f -> located(f, texts, lines))
                 .distinct()
+                .map(f -> located(f, text(f.path(), texts), lines, fingerprints))
                 .sorted(ReportedFinding.ORDER)
                 .toList();
         List<ReportedSite> sites = result.sites().stream()
                 .distinct()
-                .map(s -> new ReportedSite(s, place(s.path(), s.start(), s.start(), texts, lines)))
+                .map(s -> new ReportedSite(s, lines.computeIfAbsent(s.path(), path -> Lines.of(text(path, texts)))))
                 .sorted(ReportedSite.ORDER)
                 .toList();
         return new Report(findings, List.of(), List.of(), sites, coverage);
@@ -75,13 +78,22 @@ public record Report(
 
     /** How many places write of which this is the worst that is to be said. */
     public long writes(WriteSite.Status status) {
-        return worstByPlace().values().stream().filter(each -> each == status).count();
+        return worstByPlace().stream().filter(each -> each == status).count();
     }
 
-    private Map<Place, WriteSite.Status> worstByPlace() {
-        Map<Place, WriteSite.Status> worst = new HashMap<>();
-        for (ReportedSite site : sites) {
-            worst.merge(site.place(), site.site().status(), (one, other) -> one.compareTo(other) > 0 ? one : other);
+    private List<WriteSite.Status> worstByPlace() {
+        List<WriteSite.Status> worst = new ArrayList<>();
+        WriteSite previous = null;
+        for (ReportedSite reported : sites) {
+            WriteSite site = reported.site();
+            if (previous == null
+                    || previous.start() != site.start()
+                    || !previous.path().equals(site.path())) {
+                worst.add(site.status());
+            } else if (site.status().compareTo(worst.get(worst.size() - 1)) > 0) {
+                worst.set(worst.size() - 1, site.status());
+            }
+            previous = site;
         }
         return worst;
     }
@@ -90,16 +102,25 @@ public record Report(
         return findings.stream().filter(f -> f.severity() == severity).count();
     }
 
-    private static ReportedFinding located(Finding finding, Map<String, String> texts, Map<String, Lines> lines) {
+    private static ReportedFinding located(
+            Finding finding, Chars text, Map<String, Lines> lines, Map<String, Fingerprints> fingerprints) {
+        String path = finding.path();
         return new ReportedFinding(
                 finding,
                 finding.rule().defaultSeverity(),
-                place(finding.path(), finding.start(), finding.end(), texts, lines),
-                Fingerprints.of(finding, texts.getOrDefault(finding.path(), "")));
+                Place.of(
+                        path,
+                        lines.computeIfAbsent(path, p -> Lines.of(text)),
+                        finding.start(),
+                        Math.max(finding.start(), finding.end())),
+                fingerprints
+                        .computeIfAbsent(path, p -> new Fingerprints(p, text))
+                        .of(finding),
+                LegacyFingerprints.of(finding, text));
     }
 
-    private static Place place(String path, int start, int end, Map<String, String> texts, Map<String, Lines> lines) {
-        Lines known = lines.computeIfAbsent(path, p -> Lines.of(texts.getOrDefault(p, "")));
-        return Place.of(path, known, start, Math.max(start, end));
+    private static Chars text(String path, Map<String, ? extends CharSequence> texts) {
+        CharSequence text = texts.get(path);
+        return Chars.of(text == null ? "" : text);
     }
 }

@@ -9,8 +9,10 @@ import java.util.Comparator;
  * A finding as it is told: with its place in lines and columns and a name that survives moved lines.
  *
  * @param fingerprint the same for equal findings in one file
+ * @param legacyFingerprint the fingerprint in a version 1 baseline
  */
-public record ReportedFinding(Finding finding, Severity severity, Place place, String fingerprint) {
+public record ReportedFinding(
+        Finding finding, Severity severity, Place place, String fingerprint, String legacyFingerprint) {
 
     static final Comparator<ReportedFinding> ORDER = Comparator.comparing(
                     (ReportedFinding f) -> f.place().path())

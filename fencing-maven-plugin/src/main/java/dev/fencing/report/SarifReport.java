@@ -41,7 +41,10 @@ import java.util.Set;
 public final class SarifReport {
 
     /** The name under which fingerprints are given; the number changes when their making does. */
-    static final String FINGERPRINT = "fencingStatement/v1";
+    static final String FINGERPRINT = "fencingStatement/v2";
+
+    /** Also written, so that code hosts keep matching the alerts that they already have. */
+    static final String LEGACY_FINGERPRINT = "fencingStatement/v1";
 
     private static final String PLAIN =
             "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789/-._~!$&'()*+,;=@";
@@ -79,6 +82,7 @@ public final class SarifReport {
         Optional<String> fix = reported.finding().remedy().map(Printable::clean);
         // A number tells equal statements of one file apart, so that no two results share a name.
         int number = seen.merge(reported.place().path() + "\n" + reported.fingerprint(), 1, Integer::sum);
+        int legacyNumber = seen.merge(reported.place().path() + "\n" + reported.legacyFingerprint(), 1, Integer::sum);
         return new Result()
                 .withRuleId(reported.rule().id())
                 .withRuleIndex(List.of(Rule.values()).indexOf(reported.rule()))
@@ -92,6 +96,7 @@ public final class SarifReport {
                         .withText(message + fix.map(f -> "\nFix: " + f).orElse("")))
                 .withLocations(List.of(location(reported.place())))
                 .withPartialFingerprints(new PartialFingerprints()
+                        .withAdditionalProperty(LEGACY_FINGERPRINT, reported.legacyFingerprint() + ":" + legacyNumber)
                         .withAdditionalProperty(FINGERPRINT, reported.fingerprint() + ":" + number));
     }
 

@@ -77,4 +77,31 @@ class BaselineTest {
         assertThatThrownBy(() -> BaselineFile.read("{\"version\":1,\"findings\":[{}]}"))
                 .hasMessageContaining("\"path\"");
     }
+
+    @Test
+    void version1EntriesSurviveWhenAnotherModuleRewritesTheFile() {
+        // The SHA-256 prefix of "MissingEpochPredicate\ninventory\nUPDATE inventory SET quantity = 0".
+        Baseline old = BaselineFile.read("""
+        \uFEFF{"version": 1, "findings": [
+          {"path": "a/a.sql", "rule": "MissingEpochPredicate", "fingerprint": "%1$s"},
+          {"path": "b/b.sql", "rule": "MissingEpochPredicate", "fingerprint": "%1$s"}]}
+        """.formatted("e8200e302f8d813934b438813f3a7e8b"));
+        Report both = Reports.of(Map.of("a/a.sql", OLD, "b/b.sql", OLD));
+
+        Baseline mixed = BaselineFile.read(BaselineFile.write(
+                old.replaced(path -> path.startsWith("a/"), Baseline.of(Reports.of("a/a.sql", OLD)))));
+
+        assertThat(old.applyTo(both, path -> true).heldBack()).hasSize(2);
+        assertThat(mixed.entries()).extracting(BaselineEntry::version).containsExactly(2, 1);
+        assertThat(mixed.applyTo(both, path -> true).heldBack()).hasSize(2);
+        assertThat(mixed.applyTo(both, path -> true).stale()).isEmpty();
+        assertThat(SarifReport.of(both, "1"))
+                .contains("fencingStatement/v1", "e8200e302f8d813934b438813f3a7e8b:1", "fencingStatement/v2");
+    }
+
+    @Test
+    void aNewerVersionIsRefused() {
+        assertThatThrownBy(() -> BaselineFile.read("{\"version\":3,\"findings\":[]}"))
+                .hasMessageContaining("upgrade the plugin");
+    }
 }

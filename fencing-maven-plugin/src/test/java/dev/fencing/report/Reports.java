@@ -4,6 +4,9 @@ import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
+import dev.fencing.sql.Dialects;
+import dev.fencing.sql.SqlText;
+import dev.fencing.sql.StatementDigest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +31,8 @@ final class Reports {
         List<WriteSite> sites = new ArrayList<>();
         new TreeMap<>(texts).forEach((path, text) -> {
             for (int at = text.indexOf("UPDATE"); at >= 0; at = text.indexOf("UPDATE", at + 1)) {
-                findings.add(finding(Rule.MissingEpochPredicate, path, at, "inventory is written without its epoch"));
+                findings.add(finding(Rule.MissingEpochPredicate, path, at, "inventory is written without its epoch")
+                        .about(digest(text, at)));
                 sites.add(new WriteSite(
                         "inventory", "UPDATE", path, at, WriteSite.Status.VIOLATING, "MissingEpochPredicate"));
             }
@@ -45,5 +49,10 @@ final class Reports {
                 Optional.of("inventory"),
                 message,
                 Optional.of("add AND writer_epoch < :epoch"));
+    }
+
+    private static StatementDigest digest(String text, int from) {
+        int end = text.indexOf(';', from);
+        return StatementDigest.of(SqlText.of(text), from, end < 0 ? text.length() : end, Dialects.named("auto"));
     }
 }
