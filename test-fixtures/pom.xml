@@ -169,6 +169,25 @@
             <scope>test</scope>
         </dependency>
 
+        <!-- The migration tools that the readers are compared with -->
+        <dependency>
+            <groupId>org.flywaydb</groupId>
+            <artifactId>flyway-core</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.liquibase</groupId>
+            <artifactId>liquibase-core</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <!-- Reads the POMs of the labelled projects -->
+        <dependency>
+            <groupId>org.apache.maven</groupId>
+            <artifactId>maven-model</artifactId>
+            <version>${maven-api.version}</version>
+            <scope>test</scope>
+        </dependency>
+
         <!-- Libraries that the labelled cases in Java are compiled against -->
         <dependency>
             <groupId>org.springframework</groupId>

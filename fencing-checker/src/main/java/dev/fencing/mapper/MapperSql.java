@@ -3,9 +3,11 @@ package dev.fencing.mapper;
 import dev.fencing.sql.SqlText;
 import dev.fencing.xml.XmlNode.Element;
 import dev.fencing.xml.XmlText;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The texts that a statement of MyBatis can come to, depending on what is passed to it.
@@ -21,12 +23,18 @@ public final class MapperSql {
     /**
      * The texts of an element of a mapper file.
      *
-     * @param fragments what may be included, by its qualified id
-     * @param namespace the mapper's, in which a fragment's id is looked up first
+     * @param fragments returns the fragments that a {@code refid} may mean
      */
-    public static MapperTexts ofElement(Element element, Map<String, Element> fragments, String namespace) {
-        MapperText body = new MapperTextReader(fragments, namespace).body(element);
-        return new MapperTexts(MapperVariants.of(body), MapperText.isDynamic(body));
+    public static MapperTexts ofElement(Element element, Function<String, List<Element>> fragments) {
+        MapperTextReader reader = new MapperTextReader(fragments);
+        MapperText body = reader.body(element);
+        List<String> gaps = new ArrayList<>(reader.gaps());
+        List<SqlText> texts = MapperVariants.of(body, gaps::add).stream()
+                .map(reader.locals()::resolve)
+                .toList();
+        boolean onlyReads = element.name().startsWith("select") && PlainQuery.is(body);
+        return new MapperTexts(
+                texts, MapperText.isDynamic(body) || !reader.locals().isEmpty(), onlyReads ? List.of() : gaps);
     }
 
     /** Whether a string is dynamic SQL, written as an element of a mapper file is. */
@@ -48,7 +56,7 @@ public final class MapperSql {
         int start = text.text().indexOf(SCRIPT);
         SqlText script = text.slice(start, text.text().stripTrailing().length());
         return XmlText.read(script.text())
-                .map(root -> ofElement(root, Map.of(), "").texts().stream()
+                .map(root -> ofElement(root, refid -> List.of()).texts().stream()
                         .map(variant -> variant.within(script))
                         .toList());
     }

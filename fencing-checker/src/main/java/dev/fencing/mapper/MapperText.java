@@ -70,7 +70,18 @@ sealed interface MapperText {
         }
         SqlText.Builder text = SqlText.builder();
         if (this instanceof Sequence sequence) {
-            sequence.parts().forEach(part -> text.append(part.decided(decision)));
+            // MyBatis separates the parts with a space.
+            boolean separated = true;
+            for (MapperText part : sequence.parts()) {
+                SqlText next = part.decided(decision);
+                if (next.length() > 0) {
+                    if (!separated && !Character.isWhitespace(next.text().charAt(0))) {
+                        text.appendAt(" ", next.sourceOffset(0));
+                    }
+                    text.append(next);
+                    separated = Character.isWhitespace(next.text().charAt(next.length() - 1));
+                }
+            }
         } else if (this instanceof Repeated repeated) {
             SqlText body = repeated.body().decided(decision);
             text.appendWithHoles(repeated.open(), repeated.start())

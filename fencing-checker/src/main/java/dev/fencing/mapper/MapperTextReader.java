@@ -6,8 +6,11 @@ import dev.fencing.xml.XmlNode;
 import dev.fencing.xml.XmlNode.Element;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -19,18 +22,30 @@ final class MapperTextReader {
     private static final Pattern PROPERTY = Pattern.compile("\\$\\{([^}]{1,200})}");
     private static final Pattern OPTIONS = Pattern.compile("#\\{\\s*([\\w.\\[\\]]+)\\s*(,[^}]{0,1000})?}");
 
-    private final Map<String, Element> fragments;
-    private final String namespace;
+    private final Function<String, List<Element>> fragments;
+    private final Set<String> gaps = new LinkedHashSet<>();
+    private final LocalParameters locals = new LocalParameters();
     private final Map<String, Integer> tests = new HashMap<>();
     private int choices;
     private int parts;
 
-    MapperTextReader(Map<String, Element> fragments, String namespace) {
+    MapperTextReader(Function<String, List<Element>> fragments) {
         this.fragments = fragments;
-        this.namespace = namespace;
+    }
+
+    /** Returns why parts of the body are unknown. */
+    Set<String> gaps() {
+        return gaps;
+    }
+
+    LocalParameters locals() {
+        return locals;
     }
 
     MapperText body(Element element) {
+        element.attribute("lang")
+                .filter(lang -> !lang.matches("(?i)(?:.*\\.)?(?:xml|raw)(?:LanguageDriver)?"))
+                .ifPresent(lang -> gaps.add("the language driver " + lang + " is not supported"));
         return sequence(element, Map.of(), 0);
     }
 
@@ -42,7 +57,7 @@ final class MapperTextReader {
             } else if (child instanceof XmlNode.Comment comment) {
                 parts.add(new MapperText.Plain(XmlComments.sql(comment)));
             } else if (child instanceof Element dynamic) {
-                parts.add(dynamic(dynamic, properties, depth + 1));
+                parts.add(dynamic(withProperties(dynamic, properties), properties, depth + 1));
             }
         }
         return new MapperText.Sequence(parts);
@@ -51,7 +66,9 @@ final class MapperTextReader {
     private MapperText dynamic(Element element, Map<String, String> properties, int depth) {
         // Fragments that include fragments grow fast; past any sensible size the rest is left open.
         if (depth > DEEPEST || parts++ > MOST_PARTS) {
-            return hole(element);
+            return hole(
+                    element,
+                    "it is nested more than " + DEEPEST + " levels deep or has more than " + MOST_PARTS + " elements");
         }
         return switch (element.name()) {
             case "if" -> either(element, element, sequence(element, properties, depth), nothing());
@@ -74,8 +91,12 @@ final class MapperTextReader {
                         element.attribute("close").orElse(""),
                         element.start());
             case "include" -> include(element, properties, depth);
-            case "bind", "selectKey", "property" -> nothing();
-            default -> hole(element);
+            case "bind", "selectKey" -> {
+                locals.define(element);
+                yield nothing();
+            }
+            case "property" -> nothing();
+            default -> hole(element, "the element <" + element.name() + "> is unknown");
         };
     }
 
@@ -119,8 +140,14 @@ final class MapperTextReader {
             String prefix,
             List<String> prefixes,
             List<String> suffixes) {
-        return new MapperText.Trimmed(
-                sequence(element, properties, depth), prefix, "", prefixes, suffixes, element.start());
+        MapperText body = sequence(element, properties, depth);
+        if (prefix.equals("WHERE")
+                && element.text().text().isBlank()
+                && element.elements().stream().allMatch(child -> child.name().equals("foreach"))) {
+            // For an empty collection MyBatis drops the whole clause.
+            body = new MapperText.Choice(choices++, List.of(body, nothing()), element.start());
+        }
+        return new MapperText.Trimmed(body, prefix, "", prefixes, suffixes, element.start());
     }
 
     private static List<String> overrides(Element element, String attribute) {
@@ -135,12 +162,24 @@ final class MapperTextReader {
         for (Element property : element.elements()) {
             inner.put(
                     property.attribute("name").orElse(""),
-                    property.attribute("value").orElse(""));
+                    withProperties(property, properties).attribute("value").orElse(""));
         }
-        String id = plain(SqlText.of(element.attribute("refid").orElse("")), properties)
-                .text();
-        Element fragment = fragments.getOrDefault(namespace + "." + id, fragments.get(id));
-        return fragment == null ? hole(element) : sequence(fragment, inner, depth);
+        String id = element.attribute("refid").orElse("");
+        List<MapperText> found = fragments.apply(id).stream()
+                .map(fragment -> sequence(fragment, inner, depth))
+                .toList();
+        if (found.isEmpty()) {
+            return hole(element, "the fragment " + id + " was not found");
+        }
+        return found.size() == 1 ? found.get(0) : new MapperText.Choice(choices++, found, element.start());
+    }
+
+    /** The properties of an include apply to attributes as well as to text. */
+    private static Element withProperties(Element element, Map<String, String> properties) {
+        Map<String, String> attributes = new HashMap<>(element.attributes());
+        attributes.replaceAll(
+                (name, value) -> plain(SqlText.of(value), properties).text());
+        return new Element(element.name(), attributes, element.children(), element.start(), element.end());
     }
 
     /** Text with the properties of its inclusion filled in, and parameters without their options. */
@@ -175,7 +214,8 @@ final class MapperTextReader {
         return new MapperText.Sequence(List.of());
     }
 
-    private static MapperText hole(Element element) {
+    private MapperText hole(Element element, String why) {
+        gaps.add(why);
         return new MapperText.Plain(SqlText.builder().hole(element.start()).build());
     }
 }

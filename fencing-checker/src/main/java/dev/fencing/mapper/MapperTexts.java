@@ -8,9 +8,11 @@ import java.util.List;
  *
  * @param texts all the texts that it can come to, at least one
  * @param dynamic whether it has parts that may be left out or repeated, so that none of the texts is the statement
+ * @param gaps why parts of the texts are unknown
  */
-public record MapperTexts(List<SqlText> texts, boolean dynamic) {
+public record MapperTexts(List<SqlText> texts, boolean dynamic, List<String> gaps) {
     public MapperTexts {
         texts = List.copyOf(texts);
+        gaps = List.copyOf(gaps);
     }
 }

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /**
  * The texts that a dynamic statement can come to.
@@ -24,7 +25,7 @@ final class MapperVariants {
 
     private MapperVariants() {}
 
-    static List<SqlText> of(MapperText text) {
+    static List<SqlText> of(MapperText text, Consumer<String> gaps) {
         if (PlainQuery.is(text)) {
             return List.of(text.decided(choice -> 0));
         }
@@ -46,6 +47,10 @@ final class MapperVariants {
             // Too much to try: what may be there is left open, so that no proof rests on it.
             SqlText open = text.decided(choice -> Decision.OPEN);
             variants.put(open.text(), open);
+            if (choices.stream().anyMatch(PlainQuery::writes)) {
+                gaps.accept("it has more than " + MOST_CHOICES + " conditions, or its variants exceed " + LARGEST
+                        + " characters");
+            }
         }
         return List.copyOf(variants.values());
     }

@@ -35,7 +35,7 @@ final class PlainQuery {
                         && QUERY.matcher(plain.text().text()).find();
     }
 
-    private static boolean writes(MapperText text) {
+    static boolean writes(MapperText text) {
         if (text instanceof Plain plain) {
             return !isComment(plain.text().text()) && writes(plain.text().text());
         }

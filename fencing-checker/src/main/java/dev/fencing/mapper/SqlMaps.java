@@ -36,7 +36,7 @@ public final class SqlMaps {
 
     /** The file's root as that of a mapper. */
     public static Element asMapper(Element root) {
-        return new Element("mapper", root.attributes(), inWords(root.children()), root.start());
+        return new Element("mapper", root.attributes(), inWords(root.children()), root.start(), root.end());
     }
 
     /** What is said of a statement in the words of MyBatis, in those of its file. */
@@ -71,13 +71,18 @@ public final class SqlMaps {
         }
         if (element.name().equals("iterate")) {
             String separator = element.attribute("conjunction").orElse("");
-            Element each = new Element("foreach", Map.of("separator", separator), body, element.start());
+            Element each = new Element("foreach", Map.of("separator", separator), body, element.start(), element.end());
             return trimmed(element, List.of(each));
         }
         if (OPPOSITES.containsKey(element.name()) || OPPOSITES.containsValue(element.name())) {
-            return new Element("if", Map.of("test", test(element)), List.of(trimmed(element, body)), element.start());
+            return new Element(
+                    "if",
+                    Map.of("test", test(element)),
+                    List.of(trimmed(element, body)),
+                    element.start(),
+                    element.end());
         }
-        return new Element(element.name(), element.attributes(), body, element.start());
+        return new Element(element.name(), element.attributes(), body, element.start(), element.end());
     }
 
     /** A body behind what is prepended; that takes the place of what the first element in it would prepend. */
@@ -90,7 +95,7 @@ public final class SqlMaps {
                 "prefix", (prepend + " " + element.attribute("open").orElse("")).strip(),
                 "suffix", element.attribute("close").orElse(""),
                 "prefixOverrides", first ? prepended(element) : "");
-        return new Element("trim", attributes, body, element.start());
+        return new Element("trim", attributes, body, element.start(), element.end());
     }
 
     private static String prepended(Element element) {

@@ -16,7 +16,8 @@ public sealed interface XmlNode {
      *
      * @param name without its prefix
      */
-    record Element(String name, Map<String, String> attributes, List<XmlNode> children, int start) implements XmlNode {
+    record Element(String name, Map<String, String> attributes, List<XmlNode> children, int start, int end)
+            implements XmlNode {
 
         public Element {
             attributes = Map.copyOf(attributes);

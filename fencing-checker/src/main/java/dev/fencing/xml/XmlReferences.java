@@ -13,7 +13,7 @@ public final class XmlReferences {
     public static SqlText resolved(String text, int start, int end) {
         SqlText.Builder resolved = SqlText.builder();
         int from = start;
-        for (int at = text.indexOf('&', start); at >= 0 && at < end; at = text.indexOf('&', from)) {
+        for (int at = ampersand(text, start, end); at < end; at = ampersand(text, from, end)) {
             int close = text.indexOf(';', at);
             if (close < 0 || close >= end || close - at > LONGEST) {
                 break;
@@ -51,5 +51,14 @@ public final class XmlReferences {
         } catch (NumberFormatException notNumbered) {
             return OptionalInt.empty();
         }
+    }
+
+    /** Stops at {@code end}: searching the rest of the file for each piece of text would take quadratic time. */
+    private static int ampersand(String text, int from, int end) {
+        int at = from;
+        while (at < end && text.charAt(at) != '&') {
+            at++;
+        }
+        return at;
     }
 }

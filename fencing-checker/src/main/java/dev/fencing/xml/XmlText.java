@@ -96,7 +96,7 @@ public final class XmlText {
         if (end.isEmpty() || !local(end.get().group(1)).equals(tree.name())) {
             return false;
         }
-        tree.close();
+        tree.close(at);
         return true;
     }
 
@@ -120,7 +120,7 @@ public final class XmlText {
         }
         tree.open(local(name.get().group(1)), attributes, start);
         if (!end.get().group(1).isEmpty()) {
-            tree.close();
+            tree.close(at);
         }
         return true;
     }

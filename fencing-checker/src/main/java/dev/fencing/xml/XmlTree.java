@@ -23,9 +23,9 @@ public final class XmlTree {
     }
 
     /** The innermost open element ends. */
-    public void close() {
+    public void close(int end) {
         Open closed = open.pop();
-        add(new XmlNode.Element(closed.name, closed.attributes, closed.children, closed.start));
+        add(new XmlNode.Element(closed.name, closed.attributes, closed.children, closed.start, end));
     }
 
     /** Character data, from {@code start} up to {@code end} of the file. */
@@ -68,7 +68,8 @@ public final class XmlTree {
         for (XmlNode node : open.getLast().children) {
             if (node instanceof XmlNode.Element root) {
                 children.addAll(root.children());
-                return Optional.of(new XmlNode.Element(root.name(), root.attributes(), children, root.start()));
+                return Optional.of(
+                        new XmlNode.Element(root.name(), root.attributes(), children, root.start(), root.end()));
             }
             if (node instanceof XmlNode.Comment) {
                 children.add(node);

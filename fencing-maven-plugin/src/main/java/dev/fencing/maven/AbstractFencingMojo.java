@@ -1,5 +1,6 @@
 package dev.fencing.maven;
 
+import dev.fencing.input.file.Project;
 import dev.fencing.report.ConsoleReport;
 import dev.fencing.report.Report;
 import dev.fencing.table.DeclarationException;
@@ -196,6 +197,14 @@ abstract class AbstractFencingMojo extends AbstractMojo {
                 given(mappers),
                 given(sources),
                 ModulePlaces.of(project, layout.usualPlaces(), reactor.modules()),
+                project.getFile() == null
+                        ? Project.none(layout.folder())
+                        : PomInputs.of(
+                                project.getModel(),
+                                reactor.modules().stream()
+                                        .map(MavenProject::getModel)
+                                        .toList(),
+                                session.getUserProperties()),
                 used.sources(),
                 declaredElsewhere(reactor, used),
                 dialect,

@@ -1,5 +1,6 @@
 package dev.fencing.maven;
 
+import dev.fencing.input.file.Project;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import java.util.OptionalInt;
  * @param mappers files and folders that the user named for mappers
  * @param sources files and folders that the user named for Java sources
  * @param usual the project's own places for all of these; those that are not there are passed over
+ * @param project its resources and the configuration of its migration tools
  * @param used folders with the sources of other modules that these ones use: what they hold is known, and not checked
  * @param declaring where the index of declared tables counts
  * @param dialect a dialect's name, or {@code auto}
@@ -34,6 +36,7 @@ public record CheckConfig(
         List<String> mappers,
         List<String> sources,
         List<Path> usual,
+        Project project,
         List<Path> used,
         TableIndexes declaring,
         String dialect,
@@ -81,6 +84,13 @@ public record CheckConfig(
         return change.made();
     }
 
+    public CheckConfig withProject(Project described, List<Path> locations) {
+        Change change = new Change(this);
+        change.project = described;
+        change.usual = locations;
+        return change.made();
+    }
+
     public CheckConfig withDialect(String named) {
         Change change = new Change(this);
         change.dialect = named;
@@ -104,6 +114,7 @@ public record CheckConfig(
         private List<String> mappers = List.of();
         private List<String> sources = List.of();
         private List<Path> usual = List.of();
+        private Project project;
         private List<Path> used = List.of();
         private TableIndexes declaring = TableIndexes.none();
         private String dialect = "auto";
@@ -116,6 +127,7 @@ public record CheckConfig(
         Change(Path folder) {
             this.root = folder;
             this.folder = folder;
+            this.project = Project.none(folder);
         }
 
         Change(CheckConfig from) {
@@ -127,6 +139,7 @@ public record CheckConfig(
             mappers = from.mappers;
             sources = from.sources;
             usual = from.usual;
+            project = from.project;
             used = from.used;
             declaring = from.declaring;
             dialect = from.dialect;
@@ -147,6 +160,7 @@ public record CheckConfig(
                     mappers,
                     sources,
                     usual,
+                    project,
                     used,
                     declaring,
                     dialect,

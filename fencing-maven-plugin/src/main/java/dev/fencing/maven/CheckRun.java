@@ -1,21 +1,19 @@
 package dev.fencing.maven;
 
-import dev.fencing.migration.InputReader;
-import dev.fencing.migration.Inputs;
-import dev.fencing.migration.Location;
-import dev.fencing.migration.MapperStatement;
-import dev.fencing.report.Counted;
+import dev.fencing.input.InputReader;
+import dev.fencing.input.Inputs;
+import dev.fencing.input.file.Location;
+import dev.fencing.input.file.Project;
+import dev.fencing.input.mybatis.MapperStatement;
 import dev.fencing.report.Coverage;
 import dev.fencing.report.Report;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.FenceChecker;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Migration;
+import dev.fencing.rule.UnreadPartCheck;
 import dev.fencing.rule.Variants;
 import dev.fencing.schema.Schema;
 import dev.fencing.source.JavaFile;
 import dev.fencing.source.JavaSources;
-import dev.fencing.sql.SqlSource;
 import dev.fencing.table.DeclarationException;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.MappedClass;
@@ -24,9 +22,6 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -62,36 +57,46 @@ public final class CheckRun {
         JavaSources sources = sources(config, inputs);
         Declarations here = declaredHere(config, sources);
         Declarations declarations = declarations(config, here);
-        List<String> notes = new ArrayList<>(unread(inputs));
+        List<String> notes = new ArrayList<>();
+        inputs.sources().stream()
+                .filter(file -> file.malformed().isPresent())
+                .forEach(file -> notes.add(file.path() + " is not valid " + file.encoding()
+                        + ": set its encoding with -Dfencing.encoding."));
         if (config.complete()) {
             notes.addAll(UnseenTables.in(
                     here, declarations, sources.fencedWrites(), inputs.texts().values()));
         }
         LocalDate today = LocalDate.now(ZoneId.systemDefault());
         FenceChecker checker = new FenceChecker(declarations, today);
-        Schema schema = schema(checker, inputs);
+        MigrationCheck migrations = new MigrationCheck(inputs, checker);
+        Schema schema = migrations.schema();
         notes.addAll(ClaimColumns.unknown(declarations, schema));
-        Coverage coverage = coverage(inputs, sources, declarations, today, notes);
+        CheckResult analysed = check(inputs, sources, declarations, today, migrations, checker.knowing(schema));
+        InputAccount account = new InputAccount(
+                inputs, analysed, sources.ofUnknownEntities(inputs.entityWrites(), declarations, today));
+        CheckResult result = UnreadPartCheck.addTo(analysed, account.toReport(), declarations, today);
+        Coverage coverage = account.coverage(result, names(declarations), sources.unreadable(), notes);
         if (!config.allowEmpty()) {
             requireSomething(declarations, coverage);
         }
-        return Report.of(
-                check(inputs, sources, declarations, today, checker, checker.knowing(schema)),
-                inputs.texts(),
-                coverage);
+        return Report.of(result, inputs.texts(), coverage);
     }
 
     private static Inputs inputs(CheckConfig config) {
-        return read(Locations.of(config), config);
+        return read(Locations.of(config), config.project(), config);
     }
 
-    private static Inputs read(List<Location> locations, CheckConfig config) {
+    private static Inputs read(List<Location> locations, Project project, CheckConfig config) {
         return InputReader.read(
-                locations, config.root(), Encoding.named(config.encoding()), DialectOption.of(config.dialect()));
+                locations,
+                project,
+                config.root(),
+                Encoding.named(config.encoding()),
+                DialectOption.of(config.dialect()));
     }
 
     private static JavaSources sources(CheckConfig config, Inputs inputs) {
-        Inputs others = read(Locations.there(config.used()), config);
+        Inputs others = read(Locations.there(config.used()), Project.none(config.folder()), config);
         List<JavaFile> telling = javaFiles(others).stream()
                 .filter(file -> TELLS_OTHER_MODULES.matcher(file.text()).find())
                 .toList();
@@ -139,32 +144,16 @@ public final class CheckRun {
         }
     }
 
-    /** What all migrations leave. */
-    private static Schema schema(FenceChecker checker, Inputs inputs) {
-        Schema schema = Schema.unknown();
-        for (List<Inputs.Step> history : inputs.histories()) {
-            schema = checker.knowing(schema).schemaAfter(migrations(history));
-        }
-        return schema;
-    }
-
-    private static List<Migration> migrations(List<Inputs.Step> history) {
-        return history.stream().map(Inputs.Step::migration).toList();
-    }
-
     /** @param afterwards the checker that knows what the migrations leave */
     private static CheckResult check(
             Inputs inputs,
             JavaSources sources,
             Declarations declarations,
             LocalDate today,
-            FenceChecker checker,
+            MigrationCheck migrations,
             FenceChecker afterwards) {
         List<CheckResult> results = new ArrayList<>();
-        results.add(new CheckResult(inputs.unreadable(), List.of()));
-        for (List<Inputs.Step> history : inputs.histories()) {
-            results.add(checker.history(migrations(history)));
-        }
+        results.add(migrations.sql());
         results.add(ScriptCheck.of(inputs.scripts(), afterwards));
         MapperCheck mappers = new MapperCheck(afterwards, declarations, sources.mapperMethods());
         results.add(mappers.of(inputs.statements()));
@@ -173,60 +162,9 @@ public final class CheckRun {
         results.add(sources.checkQueries(inputs.entityWrites(), declarations, today));
         results.add(sources.checkLookedUp(inputs.lookedUp(), declarations, afterwards, today));
         results.add(sources.checkRelations(inputs.mapped(), declarations, today));
-        results.add(sources.check(declarations, afterwards, today, mappers.answering(inputs.statements())));
+        results.add(migrations.inHistory(
+                sources.check(declarations, afterwards, today, mappers.answering(inputs.statements()))));
         return Variants.all(results);
-    }
-
-    /** What in the folders that the user named may run SQL and is not read. */
-    private static List<String> unread(Inputs inputs) {
-        int files = inputs.unread().values().stream().mapToInt(Set::size).sum();
-        return files == 0
-                ? List.of()
-                : List.of(Counted.of(files, "file") + " in the folders that are named " + (files == 1 ? "is" : "are")
-                        + " not read, and SQL in " + (files == 1 ? "it" : "them") + " is not seen: "
-                        + String.join(", ", inputs.unread().keySet()) + ".");
-    }
-
-    private static Stream<String> unseen(
-            Inputs inputs, JavaSources sources, Declarations declarations, LocalDate today) {
-        Map<String, Integer> files = new TreeMap<>();
-        sources.ofUnknownEntities(inputs.entityWrites(), declarations, today)
-                .forEach(query -> files.merge(query.path(), 1, Integer::sum));
-        return files.entrySet().stream()
-                .map(each -> each.getKey() + ": "
-                        + (each.getValue() == 1
-                                ? "1 query in it updates or deletes an entity whose class is not read; that write is not seen"
-                                : each.getValue()
-                                        + " queries in it update or delete entities whose classes are not read; these writes are"
-                                        + " not seen"));
-    }
-
-    private static Coverage coverage(
-            Inputs inputs, JavaSources sources, Declarations declarations, LocalDate today, List<String> notes) {
-        long migrations = inputs.histories().stream()
-                .flatMap(List::stream)
-                .flatMap(step -> step.texts().stream())
-                .map(SqlSource::path)
-                .distinct()
-                .count();
-        long unreadable =
-                inputs.unreadable().stream().map(Finding::path).distinct().count();
-        return new Coverage(
-                names(declarations),
-                (int) migrations,
-                inputs.histories().size(),
-                (int) Stream.concat(inputs.scripts().stream(), inputs.undoing().stream())
-                        .map(SqlSource::path)
-                        .distinct()
-                        .count(),
-                inputs.mappers(),
-                inputs.sources().size() - sources.unreadable(),
-                0,
-                (int) unreadable + sources.unreadable(),
-                Stream.concat(inputs.opaque().stream(), unseen(inputs, sources, declarations, today))
-                        .sorted()
-                        .toList(),
-                notes);
     }
 
     /** The declared tables, as declared. */

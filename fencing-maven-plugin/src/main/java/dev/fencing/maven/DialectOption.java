@@ -1,7 +1,7 @@
 package dev.fencing.maven;
 
-import dev.fencing.migration.DialectByPath;
-import dev.fencing.migration.DialectChoice;
+import dev.fencing.input.DialectByPath;
+import dev.fencing.input.format.DialectChoice;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.Dialects;
 import java.util.Locale;

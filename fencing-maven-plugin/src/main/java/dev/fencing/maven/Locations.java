@@ -1,6 +1,6 @@
 package dev.fencing.maven;
 
-import dev.fencing.migration.Location;
+import dev.fencing.input.file.Location;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;

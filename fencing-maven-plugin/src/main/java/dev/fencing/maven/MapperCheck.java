@@ -1,6 +1,6 @@
 package dev.fencing.maven;
 
-import dev.fencing.migration.MapperStatement;
+import dev.fencing.input.mybatis.MapperStatement;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.FenceChecker;
 import dev.fencing.rule.JavaPlace;

@@ -54,7 +54,7 @@ final class ModulePlaces {
     }
 
     private static boolean isInDefaultLocation(MavenProject inner, MavenProject outer) {
-        return ProjectLayout.OTHER_PLACES.stream()
+        return PomInputs.OTHER_PLACES.stream()
                 .map(new ModulePom(outer).folder()::resolve)
                 .anyMatch(new ModulePom(inner).folder()::startsWith);
     }

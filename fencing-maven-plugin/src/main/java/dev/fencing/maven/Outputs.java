@@ -27,6 +27,11 @@ public record Outputs(Path sarif, Path html, Optional<Path> junit) {
     public void write(Report report, String title, String version) {
         write(sarif, SarifReport.of(report, version));
         write(html, HtmlReport.of(report, title));
+        if (!report.coverage().inputs().isEmpty()) {
+            write(
+                    html.resolveSibling("inputs.txt"),
+                    String.join("\n", report.coverage().inputs()) + "\n");
+        }
         junit.ifPresent(file -> write(file, JUnitReport.of(report)));
     }
 

@@ -3,13 +3,11 @@ package dev.fencing.maven;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.maven.execution.MavenSession;
-import org.apache.maven.model.FileSet;
 import org.apache.maven.project.MavenProject;
 import org.jspecify.annotations.Nullable;
 
@@ -23,29 +21,6 @@ import org.jspecify.annotations.Nullable;
  * @param isAggregator whether it only holds modules together, so that nothing need be in it
  */
 record ProjectLayout(Path root, Path folder, Path output, List<Path> usualPlaces, boolean isAggregator) {
-
-    /** What no project need name: code in other languages, scripts, and what says how programs are run. */
-    static final List<String> OTHER_PLACES = List.of(
-            "src/main/kotlin",
-            "src/main/groovy",
-            "src/main/scala",
-            "src/main/sql",
-            "src/main/db",
-            "src/main/webapp/WEB-INF",
-            "db",
-            "database",
-            "sql",
-            "scripts",
-            "deploy",
-            "docker",
-            "helm",
-            "k8s",
-            ".github/workflows",
-            ".gitlab-ci.yml",
-            "Makefile",
-            "Dockerfile",
-            "compose.yaml",
-            "docker-compose.yml");
 
     static ProjectLayout of(MavenProject project, MavenSession session) {
         File pom = project.getFile();
@@ -90,15 +65,14 @@ record ProjectLayout(Path root, Path folder, Path output, List<Path> usualPlaces
 
     private static List<Path> usualPlaces(MavenProject project, Path folder) {
         Set<Path> places = new LinkedHashSet<>();
-        List<FileSet> resources = new ArrayList<>(project.getResources());
-        resources.forEach(r -> places.add(folder.resolve(r.getDirectory()).normalize()));
+
         Path build = Path.of(project.getBuild().getDirectory());
         // What is generated under the build folder comes from sources that are read elsewhere or from tools.
         project.getCompileSourceRoots().stream()
                 .map(source -> folder.resolve(source).normalize())
                 .filter(source -> !source.startsWith(build))
                 .forEach(places::add);
-        OTHER_PLACES.forEach(other -> places.add(folder.resolve(other)));
+        places.addAll(PomInputs.defaultLocations(project.getModel()));
         return List.copyOf(places);
     }
 }

@@ -14,8 +14,9 @@ import java.util.List;
  * @param sources Java files
  * @param definitions tables, triggers, routines and views of a live database
  * @param unreadable files that could not be read, each of which is a finding as well
- * @param opaque files that may write and that nothing here can read, each with the reason
+ * @param opaque database objects that may write and that nothing here can read, each with the reason
  * @param notes what else a reader of the report should know, each in a sentence
+ * @param inputs the status of each file and skipped part, one per line
  */
 public record Coverage(
         List<String> tables,
@@ -27,12 +28,40 @@ public record Coverage(
         int definitions,
         int unreadable,
         List<String> opaque,
-        List<String> notes) {
+        List<String> notes,
+        List<String> inputs) {
 
     public Coverage {
         tables = List.copyOf(tables);
         opaque = List.copyOf(opaque);
         notes = List.copyOf(notes);
+        inputs = List.copyOf(inputs);
+    }
+
+    /** Coverage without a list of files. */
+    public Coverage(
+            List<String> tables,
+            int migrations,
+            int histories,
+            int scripts,
+            int mappers,
+            int sources,
+            int definitions,
+            int unreadable,
+            List<String> opaque,
+            List<String> notes) {
+        this(
+                tables,
+                migrations,
+                histories,
+                scripts,
+                mappers,
+                sources,
+                definitions,
+                unreadable,
+                opaque,
+                notes,
+                List.of());
     }
 
     /**

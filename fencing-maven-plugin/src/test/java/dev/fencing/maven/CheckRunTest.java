@@ -209,14 +209,15 @@ class CheckRunTest {
 
         assertThat(findings(both()))
                 .containsExactly(
-                        "db/orm.xml:3:36 MissingEpochPredicate",
+                        "db/orm.xml:3:36 MissingEpochPredicate", "db/orm.xml:7:40 UnreadInput",
                         "src/Stock.java:1:15 MutableFencedEntity",
                         "src/Stocks.java:7:42 UnfencedWrite",
                         "src/Stocks.java:8:31 UnfencedWrite");
-        assertThat(CheckRun.of(both()).coverage().opaque())
-                .containsExactly(
-                        "db/orm.xml: 1 query in it updates or deletes an entity whose class is not read; that write is"
-                                + " not seen");
+        assertThat(CheckRun.of(both()).findings())
+                .filteredOn(finding -> finding.rule() == Rule.UnreadInput)
+                .singleElement()
+                .satisfies(finding ->
+                        assertThat(finding.finding().message()).contains("an entity whose class was not found"));
     }
 
     @Test
@@ -770,16 +771,14 @@ class CheckRunTest {
     }
 
     @Test
-    void filesThatMayRunSqlAndAreNotReadAreCounted() throws IOException {
+    void filesThatMayRunSqlAndAreNotReadAreFindings() throws IOException {
         write("db/repair.sql", FENCED);
         write("db/run.ps1", "psql -c 'DELETE FROM inventory'");
         write("db/old/fix.lua", "");
         write("db/old/more.lua", "");
         write("db/README.md", "");
 
-        assertThat(notes(config()))
-                .containsExactly(
-                        "3 files in the folders that are named are not read, and SQL in them is not seen: .lua, .ps1.");
+assertThat(findings(config())).containsExactly("db/old/fix.lua:1:1 UnreadInput", "db/old/more.lua:1:1 UnreadInput", "db/run.ps1:1:1 UnparsableSql");
     }
 
     @Test

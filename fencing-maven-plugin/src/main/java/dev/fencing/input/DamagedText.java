@@ -1,0 +1,77 @@
+package dev.fencing.input;
+
+import dev.fencing.input.file.Region;
+import dev.fencing.input.format.TextFile;
+import dev.fencing.rule.UnreadPart;
+import dev.fencing.sql.Dialects;
+import dev.fencing.sql.Lexer;
+import dev.fencing.sql.SqlText;
+import java.util.Optional;
+
+/** Finds what makes the analysis of a text unreliable: undecodable bytes and merge conflict markers. */
+final class DamagedText {
+
+    private DamagedText() {}
+
+    /** Checks the encoding of a file that holds SQL, since a name that cannot be decoded may be a table's. */
+    static Optional<UnreadPart> encoding(TextFile file) {
+        int zero = file.text().indexOf('\0');
+        if (zero >= 0) {
+            return Optional.of(corrupt(
+                    file,
+                    zero,
+                    "This file is not text: it contains a zero character.",
+                    "Save the file as " + file.encoding() + ", or move it out of the scanned folders."));
+        }
+        if (file.malformed().isPresent() && isOutsideComments(file)) {
+            return Optional.of(corrupt(
+                    file,
+                    file.malformed().getAsInt(),
+                    "These bytes are not " + file.encoding() + ", so a name may be misread.",
+                    "Save the file as " + file.encoding() + ", or set its encoding with -Dfencing.encoding."));
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the text from the first conflict marker to the last. */
+    static Optional<UnreadPart> conflict(TextFile file, UnreadPart.Kind kind) {
+        String text = file.text();
+        int start = text.startsWith("<<<<<<< ") ? 0 : text.indexOf("\n<<<<<<< ") + 1;
+        if (!text.startsWith("<<<<<<< ", start)) {
+            return Optional.empty();
+        }
+        int last = text.lastIndexOf("\n>>>>>>> ");
+        // The closing marker becomes part of the next statement.
+        int end = last < start ? -1 : text.indexOf(';', last);
+        return Optional.of(new Region(
+                        file,
+                        start,
+                        end < 0 ? text.length() : end,
+                        Region.of(file).comments())
+                .unread(kind, "This file contains an unresolved merge conflict.", "Resolve the conflict."));
+    }
+
+    private static boolean isOutsideComments(TextFile file) {
+        String text = file.text();
+        return switch (file.extension()) {
+            case "xml" -> text.replaceAll("(?s)<!--.*?(?:-->|\\z)", "").indexOf('\uFFFD') >= 0;
+            case "yaml", "yml", "json" ->
+                text.lines()
+                        .anyMatch(line ->
+                                line.indexOf('\uFFFD') >= 0 && !line.strip().startsWith("#"));
+            default ->
+                Lexer.tokens(SqlText.of(text), Dialects.named("auto")).list().stream()
+                        .anyMatch(token ->
+                                text.substring(token.start(), token.end()).indexOf('\uFFFD') >= 0);
+        };
+    }
+
+    private static UnreadPart corrupt(TextFile file, int at, String reason, String remedy) {
+        return new Region(
+                        file,
+                        at,
+                        Math.min(at + 1, file.text().length()),
+                        Region.of(file).comments())
+                .unread(UnreadPart.Kind.CORRUPT, reason, remedy);
+    }
+}

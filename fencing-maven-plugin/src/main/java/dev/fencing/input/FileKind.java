@@ -1,0 +1,179 @@
+package dev.fencing.input;
+
+import static java.util.Map.entry;
+
+import dev.fencing.input.format.StatementText;
+import dev.fencing.input.format.TextFile;
+import dev.fencing.input.liquibase.FormattedSql;
+import dev.fencing.sql.SqlFiles;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The format of a file, determined from its name and the start of its text. */
+enum FileKind {
+    JAVA,
+
+    /** A Liquibase changelog: XML, YAML, JSON or formatted SQL. */
+    CHANGELOG,
+    /** A Flyway migration or a plain script. */
+    SQL,
+    /** A shell script, which may pass SQL to a client. */
+    SHELL,
+    /** YAML that says how programs are run: Kubernetes, Compose, a workflow. */
+    DEPLOYMENT,
+    /** A MyBatis mapper, or one of iBATIS. */
+    MAPPER,
+    /** A file that maps classes to tables, and may hold SQL that the provider runs. */
+    MAPPING,
+    /** Texts that a program looks up by their names, some of which may be SQL. */
+    VALUES,
+    /** Code that is run for itself, in a language of which only strings are read. */
+    SCRIPT_CODE,
+    /** Code that may run SQL, in a language of which no more than strings is read. */
+    JVM_CODE,
+    /** Nothing that is run as SQL. */
+    OTHER;
+
+    private static final Map<String, FileKind> CODE = Map.ofEntries(
+            entry("java", JAVA),
+            entry("kt", JVM_CODE),
+            entry("kts", JVM_CODE),
+            entry("groovy", JVM_CODE),
+            entry("scala", JVM_CODE),
+            entry("clj", JVM_CODE),
+            entry("py", SCRIPT_CODE),
+            entry("rb", SCRIPT_CODE),
+            entry("pl", SCRIPT_CODE),
+            entry("sh", SHELL),
+            entry("bash", SHELL),
+            entry("ksh", SHELL),
+            entry("zsh", SHELL),
+            entry("mk", SHELL),
+            entry("makefile", SHELL),
+            entry("dockerfile", SHELL));
+
+    /** Documentation, translations, data and leftovers, which may quote SQL and never run it. */
+    private static final Set<String> INERT = Set.of("""
+    md txt adoc rst html htm css map csv tsv lock log svg pdf puml iml po pot xlf xliff bak orig disabled
+    license readme notice changelog""".split("\\s"));
+
+    private static final Pattern SHEBANG =
+            Pattern.compile("#![^\\n]*?\\b(?:((?:ba|k|z|da|a)?sh)|python[\\d.]*|ruby|perl)\\b");
+    private static final int HEAD_BYTES = 4_096;
+
+    private static final Set<String> DATA = Set.of("xml", "yaml", "yml", "json", "properties", "stg");
+
+    private static final Pattern ROOT_ELEMENT = Pattern.compile("<([A-Za-z_][A-Za-z0-9_.:-]*)");
+    private static final Pattern CHANGELOG_KEY =
+            Pattern.compile("(?m)(?:^|[{,])[ \\t]*+[\"']?databaseChangeLog[\"']?\\s*+:");
+    private static final Pattern DEPLOYMENT_KEY = Pattern.compile(
+            "(?m)^(?:apiVersion|- hosts|[ \\t-]*+(?:script|run|command|args|entrypoint|shell))[ \\t]*+:");
+
+    /** Whether there is a reader for a file. */
+    static boolean isSupported(Path file) {
+        String name = String.valueOf(file.getFileName());
+        String extension = extension(name);
+        return CODE.containsKey(extension)
+                || SqlFiles.isOne(name)
+                || DATA.contains(extension)
+                || (!INERT.contains(extension)
+                        && SHEBANG.matcher(head(file).orElse("")).lookingAt());
+    }
+
+    /** Whether a file without a reader is known to run no SQL. */
+    static boolean isInert(Path file) {
+        // Text in UTF-16 contains zero bytes too, after a byte order mark.
+        return INERT.contains(extension(String.valueOf(file.getFileName())))
+                || !Files.exists(file)
+                || head(file)
+                        .filter(head -> head.indexOf('\0') >= 0 && !head.startsWith("ÿþ") && !head.startsWith("þÿ"))
+                        .isPresent();
+    }
+
+    /** Returns the first bytes, or empty if they cannot be read, which loading the file then reports. */
+    private static Optional<String> head(Path file) {
+        try (InputStream bytes = Files.newInputStream(file)) {
+            return Optional.of(new String(bytes.readNBytes(HEAD_BYTES), StandardCharsets.ISO_8859_1));
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns the kind of a supported file, or of one that is to be read as SQL whatever its name. */
+    static FileKind of(TextFile file) {
+        String extension = extension(file.name());
+        FileKind code = CODE.get(extension);
+        if (code != null) {
+            return code;
+        }
+        if (DATA.contains(extension)) {
+            return data(extension, file.text());
+        }
+        Matcher shebang = SHEBANG.matcher(file.text());
+        if (shebang.lookingAt()) {
+            return shebang.group(1) == null ? SCRIPT_CODE : SHELL;
+        }
+        return FormattedSql.hasHeader(file.text()) ? CHANGELOG : SQL;
+    }
+
+    private static FileKind data(String extension, String text) {
+        FileKind other = StatementText.mayWrite(text) ? VALUES : OTHER;
+        if (!extension.equals("xml")) {
+            boolean runs = extension.startsWith("y")
+                    && other != OTHER
+                    && DEPLOYMENT_KEY.matcher(text).find();
+            return CHANGELOG_KEY.matcher(text).find() ? CHANGELOG : runs ? DEPLOYMENT : other;
+        }
+        return rootElement(text)
+                .map(root -> switch (root) {
+                    case "mapper", "sqlMap" -> MAPPER;
+                    case "entity-mappings", "hibernate-mapping" -> MAPPING;
+                    case "databaseChangeLog" -> CHANGELOG;
+                    default -> other;
+                })
+                .orElse(other);
+    }
+
+    /** The local name of the first element behind comments, instructions and the document type. */
+    private static Optional<String> rootElement(String text) {
+        int at = 0;
+        while (true) {
+            int open = text.indexOf('<', at);
+            if (open < 0) {
+                return Optional.empty();
+            }
+            if (text.startsWith("<!--", open)) {
+                at = after(text, "-->", open + 4);
+            } else if (text.startsWith("<?", open)) {
+                at = after(text, "?>", open + 2);
+            } else if (text.startsWith("<!", open)) {
+                int close = after(text, ">", open);
+                int subset = text.substring(open, close).indexOf('[');
+                at = subset >= 0 ? after(text, ">", after(text, "]", open + subset)) : close;
+            } else {
+                Matcher name = ROOT_ELEMENT.matcher(text).region(open, text.length());
+                if (name.lookingAt()) {
+                    return Optional.of(name.group(1).substring(name.group(1).indexOf(':') + 1));
+                }
+                at = open + 1;
+            }
+        }
+    }
+
+    private static int after(String text, String mark, int from) {
+        int found = text.indexOf(mark, from);
+        return found < 0 ? text.length() : found + mark.length();
+    }
+
+    private static String extension(String fileName) {
+        return fileName.startsWith("Dockerfile.") ? "dockerfile" : TextFile.extension(fileName);
+    }
+}

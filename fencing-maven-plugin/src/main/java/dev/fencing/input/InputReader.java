@@ -1,0 +1,257 @@
+package dev.fencing.input;
+
+import dev.fencing.input.config.ConfigSources;
+import dev.fencing.input.config.Setting;
+import dev.fencing.input.file.FileTree;
+import dev.fencing.input.file.InputLedger;
+import dev.fencing.input.file.Location;
+import dev.fencing.input.file.Project;
+import dev.fencing.input.file.ResourceDirectory;
+import dev.fencing.input.file.Step;
+import dev.fencing.input.flyway.FlywayReader;
+import dev.fencing.input.format.DialectChoice;
+import dev.fencing.input.format.TextFile;
+import dev.fencing.input.liquibase.LiquibaseHistories;
+import dev.fencing.input.mybatis.MapperFiles;
+import dev.fencing.input.mybatis.MapperStatement;
+import dev.fencing.input.orm.MappedClasses;
+import dev.fencing.input.orm.MappingFiles;
+import dev.fencing.input.script.CodeStrings;
+import dev.fencing.input.script.ScriptIncludes;
+import dev.fencing.input.script.ShellStatements;
+import dev.fencing.input.script.ValueFiles;
+import dev.fencing.rule.UnreadPart;
+import dev.fencing.sql.SqlSource;
+import dev.fencing.sql.SqlText;
+import dev.fencing.table.MappedClass;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds the files of a project, passes each to the reader for its format, and accounts for the rest. */
+public final class InputReader {
+
+    /** How a file was found, from the least explicit way to the most. */
+    private enum Origin {
+        DISCOVERED,
+        IN_NAMED_FOLDER,
+        NAMED
+    }
+
+    private final InputLedger ledger;
+    private final DialectChoice dialects;
+    private final Map<Path, Origin> found = new TreeMap<>(Comparator.comparing(Path::toString));
+    private final Map<FileKind, List<TextFile>> files = new EnumMap<>(FileKind.class);
+    private final List<Path> unsupported = new ArrayList<>();
+
+    /** The files that are known to hold SQL for the database. */
+    private final Set<String> executed = new HashSet<>();
+
+    private InputReader(InputLedger ledger, DialectChoice dialects) {
+        this.ledger = ledger;
+        this.dialects = dialects;
+    }
+
+    /** Reads some locations outside a project. */
+    public static Inputs read(List<Location> locations, Path root, Charset encoding, DialectChoice dialects) {
+        return read(locations, Project.none(root), root, encoding, dialects);
+    }
+
+    /**
+     * Reads some locations, the project's resources, and whatever its configuration refers to. A file that cannot be
+     * read is part of the result, never an exception.
+     *
+     * @param root the folder that reported paths are relative to
+     * @param encoding of files that declare none
+     */
+    public static Inputs read(
+            List<Location> locations, Project project, Path root, Charset encoding, DialectChoice dialects) {
+        InputReader reader = new InputReader(new InputLedger(root, encoding, project), dialects);
+        reader.discover(locations);
+        return reader.inputs();
+    }
+
+    private void discover(List<Location> locations) {
+        for (Location location : locations) {
+            Origin origin = !location.named()
+                    ? Origin.DISCOVERED
+                    : Files.isDirectory(location.path()) ? Origin.IN_NAMED_FOLDER : Origin.NAMED;
+            FileTree.of(location, ledger).forEach(file -> add(file, origin));
+        }
+        for (ResourceDirectory directory : ledger.project().resources()) {
+            if (!Files.isDirectory(directory.path())) {
+                continue;
+            }
+            for (Path file : FileTree.of(new Location(directory.path(), false), ledger)) {
+                if (directory.contains(file)) {
+                    add(file, Origin.DISCOVERED);
+                } else {
+                    ledger.exclude(ledger.path(file), "not selected by the resource includes and excludes");
+                }
+            }
+        }
+    }
+
+    private void add(Path file, Origin origin) {
+        found.merge(file, origin, (one, other) -> one.compareTo(other) > 0 ? one : other);
+    }
+
+    private Inputs inputs() {
+        List<Map<String, Setting>> config = ConfigSources.read(found.keySet(), ledger);
+        FlywayReader flyway = new FlywayReader(config, ledger, dialects);
+        flyway.configuredFiles().forEach(file -> add(file, Origin.IN_NAMED_FOLDER));
+        found.forEach((file, origin) -> classify(file, origin, flyway));
+
+        LiquibaseHistories.Result liquibase =
+                new LiquibaseHistories(config, ledger, dialects).read(of(FileKind.CHANGELOG), of(FileKind.JAVA));
+        files.values()
+                .forEach(list -> list.removeIf(file -> liquibase.included().contains(file.path())));
+        files.values().forEach(list -> list.forEach(ledger::analysed));
+        List<List<Step>> histories =
+                new ArrayList<>(flyway.histories(Stream.concat(of(FileKind.SQL).stream(), of(FileKind.JAVA).stream())
+                        .toList()));
+        histories.addAll(liquibase.histories());
+        List<SqlSource> scripts = scripts(histories, flyway);
+
+        List<MapperStatement> statements =
+                new ArrayList<>(MapperFiles.statements(of(FileKind.MAPPER), ledger, dialects));
+        List<SqlSource> entityWrites = new ArrayList<>();
+        List<MappedClass> mapped = new ArrayList<>();
+        for (TextFile file : of(FileKind.MAPPING)) {
+            ledger.xml(file).ifPresent(root -> {
+                statements.addAll(MappingFiles.statements(file, root, dialects));
+                entityWrites.addAll(MappingFiles.entityWrites(file, root, dialects));
+                mapped.addAll(MappedClasses.in(file, root));
+            });
+        }
+        List<SqlSource> lookedUp = new ArrayList<>();
+        of(FileKind.VALUES).forEach(file -> lookedUp.addAll(ValueFiles.statements(file, ledger, dialects)));
+        for (TextFile file : of(FileKind.JVM_CODE)) {
+            lookedUp.addAll(CodeStrings.statements(file, false, dialects));
+            UnsupportedFiles.recordCode(file, ledger);
+        }
+        unsupported.stream()
+                .filter(file -> !ledger.isAnalysed(ledger.path(file))
+                        && !liquibase.included().contains(ledger.path(file)))
+                .forEach(file -> UnsupportedFiles.record(
+                        file,
+                        found.get(file) != Origin.DISCOVERED,
+                        flyway.isNamedAsMigration(String.valueOf(file.getFileName())),
+                        ledger));
+        Set<String> corrupt = ledger.unreadParts().stream().filter(part -> part.kind() != UnreadPart.Kind.EXECUTED).map(UnreadPart::path).collect(Collectors.toSet());
+checkForDamage(corrupt);
+
+        int mappers = (int) Stream.concat(of(FileKind.MAPPER).stream(), of(FileKind.MAPPING).stream()).filter(file -> !corrupt.contains(file.path())).count()
+                + (int) lookedUp.stream().map(SqlSource::path).distinct().count();
+        return new Inputs(
+                histories,
+                scripts,
+                statements,
+                entityWrites,
+                lookedUp,
+                mapped,
+                mappers,
+                of(FileKind.JAVA),
+                ledger.analysedFiles().stream().map(TextFile::path).toList(),
+                ledger.exclusions(),
+                ledger.unreadParts(),
+                ledger.texts());
+    }
+
+    private void classify(Path path, Origin origin, FlywayReader flyway) {
+        boolean isMigration = flyway.isSql(String.valueOf(path.getFileName()));
+        boolean namedAsSql = origin == Origin.NAMED && !UnsupportedFiles.isScript(path);
+        if (!namedAsSql && !isMigration && !FileKind.isSupported(path)) {
+            unsupported.add(path);
+            return;
+        }
+        ledger.load(path).ifPresent(file -> {
+            FileKind kind = FileKind.of(file);
+            if (kind == FileKind.OTHER && namedAsSql) {
+                kind = FileKind.SQL;
+            }
+            if (kind == FileKind.OTHER) {
+                ledger.exclude(file.path(), "contains no write verb");
+                ledger.release(file);
+                return;
+            }
+            files.computeIfAbsent(kind, k -> new ArrayList<>()).add(file);
+            if (kind == FileKind.CHANGELOG || kind == FileKind.MAPPER || kind == FileKind.MAPPING) {
+                executed.add(file.path());
+            }
+        });
+    }
+
+    /** Returns the SQL that is in no history, including the files that any SQL or shell script runs. */
+    private List<SqlSource> scripts(List<List<Step>> histories, FlywayReader flyway) {
+        Deque<SqlSource> pending = new ArrayDeque<>();
+        histories.stream()
+                .flatMap(List::stream)
+                .flatMap(step -> Stream.concat(step.texts().stream(), step.undoing().stream()))
+                .filter(source -> !source.path().endsWith(".java"))
+                .forEach(pending::add);
+        pending.forEach(source -> executed.add(source.path()));
+        List<SqlSource> scripts = new ArrayList<>();
+        Consumer<TextFile> addScript = file -> {
+            if (executed.add(file.path())) {
+                ledger.analysed(file);
+                List<SqlSource> callback = flyway.callback(file);
+                List<SqlSource> sources = callback.isEmpty() ? List.of(source(file)) : callback;
+                scripts.addAll(sources);
+                pending.addAll(sources);
+            }
+        };
+        of(FileKind.SQL).forEach(addScript);
+        ScriptIncludes includes = new ScriptIncludes(ledger);
+        for (TextFile file : of(FileKind.SHELL)) {
+            scripts.addAll(ShellStatements.ofScript(file, ledger, dialects));
+            includes.inShell(file).forEach(path -> ledger.load(path).ifPresent(addScript));
+        }
+        while (!pending.isEmpty()) {
+            SqlSource source = pending.remove();
+            ledger.load(ledger.root().resolve(source.path()))
+                    .ifPresent(file -> includes.inSql(file, source.text())
+                            .forEach(path -> ledger.load(path).ifPresent(addScript)));
+        }
+        of(FileKind.DEPLOYMENT).forEach(file -> scripts.addAll(ShellStatements.ofDeployment(file, ledger, dialects)));
+        of(FileKind.SCRIPT_CODE).forEach(file -> scripts.addAll(CodeStrings.statements(file, true, dialects)));
+        return scripts;
+    }
+
+    /** Runs last, because a changelog or Flyway's configuration may give a file another encoding. */
+    private void checkForDamage(Set<String> corrupt) {
+        for (TextFile file : ledger.analysedFiles()) {
+            boolean isSql = executed.contains(file.path());
+            if (isSql) {
+                DamagedText.encoding(file).ifPresent(ledger::unread);
+            }
+            // A parser that failed on the markers has reported them already.
+            if (!corrupt.contains(file.path()) && !file.extension().equals("java")) {
+                DamagedText.conflict(file, isSql ? UnreadPart.Kind.EXECUTED : UnreadPart.Kind.UNKNOWN)
+                        .ifPresent(ledger::unread);
+            }
+        }
+    }
+
+    private List<TextFile> of(FileKind kind) {
+        return files.getOrDefault(kind, List.of());
+    }
+
+    private SqlSource source(TextFile file) {
+        SqlText text = ledger.project().filter(file.file(), SqlText.of(file.text()));
+        return new SqlSource(file.path(), text, dialects.of(file.path(), text));
+    }
+}

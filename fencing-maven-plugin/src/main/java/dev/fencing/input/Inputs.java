@@ -1,0 +1,64 @@
+package dev.fencing.input;
+
+import dev.fencing.input.file.Step;
+import dev.fencing.input.format.TextFile;
+import dev.fencing.input.mybatis.MapperStatement;
+import dev.fencing.rule.UnreadPart;
+import dev.fencing.sql.SqlSource;
+import dev.fencing.table.MappedClass;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Everything that one check reads, grouped by how it is run.
+ *
+ * @param histories sequences of migrations, each in execution order
+ * @param scripts SQL without an order
+ * @param statements the statements of MyBatis mappers and ORM mapping files
+ * @param entityWrites the JPQL and HQL writes of ORM mapping files
+ * @param lookedUp statements that a program looks up by name
+ * @param mapped the classes that ORM mapping files map
+ * @param mappers the number of files that hold statements for a program
+ * @param sources Java files
+ * @param analysed the paths of the analysed files
+ * @param excluded the files and parts that were skipped on purpose, each with the reason
+ * @param unread the files and parts that could not be analysed
+ * @param texts the text of each loaded file by its path
+ */
+public record Inputs(
+        List<List<Step>> histories,
+        List<SqlSource> scripts,
+        List<MapperStatement> statements,
+        List<SqlSource> entityWrites,
+        List<SqlSource> lookedUp,
+        List<MappedClass> mapped,
+        int mappers,
+        List<TextFile> sources,
+        List<String> analysed,
+        Map<String, String> excluded,
+        List<UnreadPart> unread,
+        Map<String, String> texts) {
+
+    public Inputs {
+        histories = histories.stream().map(List::copyOf).toList();
+        scripts = List.copyOf(scripts);
+        statements = List.copyOf(statements);
+        entityWrites = List.copyOf(entityWrites);
+        lookedUp = List.copyOf(lookedUp);
+        mapped = List.copyOf(mapped);
+        sources = List.copyOf(sources);
+        analysed = List.copyOf(analysed);
+        excluded = Map.copyOf(excluded);
+        unread = List.copyOf(unread);
+        texts = Map.copyOf(texts);
+    }
+
+    /** Returns Flyway's undo migrations and Liquibase's rollbacks. */
+    public List<SqlSource> undoing() {
+        return histories.stream()
+                .flatMap(List::stream)
+                .flatMap(step -> step.undoing().stream())
+                .distinct()
+                .toList();
+    }
+}

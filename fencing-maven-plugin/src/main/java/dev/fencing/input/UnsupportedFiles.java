@@ -1,0 +1,90 @@
+package dev.fencing.input;
+
+import dev.fencing.input.file.InputLedger;
+import dev.fencing.input.file.Region;
+import dev.fencing.input.format.StatementText;
+import dev.fencing.input.format.TextFile;
+import dev.fencing.rule.UnreadPart;
+import dev.fencing.sql.SqlText;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Gives a status to the files that no reader understands, or understands only in part. */
+final class UnsupportedFiles {
+
+    private static final Set<String> SCRIPT_LANGUAGES =
+            Set.of("ps1", "bat", "cmd", "js", "mjs", "cjs", "ts", "php", "lua", "vbs");
+    private static final Pattern COMPRESSED_SQL = Pattern.compile("(?i).*\\.sql\\.(?:gz|zip|bz2|xz|zst)");
+    private static final Pattern CLIENT =
+            Pattern.compile("(?i)\\b(?:psql|mysql|mariadb|sqlcmd|sqlplus)(?:\\.exe)?[ \\t]++[-$%<]");
+
+    /** A call that writes through an ORM or query builder, which leaves no SQL in a string. */
+    private static final Pattern LIBRARY_WRITE =
+            Pattern.compile("\\.(?:save|persist|merge|remove|delete|update|insert|upsert)\\w*+\\s*+[({](?!\\s*+[\"'])");
+
+    private static final Pattern LIBRARY =
+            Pattern.compile("Repository|Dao\\b|EntityManager|\\b(?:persistence|hibernate|jooq|exposed|slick|gorm)\\b");
+
+    private static final String REMEDY =
+            "Move its SQL to a .sql file, or review it and add a comment at its top: fencing:allow-file <table> because <reason>";
+
+    private UnsupportedFiles() {}
+
+    /** Whether a file is a script in a language that is not read. */
+    static boolean isScript(Path path) {
+        return SCRIPT_LANGUAGES.contains(TextFile.extension(String.valueOf(path.getFileName())));
+    }
+
+    /**
+     * Records a file that no reader took.
+     *
+     * @param inNamedLocation whether the user or a migration tool's configuration names its folder
+     */
+    static void record(Path path, boolean inNamedLocation, boolean namedAsMigration, InputLedger ledger) {
+        String name = String.valueOf(path.getFileName());
+        if (COMPRESSED_SQL.matcher(name).matches()) {
+            ledger.unread(new UnreadPart(
+                    UnreadPart.Kind.EXECUTED,
+                    ledger.path(path),
+                    0,
+                    0,
+                    "",
+                    SqlText.of(""),
+                    "Compressed SQL is not analysed.",
+                    "Unpack it, or review it and add it to the baseline."));
+        } else if (FileKind.isInert(path)) {
+            ledger.exclude(ledger.path(path), "documentation, data or a binary file");
+        } else {
+            ledger.load(path).ifPresent(file -> {
+                boolean runs = isScript(path)
+                        && (inNamedLocation
+                                || namedAsMigration
+                                || CLIENT.matcher(file.text()).find());
+                if (runs || StatementText.mayWrite(file.text())) {
+                    ledger.unread(Region.of(file)
+                            .unread(
+                                    runs ? UnreadPart.Kind.EXECUTED : UnreadPart.Kind.UNKNOWN,
+                                    "This type of file is not analysed.",
+                                    REMEDY));
+                } else {
+                    ledger.exclude(file.path(), "contains no write verb");
+                    ledger.release(file);
+                }
+            });
+        }
+    }
+
+    /** Records the code around the strings of a Kotlin, Groovy, Scala or Clojure file. */
+    static void recordCode(TextFile file, InputLedger ledger) {
+        boolean writes = LIBRARY.matcher(file.text()).find()
+                && LIBRARY_WRITE.matcher(file.text()).find();
+        ledger.unread(
+                Region.of(file)
+                        .unread(
+                                writes ? UnreadPart.Kind.EXECUTED : UnreadPart.Kind.UNKNOWN,
+                                "",
+                                "Only the SQL strings in this file are analysed, not its calls to persistence libraries.",
+                                "Move writes to protected tables to Java, or review the file and add a comment at its top: fencing:allow-file <table> because <reason>"));
+    }
+}

@@ -1,0 +1,122 @@
+package dev.fencing.input.config;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.dataformat.toml.TomlMapper;
+import dev.fencing.input.file.InputLedger;
+import dev.fencing.input.file.Region;
+import dev.fencing.input.format.DocumentNode;
+import dev.fencing.input.format.PropertiesFile;
+import dev.fencing.input.format.SyntaxException;
+import dev.fencing.input.format.TextFile;
+import dev.fencing.input.format.YamlFile;
+import dev.fencing.rule.UnreadPart;
+import dev.fencing.sql.SqlText;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Parses a properties, YAML or TOML file into flat documents with dotted keys. Lists become comma-separated values. */
+final class ConfigFile {
+
+    private static final Pattern DOCUMENT_SEPARATOR = Pattern.compile("(?m)^(?=[#!]---\\s*$)");
+
+    private final TextFile file;
+    private final InputLedger ledger;
+    private final List<Map<String, Setting>> documents = new ArrayList<>();
+
+    private ConfigFile(TextFile file, InputLedger ledger) {
+        this.file = file;
+        this.ledger = ledger;
+    }
+
+    static List<Map<String, Setting>> read(TextFile file, InputLedger ledger) {
+        ConfigFile reader = new ConfigFile(file, ledger);
+        try {
+            switch (file.extension()) {
+                case "yml", "yaml" ->
+                    YamlFile.read(file.text()).forEach(root -> reader.yaml(reader.newDocument(), "", root));
+                case "toml" -> reader.toml(new TomlMapper().readTree(file.text()));
+                default -> reader.properties();
+            }
+        } catch (SyntaxException e) {
+            reader.broken(e.offset(), String.valueOf(e.getMessage()));
+        } catch (JsonProcessingException e) {
+            reader.broken(e.getLocation() == null ? 0 : (int) e.getLocation().getCharOffset(), e.getOriginalMessage());
+        }
+        return reader.documents;
+    }
+
+    private void broken(int offset, String why) {
+        if (Stream.of("flyway", "liquibase")
+                .anyMatch(tool -> file.text().contains(tool) || file.name().contains(tool))) {
+            ledger.unread(Region.line(
+                            file, Math.max(0, Math.min(offset, file.text().length())), "#")
+                    .unread(
+                            UnreadPart.Kind.EXECUTED,
+                            "",
+                            "This file configures migrations and cannot be parsed: " + why + ".",
+                            "Correct the syntax."));
+        }
+    }
+
+    private void properties() {
+        int start = 0;
+        for (String text : DOCUMENT_SEPARATOR.split(file.text(), -1)) {
+            Map<String, Setting> document = newDocument();
+            for (Map.Entry<String, SqlText> entry : PropertiesFile.entries(text)) {
+                put(
+                        document,
+                        entry.getKey(),
+                        entry.getValue().text(),
+                        start + entry.getValue().sourceOffset(0));
+            }
+            start += text.length();
+        }
+    }
+
+    private void yaml(Map<String, Setting> document, String prefix, DocumentNode node) {
+        node.attributes().forEach((key, value) -> put(document, prefix + key, value.text(), value.sourceOffset(0)));
+        for (DocumentNode child : node.children()) {
+            child.children("")
+                    .forEach(item -> put(
+                            document, prefix + child.name() + "[0]", item.text().text(), child.start()));
+            yaml(document, prefix + child.name() + ".", child);
+        }
+    }
+
+    private void toml(JsonNode root) {
+        toml(newDocument(), "flyway", root.path("flyway"));
+        root.path("environments").forEach(environment -> toml(newDocument(), "flyway", environment.path("flyway")));
+    }
+
+    private void toml(Map<String, Setting> document, String key, JsonNode node) {
+        if (node.isArray()) {
+            node.forEach(item -> toml(document, key + "[0]", item));
+        } else if (node.isValueNode()) {
+            put(document, key, node.asText(), Math.max(0, file.text().indexOf(node.asText())));
+        } else {
+            node.properties().forEach(entry -> toml(document, key + "." + entry.getKey(), entry.getValue()));
+        }
+    }
+
+    private void put(Map<String, Setting> document, String key, String value, int at) {
+        Setting setting = new Setting(
+                ledger.project().filter(file.file(), SqlText.of(value)).text(), Region.line(file, at, "#"), false);
+        String list = key.replaceFirst("\\[\\d+]$", "");
+        if (list.equals(key)) {
+            document.put(key.replaceAll("\\.?\\[([^]]*)]", ".$1"), setting);
+        } else {
+            document.merge(list, setting, (first, next) -> first.withValue(first.value() + "," + next.value()));
+        }
+    }
+
+    private Map<String, Setting> newDocument() {
+        Map<String, Setting> document = new HashMap<>();
+        documents.add(document);
+        return document;
+    }
+}

@@ -1,0 +1,143 @@
+package dev.fencing.input.config;
+
+import dev.fencing.input.file.FileTree;
+import dev.fencing.input.file.IncludedFiles;
+import dev.fencing.input.file.InputLedger;
+import dev.fencing.input.file.Region;
+import dev.fencing.sql.SqlText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Collects the documents that may configure Flyway or Liquibase in a project. */
+public final class ConfigSources {
+
+    private static final Pattern NAME = Pattern.compile(
+            "application(?:-.+)?\\.(?:properties|ya?ml)|flyway.*\\.(?:conf|toml|properties)|liquibase.*\\.properties");
+    private static final Pattern REFERENCE = Pattern.compile("\\$\\{([\\w.-]++)(?::[^{}]*+)?}");
+
+    /** The settings that name further configuration files. */
+    private static final List<String> IMPORTS =
+            List.of("flyway.configFiles", "flyway.configFile", "liquibase.propertyFile", "spring.config.import");
+
+    private final InputLedger ledger;
+    private final Set<Path> seen = new HashSet<>();
+    private final List<Map<String, Setting>> documents = new ArrayList<>();
+
+    private ConfigSources(InputLedger ledger) {
+        this.ledger = ledger;
+    }
+
+    /** Returns the documents, those with defaults before those of profiles. */
+    public static List<Map<String, Setting>> read(Collection<Path> discovered, InputLedger ledger) {
+        ConfigSources sources = new ConfigSources(ledger);
+        Stream.concat(discovered.stream(), Stream.of("", "conf", "config").flatMap(sources::filesIn))
+                .filter(file -> NAME.matcher(name(file)).matches())
+                .sorted(Comparator.comparing((Path file) -> name(file).contains("-"))
+                        .thenComparing(Path::toString))
+                .forEach(file -> sources.add(file, name(file).startsWith("liquibase")));
+        sources.addPom();
+        for (int i = 0; i < sources.documents.size(); i++) {
+            sources.addImports(sources.documents.get(i));
+        }
+        return sources.resolved();
+    }
+
+    private Stream<Path> filesIn(String name) {
+        Path folder = ledger.project().folder().resolve(name);
+        if (!Files.isDirectory(folder)) {
+            return Stream.empty();
+        }
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.filter(Files::isRegularFile).toList().stream();
+        } catch (IOException e) {
+            ledger.inaccessible(folder, FileTree.reason(e));
+            return Stream.empty();
+        }
+    }
+
+    /** @param ofLiquibase whether the keys may omit the prefix {@code liquibase.} */
+    private void add(Path path, boolean ofLiquibase) {
+        if (!seen.add(path)) {
+            return;
+        }
+        ledger.load(path).ifPresent(file -> {
+            ledger.analysed(file);
+            for (Map<String, Setting> document : ConfigFile.read(file, ledger)) {
+                Map<String, Setting> prefixed = new HashMap<>();
+                document.forEach((key, value) ->
+                        prefixed.put(ofLiquibase && !key.contains("liquibase.") ? "liquibase." + key : key, value));
+                documents.add(prefixed);
+            }
+        });
+    }
+
+    private void addPom() {
+        for (Map<String, String> plugin : ledger.project().plugins()) {
+            ledger.load(ledger.project().folder().resolve("pom.xml")).ifPresent(pom -> {
+                ledger.analysed(pom);
+                Map<String, Setting> document = new HashMap<>();
+                plugin.forEach((key, value) -> {
+                    int element = pom.text().indexOf(key.substring(key.lastIndexOf('.') + 1) + ">");
+                    document.put(
+                            key,
+                            new Setting(
+                                    value,
+                                    Region.line(pom, Math.max(0, element), "<!--"),
+                                    element < 0 || pom.text().contains("<modules>")));
+                });
+                documents.add(document);
+            });
+        }
+    }
+
+    /**
+     * A file that is absent is not reported: such files usually hold credentials and are kept out of version control.
+     */
+    private void addImports(Map<String, Setting> document) {
+        IncludedFiles files = new IncludedFiles(ledger, List.of());
+        for (String key : IMPORTS) {
+            for (String name :
+                    Optional.ofNullable(document.get(key)).map(Setting::items).orElse(List.of())) {
+                List<Path> found = files.configured(name).stream()
+                        .filter(Files::isRegularFile)
+                        .toList();
+                found.forEach(file -> add(file, key.startsWith("liquibase")));
+                if (found.isEmpty()) {
+                    ledger.exclude(key, "configuration from outside the project");
+                }
+            }
+        }
+    }
+
+    /** Replaces references to other properties, unless profiles disagree about their value. */
+    private List<Map<String, Setting>> resolved() {
+        Map<String, Set<String>> values = new HashMap<>();
+        documents.forEach(document -> document.forEach((key, setting) ->
+                values.computeIfAbsent(key, k -> new HashSet<>()).add(setting.value())));
+        documents.forEach(document ->
+                document.replaceAll((key, setting) -> setting.withValue(SqlText.of(setting.value())
+                        .replace(
+                                REFERENCE,
+                                reference -> Optional.ofNullable(values.get(reference.group(1)))
+                                        .filter(all -> all.size() == 1)
+                                        .map(all -> all.iterator().next()))
+                        .text())));
+        return documents;
+    }
+
+    private static String name(Path file) {
+        return String.valueOf(file.getFileName());
+    }
+}

@@ -1,0 +1,97 @@
+package dev.fencing.input.file;
+
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemLoopException;
+import java.nio.file.FileVisitOption;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Lists the files below a folder, in an order that does not depend on the file system. Links are followed. */
+public final class FileTree extends SimpleFileVisitor<Path> {
+
+    private static final Set<String> TOOL_FOLDERS = Set.of(".git", ".hg", ".svn", "node_modules");
+    private static final int MAX_DEPTH = 64;
+
+    private final Location start;
+    private final InputLedger ledger;
+    private final List<Path> files = new ArrayList<>();
+
+    private FileTree(Location start, InputLedger ledger) {
+        this.start = start;
+        this.ledger = ledger;
+    }
+
+    /** Returns the files of a location, broken links included, and records the folders that are skipped. */
+    public static List<Path> of(Location start, InputLedger ledger) {
+        FileTree tree = new FileTree(start, ledger);
+        try {
+            Files.walkFileTree(start.path(), EnumSet.of(FileVisitOption.FOLLOW_LINKS), MAX_DEPTH, tree);
+        } catch (IOException e) {
+            ledger.inaccessible(start.path(), reason(e));
+        }
+        return tree.files.stream().sorted(Comparator.comparing(Path::toString)).toList();
+    }
+
+    @Override
+    public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
+        Optional<String> reason = exclusion(folder);
+        reason.ifPresent(why -> ledger.exclude(ledger.path(folder) + "/", why));
+        return reason.isPresent() ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
+    }
+
+    private Optional<String> exclusion(Path folder) {
+
+        if (folder.equals(start.path())) {
+            return Optional.empty();
+        }
+        if (folder.endsWith("target") && Files.exists(folder.resolveSibling("pom.xml"))) {
+            return Optional.of("build output");
+        }
+        return TOOL_FOLDERS.contains(String.valueOf(folder.getFileName()))
+                ? Optional.of("version control or dependencies")
+                : Optional.empty();
+    }
+
+    @Override
+    public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+        if (attributes.isDirectory()) {
+            ledger.inaccessible(file, "it is more than " + MAX_DEPTH + " folders deep");
+        } else if (attributes.isOther()) {
+            ledger.exclude(ledger.path(file), "not a regular file");
+        } else {
+            files.add(file.toAbsolutePath().normalize());
+        }
+        return FileVisitResult.CONTINUE;
+    }
+
+    @Override
+    public FileVisitResult visitFileFailed(Path file, IOException why) {
+        // A link to a folder that is being listed adds no files.
+        if (!(why instanceof FileSystemLoopException)) {
+            ledger.inaccessible(file, reason(why));
+        }
+        return FileVisitResult.CONTINUE;
+    }
+
+    /** Returns the cause of a failure in a few words. */
+    public static String reason(IOException why) {
+        if (why instanceof AccessDeniedException) {
+            return "access is denied";
+        }
+        if (why instanceof NoSuchFileException) {
+            return "it is missing, or is a link to a missing file";
+        }
+        return String.valueOf(why.getMessage()).replaceAll("\\s+", " ");
+    }
+}

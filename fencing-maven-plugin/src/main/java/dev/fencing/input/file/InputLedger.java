@@ -1,0 +1,198 @@
+package dev.fencing.input.file;
+
+import dev.fencing.input.format.SyntaxException;
+import dev.fencing.input.format.TextFile;
+import dev.fencing.input.format.XmlEntities;
+import dev.fencing.input.format.XmlFile;
+import dev.fencing.rule.UnreadPart;
+import dev.fencing.sql.SqlText;
+import dev.fencing.xml.XmlComments;
+import dev.fencing.xml.XmlNode;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Loads files, and records the status of every file and every skipped part: analysed, excluded or unread. */
+public final class InputLedger {
+
+    private final Path root;
+    private final Charset encoding;
+    private final Project project;
+    private final Map<String, TextFile> analysed = new TreeMap<>();
+    private final Map<String, TextFile> loaded = new HashMap<>();
+    private final Map<String, String> excluded = new TreeMap<>();
+    private final Map<String, UnreadPart> unread = new LinkedHashMap<>();
+
+    /**
+     * Starts an empty ledger.
+     *
+     * @param root the folder that reported paths are relative to
+     * @param encoding of files that declare none
+     */
+    public InputLedger(Path root, Charset encoding, Project project) {
+        this.root = root.toAbsolutePath().normalize();
+        this.encoding = encoding;
+        this.project = project;
+    }
+
+    public Path root() {
+        return root;
+    }
+
+    public Project project() {
+        return project;
+    }
+
+    /** Returns the name of a file in reports. */
+    public String path(Path file) {
+        return ReportPath.of(root, file);
+    }
+
+    /** Loads a file once. If that fails, records it as unread and returns empty. */
+    public Optional<TextFile> load(Path file) {
+        return Optional.ofNullable(loaded.get(path(file))).or(() -> decode(file, encoding));
+    }
+
+    /** The same, in the encoding that a migration tool was configured with, if any. */
+    public Optional<TextFile> load(Path file, Optional<String> declared) {
+        if (declared.isEmpty()) {
+            return load(file);
+        }
+        try {
+            Charset charset = Charset.forName(declared.get());
+            return Optional.ofNullable(loaded.get(path(file)))
+                    .filter(known -> known.encoding().equals(charset))
+                    .or(() -> decode(file, charset));
+        } catch (IllegalArgumentException unknown) {
+            inaccessible(file, "its configured encoding " + declared.get() + " is unknown");
+            return Optional.empty();
+        }
+    }
+
+    private Optional<TextFile> decode(Path file, Charset charset) {
+        try {
+            TextFile text = TextFile.read(file.toAbsolutePath().normalize(), path(file), charset);
+            loaded.put(text.path(), text);
+            return Optional.of(text);
+        } catch (IOException e) {
+            inaccessible(file, FileTree.reason(e));
+            return Optional.empty();
+        }
+    }
+
+    /** Records that a reader has taken a file. The reader records the parts that it skips. */
+    public void analysed(TextFile file) {
+        analysed.put(file.path(), file);
+        loaded.put(file.path(), file);
+    }
+
+    public boolean isAnalysed(String path) {
+        return analysed.containsKey(path);
+    }
+
+    /** Records that a file, or a named part of one, is skipped on purpose. */
+    public void exclude(String name, String reason) {
+        excluded.put(name, reason);
+    }
+
+    /** Frees the text of a file that no finding refers to. */
+    public void release(TextFile file) {
+        if (!isAnalysed(file.path())) {
+            loaded.remove(file.path());
+        }
+    }
+
+    /** Records an unread part, once per position. */
+    public void unread(UnreadPart part) {
+        unread.merge(
+                part.start() + " " + part.path(),
+                part,
+                (first, second) -> second.kind().compareTo(first.kind()) > 0 ? second : first);
+    }
+
+    /** Records a changelog or mapper with a syntax error. */
+    public void corrupt(TextFile file, SyntaxException error) {
+        unread(new Region(file, error.offset(), error.offset(), Region.of(file).comments())
+                .unread(
+                        UnreadPart.Kind.CORRUPT,
+                        "This file cannot be parsed: " + error.getMessage(),
+                        "Correct the syntax."));
+    }
+
+    /** Records that a file that may hold SQL was not parsed from some position on. */
+    public void unparsed(TextFile file, int from, SyntaxException error) {
+        unread(new Region(
+                        file,
+                        Math.min(from, file.text().length()),
+                        file.text().length(),
+                        Region.of(file).comments())
+                .unread(
+                        UnreadPart.Kind.UNKNOWN,
+                        "This file cannot be parsed: "
+                                + String.valueOf(error.getMessage()).replaceFirst("\\.$", "") + ".",
+                        "Correct the syntax."));
+    }
+
+    /** Records a file or folder that cannot be opened. */
+    public void inaccessible(Path file, String why) {
+        unread(new UnreadPart(
+                UnreadPart.Kind.CORRUPT,
+                path(file),
+                0,
+                0,
+                "",
+                SqlText.of(""),
+                "This file cannot be read: " + why + ".",
+                "Make it readable, or move it out of the scanned folders."));
+    }
+
+    /** Parses a changelog or mapper in XML, and records what of it cannot be read. */
+    public Optional<XmlNode.Element> xml(TextFile file) {
+        try {
+            XmlNode.Element element = XmlFile.read(file.text());
+            for (SqlText entity : XmlEntities.unresolved(file.text())) {
+                unread(new Region(
+                                file,
+                                entity.sourceOffset(0),
+                                entity.sourceOffset(entity.length()),
+                                XmlComments.ofFile(element.children()))
+                        .unread(
+                                UnreadPart.Kind.EXECUTED,
+                                "The entity " + entity.text() + " is external, undeclared or past the expansion limit.",
+                                "Write its text in place, or use an include."));
+            }
+            return Optional.of(element);
+        } catch (SyntaxException e) {
+            corrupt(file, e);
+            return Optional.empty();
+        }
+    }
+
+    public List<TextFile> analysedFiles() {
+        return List.copyOf(analysed.values());
+    }
+
+    public List<UnreadPart> unreadParts() {
+        return List.copyOf(unread.values());
+    }
+
+    /** Returns the reason for each exclusion. A file that one location excludes and another reads is not listed. */
+    public Map<String, String> exclusions() {
+        Map<String, String> remaining = new TreeMap<>(excluded);
+        remaining.keySet().removeAll(analysed.keySet());
+        unread.values().forEach(part -> remaining.remove(part.path()));
+        return remaining;
+    }
+
+    /** Returns the text of each loaded file by its path. */
+    public Map<String, String> texts() {
+        return loaded.values().stream().collect(Collectors.toMap(TextFile::path, TextFile::text));
+    }
+}

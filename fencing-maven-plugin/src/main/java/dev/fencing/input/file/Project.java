@@ -1,0 +1,56 @@
+package dev.fencing.input.file;
+
+import dev.fencing.sql.SqlText;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What the build tool knows about a module.
+ *
+ * @param folder the module's folder
+ * @param resources its resource directories
+ * @param sourceRoots its Java source directories
+ * @param otherResources the resource directories of the other modules in the build
+ * @param properties the build's properties
+ * @param plugins the configurations of the Flyway and Liquibase plugins, with keys such as {@code flyway.locations}
+ */
+public record Project(
+        Path folder,
+        List<ResourceDirectory> resources,
+        List<Path> sourceRoots,
+        List<Path> otherResources,
+        Map<String, String> properties,
+        List<Map<String, String>> plugins) {
+
+    public Project {
+        resources = List.copyOf(resources);
+        sourceRoots = List.copyOf(sourceRoots);
+
+        otherResources = List.copyOf(otherResources);
+        properties = Map.copyOf(properties);
+        plugins = List.copyOf(plugins);
+    }
+
+    /** A folder without a build, in which only the locations that the user names are read. */
+    public static Project none(Path folder) {
+        return new Project(folder.toAbsolutePath().normalize(), List.of(), List.of(), List.of(), Map.of(), List.of());
+    }
+
+    /** Whether there is a build; every Maven project has a resource directory. */
+    public boolean exists() {
+        return !resources.isEmpty();
+    }
+
+    /** Applies resource filtering to text that was taken from a file. */
+    public SqlText filter(Path file, SqlText text) {
+        for (ResourceDirectory directory : resources) {
+            if (directory.tokens().isPresent() && directory.contains(file)) {
+                return text.replace(
+                        directory.tokens().get(), token -> Optional.ofNullable(properties.get(token.group(1))));
+            }
+        }
+        return text;
+    }
+}

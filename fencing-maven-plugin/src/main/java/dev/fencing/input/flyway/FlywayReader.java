@@ -1,0 +1,179 @@
+package dev.fencing.input.flyway;
+
+import dev.fencing.input.config.ConfiguredLocations;
+import dev.fencing.input.config.Setting;
+import dev.fencing.input.config.Settings;
+import dev.fencing.input.file.InputLedger;
+import dev.fencing.input.file.Step;
+import dev.fencing.input.flyway.FlywayHistories.Named;
+import dev.fencing.input.format.DialectChoice;
+import dev.fencing.input.format.PropertiesFile;
+import dev.fencing.input.format.TextFile;
+import dev.fencing.input.script.CodeStrings;
+import dev.fencing.rule.Migration;
+import dev.fencing.sql.SqlSource;
+import dev.fencing.sql.SqlText;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Reads Flyway migrations under each of a project's configurations. */
+public final class FlywayReader {
+
+    /** The names of callbacks, such as {@code afterMigrate__seed}. */
+    private static final Pattern CALLBACK = Pattern.compile("(?:before|after)[A-Z].*");
+
+    private static final Pattern DDL = Pattern.compile("(?i)\\s*+(?:create|alter)\\s++table\\s");
+
+    private final InputLedger ledger;
+    private final DialectChoice dialects;
+
+    /** The files in each configuration's locations; none if it sets no locations. */
+    private final Map<FlywayConfig, Set<Path>> locations = new LinkedHashMap<>();
+
+    public FlywayReader(List<Map<String, Setting>> documents, InputLedger ledger, DialectChoice dialects) {
+        this.ledger = ledger;
+        this.dialects = dialects;
+        for (Settings settings : Settings.of("flyway", documents)) {
+            List<Path> files = settings.option("locations")
+                    .filter(setting -> ledger.project().exists())
+                    .map(setting -> ConfiguredLocations.files(setting, ledger))
+                    .orElse(List.of());
+            locations.put(new FlywayConfig(settings), new LinkedHashSet<>(files));
+        }
+    }
+
+    /** Returns the files in the configured locations. */
+    public List<Path> configuredFiles() {
+        return locations.values().stream().flatMap(Set::stream).distinct().toList();
+    }
+
+    /** Whether Flyway runs a file of this name as SQL, as a migration or a callback. */
+    public boolean isSql(String fileName) {
+        return locations.keySet().stream()
+                .anyMatch(config -> config.stem(fileName)
+                        .filter(stem -> isRun(config, stem))
+                        .isPresent());
+    }
+
+    /** Whether a file is named like a migration or callback, whatever its language. */
+    public boolean isNamedAsMigration(String fileName) {
+        return locations.keySet().stream().anyMatch(config -> isRun(config, fileName.replaceFirst("\\.[^.]*$", "")));
+    }
+
+    private static boolean isRun(FlywayConfig config, String stem) {
+        return config.name(stem).isPresent() || CALLBACK.matcher(stem).matches();
+    }
+
+    /**
+     * Orders the migrations among some SQL and Java files. Migrations outside every configured location form histories
+     * of their own, since code may configure further Flyway instances.
+     */
+    public List<List<Step>> histories(List<TextFile> files) {
+        Set<Path> configured = new HashSet<>(configuredFiles());
+        List<List<Step>> histories = new ArrayList<>();
+        locations.forEach((config, own) -> {
+            histories.addAll(histories(config, files.stream().filter(file -> own.contains(file.file()))));
+            histories.addAll(histories(config, files.stream().filter(file -> !configured.contains(file.file()))));
+        });
+        return Step.distinct(histories);
+    }
+
+    private List<List<Step>> histories(FlywayConfig config, Stream<TextFile> files) {
+        List<Named> named = files.flatMap(file -> name(config, file).map(name -> new Named(file, name)).stream())
+                .toList();
+        return FlywayHistories.of(named).stream()
+                .map(runs -> runs.stream().map(run -> step(config, run)).toList())
+                .toList();
+    }
+
+    /** Returns the SQL of a callback under each configuration, or nothing if the file is not a callback. */
+    public List<SqlSource> callback(TextFile file) {
+        Set<String> seen = new HashSet<>();
+        return CALLBACK.matcher(file.name()).matches()
+                ? locations.keySet().stream()
+                        .map(config -> source(config, file))
+                        .filter(source -> seen.add(source.text().text()))
+                        .toList()
+                : List.of();
+    }
+
+    private static Optional<FlywayName> name(FlywayConfig config, TextFile file) {
+        if (!isJava(file)) {
+            return config.stem(file.name()).flatMap(config::name);
+        }
+        // The naming settings apply to SQL files only.
+        return file.text().contains("JavaMigration") || file.text().contains("org.flywaydb")
+                ? new FlywayConfig(Settings.of("flyway", List.of()).get(0))
+                        .name(file.name().replaceFirst("\\.java$", ""))
+                : Optional.empty();
+    }
+
+    private Step step(FlywayConfig config, FlywayHistories.Run run) {
+        Optional<TextFile> java = run.file().filter(FlywayReader::isJava);
+        return new Step(
+                run.file().map(TextFile::name).orElse("undo"),
+                java.map(this::tableDefinitions)
+                        .orElseGet(() -> run.file().map(file -> source(config, file)).stream()
+                                .toList()),
+                run.undoing().stream()
+                        .filter(file -> !isJava(file))
+                        .map(file -> source(config, file))
+                        .toList(),
+                config.outOfOrder() ? Migration.Timing.OUT_OF_ORDER : Migration.Timing.IN_ORDER,
+                java.map(TextFile::path).stream().toList());
+    }
+
+    /**
+     * The history needs the DDL of a Java migration, which may add the epoch column. Its writes are left to the Java
+     * analysis.
+     */
+    private List<SqlSource> tableDefinitions(TextFile file) {
+        return CodeStrings.matching(
+                file, false, dialects, text -> DDL.matcher(text.text()).lookingAt());
+    }
+
+    private SqlSource source(FlywayConfig config, TextFile discovered) {
+        Map<String, String> own = scriptSettings(discovered);
+        Function<String, Optional<String>> setting = name ->
+                Optional.ofNullable(own.get(name)).or(() -> config.settings().value(name));
+        TextFile file =
+                ledger.load(discovered.file(), setting.apply("encoding")).orElse(discovered);
+        ledger.analysed(file);
+        SqlText text = ledger.project().filter(file.file(), SqlText.of(file.text()));
+        if (!setting.apply("placeholderReplacement").orElse("true").equalsIgnoreCase("false")) {
+            text = config.replacePlaceholders(text);
+        }
+        return new SqlSource(file.path(), text, dialects.of(file.path(), text));
+    }
+
+    /** Reads {@code V2__x.sql.conf}, which overrides settings for one script. */
+    private Map<String, String> scriptSettings(TextFile script) {
+        Map<String, String> settings = new HashMap<>();
+        Optional.of(script.file().resolveSibling(script.name() + ".conf"))
+                .filter(Files::isRegularFile)
+                .flatMap(ledger::load)
+                .ifPresent(file -> {
+                    ledger.analysed(file);
+                    PropertiesFile.entries(file.text())
+                            .forEach(entry -> settings.put(
+                                    entry.getKey(), entry.getValue().text().strip()));
+                });
+        return settings;
+    }
+
+    private static boolean isJava(TextFile file) {
+        return file.extension().equals("java");
+    }
+}

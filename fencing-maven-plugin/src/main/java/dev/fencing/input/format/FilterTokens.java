@@ -1,0 +1,22 @@
+package dev.fencing.input.format;
+
+import dev.fencing.sql.SqlText;
+import java.util.regex.Pattern;
+
+/** Gets the tokens of Maven's resource filtering past the YAML parser, for which no value may start with an at sign. */
+final class FilterTokens {
+
+    private static final String STAND_IN = "\uE001";
+    private static final Pattern OPENING = Pattern.compile("@(?=[\\w.-]{1,200}+@)");
+    private static final Pattern HIDDEN = Pattern.compile(STAND_IN);
+
+    private FilterTokens() {}
+
+    static SqlText hide(SqlText file) {
+        return file.replace(OPENING, STAND_IN);
+    }
+
+    static SqlText restore(SqlText value) {
+        return value.replace(HIDDEN, "@");
+    }
+}

@@ -1,0 +1,93 @@
+package dev.fencing.input.format;
+
+import dev.fencing.sql.SqlText;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Turns comments of whole lines, as {@code # …} and {@code // …}, into SQL comments, so that an allowance counts in
+ * front of a value or a command as it does in front of a statement.
+ */
+public final class LineComments {
+
+    private static final String WHOLE_FILE = "allow-file";
+
+    /** In lines: each statement of a file asks for what its first comment says. */
+    private static final int LONGEST_HEADER = 100;
+
+    private static final Pattern FILE_ALLOWANCE = Pattern.compile(
+            "(?im)^[ \\t]*+(?:<[!#]--|--|#|//|/?\\*++|;++|::|@?rem\\b)[ \\t]*+(fencing:allow-file[^\\r\\n]*+)");
+    private static final int HEADER_CHARACTERS = 8_192;
+
+    private LineComments() {}
+
+    /** Returns the allowances for a whole file from its top, in any common comment syntax. */
+    public static SqlText header(String text) {
+        SqlText.Builder comments = SqlText.builder();
+        Matcher line = FILE_ALLOWANCE.matcher(text).region(0, Math.min(text.length(), HEADER_CHARACTERS));
+        while (line.find()) {
+            int start = line.start()
+                    + line.group().length()
+                    - line.group().stripLeading().length();
+            comments.appendAt("/* ", start)
+                    .append(line.group(1).replaceFirst("(?:-->|\\*/).*", ""), line.start(1))
+                    .appendAt(" */\n", line.end() - 1);
+        }
+        return comments.build();
+    }
+
+    /**
+     * The comments in the lines directly above the one that {@code at} stands in, and the allowances for all the file.
+     *
+     * @param mark what a comment begins with
+     */
+    public static SqlText before(String text, int at, String mark) {
+        SqlText.Builder comments = SqlText.builder();
+        int line = 0;
+        for (int i = 0; i < LONGEST_HEADER && isComment(text, line, mark); i++) {
+            int next = next(text, line);
+            if (text.substring(line, next).contains(WHOLE_FILE)) {
+                add(comments, text, line, mark);
+            }
+            line = next;
+        }
+        int own = start(text, at);
+        int first = own;
+        while (first > 0 && isComment(text, start(text, first - 1), mark)) {
+            first = start(text, first - 1);
+        }
+        for (int each = first; each < own; each = next(text, each)) {
+            if (!text.substring(each, next(text, each)).contains(WHOLE_FILE)) {
+                add(comments, text, each, mark);
+            }
+        }
+        return comments.build();
+    }
+
+    private static void add(SqlText.Builder comments, String text, int line, String mark) {
+        int start = text.indexOf(mark, line);
+        int end = next(text, line);
+        String said = text.substring(start + mark.length(), end)
+                .stripTrailing()
+                .replaceFirst("-->$", "")
+                .replace("*/", "* ");
+        comments.appendAt("/* ", start).append(said, start + mark.length()).appendAt(" */\n", end - 1);
+    }
+
+    private static boolean isComment(String text, int line, String mark) {
+        int at = line;
+        while (at < text.length() && (text.charAt(at) == ' ' || text.charAt(at) == '\t')) {
+            at++;
+        }
+        return text.startsWith(mark, at);
+    }
+
+    private static int start(String text, int at) {
+        return at == 0 ? 0 : text.lastIndexOf('\n', at - 1) + 1;
+    }
+
+    private static int next(String text, int line) {
+        int end = text.indexOf('\n', line);
+        return end < 0 ? text.length() : end + 1;
+    }
+}

@@ -1,0 +1,66 @@
+package dev.fencing.input.format;
+
+import dev.fencing.sql.SqlText;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Reads the templates of a group of StringTemplate, from which JDBI takes statements: {@code reset(sku) ::= <<UPDATE
+ * …>>}. What a program passes to a template is a placeholder.
+ */
+public final class TemplateGroup {
+
+    private static final Pattern TEMPLATE =
+            Pattern.compile("(\\w++)[ \\t]*+(?:\\([^)\\n]*+\\))?\\s*+::=\\s*+(<<|<%|\")");
+
+    /**
+     * {@code <sku>} and {@code <table()>}, and {@code <if(sku)>}, {@code <else>}, {@code <endif>}, which say nothing.
+     */
+    private static final Pattern PLACE =
+            Pattern.compile("(?<!\\\\)<(?:(if|elseif)\\([^>\\n]*+\\)|([^<>=\\s][^<>=\\n]*+))>");
+
+    private static final Pattern ESCAPE = Pattern.compile("\\\\(?=[<>\\\\\"])");
+    private static final Pattern WORD = Pattern.compile("[\\w.]++");
+
+    private TemplateGroup() {}
+
+    /** The texts of a group, in the order in which they stand. */
+    public static List<SqlText> values(String text) {
+        List<SqlText> templates = new ArrayList<>();
+        Map<String, String> words = new HashMap<>();
+        Matcher template = TEMPLATE.matcher(text);
+        int at = 0;
+        while (template.find(at)) {
+            String close = switch (template.group(2)) {
+                case "<<" -> ">>";
+                case "<%" -> "%>";
+                default -> "\"";
+            };
+            int end = text.indexOf(close, template.end());
+            at = end < 0 ? text.length() : end + close.length();
+            String body = text.substring(template.end(), end < 0 ? text.length() : end);
+            templates.add(SqlText.builder().append(body, template.end()).build());
+            if (WORD.matcher(body.strip()).matches()) {
+                words.put(template.group(1) + "()", body.strip());
+            }
+        }
+        return templates.stream()
+                .map(each -> each.replace(PLACE, place -> Optional.of(filledIn(place, words)))
+                        .replace(ESCAPE, ""))
+                .toList();
+    }
+
+    private static String filledIn(MatchResult place, Map<String, String> words) {
+        String name = place.group(2) == null ? "else" : place.group(2).strip();
+        return switch (name) {
+            case "else", "endif" -> " ";
+            default -> words.getOrDefault(name, "${" + name.replaceAll("\\W", "_") + "}");
+        };
+    }
+}

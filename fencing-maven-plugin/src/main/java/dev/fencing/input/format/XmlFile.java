@@ -1,0 +1,141 @@
+package dev.fencing.input.format;
+
+import com.ctc.wstx.api.WstxInputProperties;
+import com.ctc.wstx.stax.WstxInputFactory;
+import dev.fencing.sql.SqlText;
+import dev.fencing.xml.XmlNode;
+import dev.fencing.xml.XmlTree;
+import java.io.StringReader;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import javax.xml.stream.XMLInputFactory;
+import javax.xml.stream.XMLStreamConstants;
+import javax.xml.stream.XMLStreamException;
+import org.codehaus.stax2.XMLInputFactory2;
+import org.codehaus.stax2.XMLStreamReader2;
+
+/**
+ * Reads an XML file into elements whose text knows where it stands.
+ *
+ * <p>Nothing outside the file is opened: neither a DTD nor an external entity.
+ */
+public final class XmlFile {
+
+    private static final int DEEPEST = 200;
+
+    private static final Set<Integer> MARKUP = Set.of(
+            XMLStreamConstants.START_ELEMENT,
+            XMLStreamConstants.END_ELEMENT,
+            XMLStreamConstants.COMMENT,
+            XMLStreamConstants.PROCESSING_INSTRUCTION);
+
+    private XmlFile() {}
+
+    public static XmlNode.Element read(String file) throws SyntaxException {
+        SqlText expanded = XmlEntities.expand(file);
+        String text = expanded.text();
+        try {
+            XmlNode.Element root =
+                    root((XMLStreamReader2) factory().createXMLStreamReader(new StringReader(text)), text);
+            return text.equals(file) ? root : within(root, expanded);
+        } catch (XMLStreamException e) {
+            int offset = e.getLocation() == null ? 0 : e.getLocation().getCharacterOffset();
+            String message = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
+            throw new SyntaxException(
+                    message.strip(), expanded.sourceOffset(Math.max(0, Math.min(offset, text.length()))));
+        }
+    }
+
+    /** Maps positions in the expanded text back to the file. */
+    private static XmlNode.Element within(XmlNode.Element element, SqlText expanded) {
+        List<XmlNode> children = new ArrayList<>();
+        for (XmlNode child : element.children()) {
+            int start = expanded.sourceOffset(child.start());
+            if (child instanceof XmlNode.Element inner) {
+                children.add(within(inner, expanded));
+            } else if (child instanceof XmlNode.Text text) {
+                children.add(new XmlNode.Text(text.text().within(expanded), start));
+            } else if (child instanceof XmlNode.Comment comment) {
+                children.add(new XmlNode.Comment(comment.text(), start, expanded.sourceOffset(comment.end())));
+            }
+        }
+        return new XmlNode.Element(
+                element.name(),
+                element.attributes(),
+                children,
+                expanded.sourceOffset(element.start()),
+                expanded.sourceOffset(element.end()));
+    }
+
+    private static XMLInputFactory factory() {
+        WstxInputFactory factory = new WstxInputFactory();
+        factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
+        factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
+        factory.setProperty(XMLInputFactory.IS_REPLACING_ENTITY_REFERENCES, false);
+        factory.setProperty(XMLInputFactory.IS_COALESCING, false);
+        factory.setProperty(XMLInputFactory2.P_REPORT_CDATA, true);
+        factory.setProperty(XMLInputFactory2.P_LAZY_PARSING, false);
+        factory.setProperty(WstxInputProperties.P_NORMALIZE_LFS, false);
+        factory.setProperty(WstxInputProperties.P_MAX_ELEMENT_DEPTH, DEEPEST);
+        return factory;
+    }
+
+    private static XmlNode.Element root(XMLStreamReader2 reader, String text)
+            throws XMLStreamException, SyntaxException {
+        XmlTree tree = new XmlTree();
+        int afterMarkup = 0;
+        while (reader.hasNext()) {
+            int event = reader.next();
+            if (!MARKUP.contains(event)) {
+                continue;
+            }
+            int start = (int) reader.getLocationInfo().getStartingCharOffset();
+            int end = (int) reader.getLocationInfo().getEndingCharOffset();
+            if (tree.depth() > 0) {
+                characters(tree, text, afterMarkup, start);
+            }
+            afterMarkup = end;
+            switch (event) {
+                case XMLStreamConstants.START_ELEMENT -> tree.open(reader.getLocalName(), attributes(reader), start);
+                case XMLStreamConstants.END_ELEMENT -> tree.close(end);
+                case XMLStreamConstants.COMMENT -> tree.comment(reader.getText(), start, end);
+                default -> {
+                    // A processing instruction holds no SQL.
+                }
+            }
+        }
+        return tree.root().orElseThrow(() -> new SyntaxException("It has no element", 0));
+    }
+
+    /**
+     * Takes the text between two pieces of markup from the file, because the parser's text events end wherever its
+     * buffer does.
+     */
+    private static void characters(XmlTree tree, String text, int from, int to) {
+        int at = from;
+        while (at < to) {
+            boolean isCdata = text.charAt(at) == '<';
+            int end = isCdata ? text.indexOf("]]>", at) + "]]>".length() : text.indexOf('<', at);
+            if (end <= at) {
+                throw new IllegalStateException("The XML parser reported markup at a wrong position: " + to);
+            }
+            if (isCdata) {
+                tree.cdata(text, at, end);
+            } else {
+                tree.text(text, at, end);
+            }
+            at = end;
+        }
+    }
+
+    private static Map<String, String> attributes(XMLStreamReader2 reader) {
+        Map<String, String> attributes = new HashMap<>();
+        for (int i = 0; i < reader.getAttributeCount(); i++) {
+            attributes.put(reader.getAttributeLocalName(i), reader.getAttributeValue(i));
+        }
+        return attributes;
+    }
+}

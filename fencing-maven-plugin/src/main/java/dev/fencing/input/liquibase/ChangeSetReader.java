@@ -1,0 +1,304 @@
+package dev.fencing.input.liquibase;
+
+import dev.fencing.input.file.IncludedFiles;
+import dev.fencing.input.file.InputLedger;
+import dev.fencing.input.file.Step;
+import dev.fencing.input.format.DialectChoice;
+import dev.fencing.input.format.DocumentNode;
+import dev.fencing.input.format.LineComments;
+import dev.fencing.input.format.TextFile;
+import dev.fencing.rule.UnreadPart;
+import dev.fencing.sql.Dialect;
+import dev.fencing.sql.SqlSource;
+import dev.fencing.sql.SqlText;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Turns the changeSets of one history into the SQL that they run. */
+final class ChangeSetReader {
+
+    private static final SqlText NOTHING = SqlText.of("");
+
+    private final Environment environment;
+    private final IncludedFiles resolver;
+    private final InputLedger ledger;
+    private final DialectChoice dialects;
+    private final List<TextFile> javaSources;
+    private final LiquibaseSql described = new LiquibaseSql();
+    private final Map<String, List<ChangeSet>> byId = new HashMap<>();
+    private final Set<String> files = new HashSet<>();
+    private final List<UnreadPart> unread = new ArrayList<>();
+
+    ChangeSetReader(
+            Environment environment,
+            IncludedFiles resolver,
+            InputLedger ledger,
+            DialectChoice dialects,
+            List<TextFile> javaSources) {
+        this.environment = environment;
+        this.resolver = resolver;
+        this.ledger = ledger;
+        this.dialects = dialects;
+        this.javaSources = javaSources;
+    }
+
+    List<Step> steps(List<ChangeSet> changeSets) {
+        changeSets.forEach(set -> byId.computeIfAbsent(set.node().value("id").orElse(""), id -> new ArrayList<>())
+                .add(set));
+        List<Step> steps = new ArrayList<>();
+        for (ChangeSet set : changeSets) {
+            if (set.ignored()) {
+                ledger.exclude(set.name(), "ignored by Liquibase");
+                set.node()
+                        .descendants()
+                        .forEach(change -> resolve(set, change, "path").ifPresent(file -> {
+                            files.add(ledger.path(file));
+                            ledger.exclude(ledger.path(file), "ignored by Liquibase");
+                        }));
+                continue;
+            }
+            List<String> java = changes(set.node()).stream()
+                    .flatMap(change -> javaSource(change).stream())
+                    .toList();
+            steps.add(new Step(
+                    set.name(),
+                    modified(set, forward(set), false),
+                    modified(set, rollback(set), true),
+                    set.timing(),
+                    java));
+        }
+        return steps;
+    }
+
+    /** Returns the SQL and CSV files that the changes refer to. */
+    Set<String> files() {
+        return files;
+    }
+
+    List<UnreadPart> unread() {
+        return unread;
+    }
+
+    /** YAML allows changes in a list, in a mapping, or directly in their parent, and SQL as a bare string. */
+    private static List<DocumentNode> changes(DocumentNode parent) {
+        List<DocumentNode> changes = new ArrayList<>();
+        for (String name : List.of("sql", "rollback")) {
+            Optional.ofNullable(parent.attributes().get(name))
+                    .ifPresent(text -> changes.add(
+                            DocumentNode.scalar(name, text, name.equals("sql") ? parent.comments() : NOTHING)));
+        }
+        parent.children()
+                .forEach(child -> changes.addAll(child.name().equals("changes") ? changes(child) : List.of(child)));
+        return changes;
+    }
+
+    private List<SqlSource> forward(ChangeSet set) {
+        List<SqlSource> preconditions = new ArrayList<>();
+        List<SqlSource> sources = new ArrayList<>();
+        for (DocumentNode change : changes(set.node())) {
+            if (change.name().equals("preConditions")) {
+                change.descendants()
+                        .filter(node ->
+                                node.name().equals("sqlCheck") || node.name().equals("customPrecondition"))
+                        .forEach(check -> preconditions.addAll(sources(set, check, NOTHING)));
+            } else {
+                // An allowance before a changeSet covers its first change.
+                sources.addAll(
+                        sources(set, change, sources.isEmpty() ? set.node().comments() : NOTHING));
+            }
+        }
+        return Stream.concat(preconditions.stream(), sources.stream()).toList();
+    }
+
+    private List<SqlSource> rollback(ChangeSet set) {
+        List<SqlSource> sources = new ArrayList<>();
+        for (DocumentNode block : named(set, "rollback")) {
+            if (block.value("changeSetId").isPresent()) {
+                referenced(set, block).forEach(other -> sources.addAll(forward(other)));
+                continue;
+            }
+            sources.addAll(sources(set, DocumentNode.scalar("sql", block.text(), NOTHING), block.comments()));
+            changes(block)
+                    .forEach(change ->
+                            sources.addAll(sources(set, change, sources.isEmpty() ? block.comments() : NOTHING)));
+        }
+        return sources;
+    }
+
+    private List<ChangeSet> referenced(ChangeSet set, DocumentNode rollback) {
+        String id = rollback.value("changeSetId").orElse("");
+        List<ChangeSet> candidates = byId.getOrDefault(id, List.of()).stream()
+                .filter(other -> rollback.value("changeSetAuthor")
+                        .map(author -> other.id().equalsIgnoreCase(author + ":" + id))
+                        .orElse(true))
+                .toList();
+        if (candidates.isEmpty()) {
+            unread.add(set.region(rollback).missing("The changeSet " + id + ", which this rollback runs,"));
+        }
+        String path = rollback.value("changeSetPath").orElse(set.file().path());
+        List<ChangeSet> inFile = candidates.stream()
+                .filter(other -> other.file().path().endsWith(path))
+                .toList();
+        // The path may be a logicalFilePath.
+        return inFile.isEmpty() ? candidates : inFile;
+    }
+
+    private List<SqlSource> modified(ChangeSet set, List<SqlSource> sources, boolean isRollback) {
+        List<SqlSource> modified = sources;
+        for (DocumentNode modify : named(set, "modifySql")) {
+            if (environment.applies(modify) && (!isRollback || modify.is("applyToRollback"))) {
+                try {
+                    modified = modified.stream()
+                            .map(source -> ModifySql.apply(modify, source))
+                            .toList();
+                } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+                    unread.add(set.region(modify)
+                            .unread(
+                                    UnreadPart.Kind.EXECUTED,
+                                    "This modifySql cannot be applied: " + e.getMessage() + ".",
+                                    "Correct it, or write the final SQL in an sql change."));
+                }
+            }
+        }
+        return modified;
+    }
+
+    private static List<DocumentNode> named(ChangeSet set, String name) {
+        return changes(set.node()).stream()
+                .filter(node -> node.name().equals(name))
+                .toList();
+    }
+
+    private List<SqlSource> sources(ChangeSet set, DocumentNode change, SqlText above) {
+        SqlText comments =
+                SqlText.builder().append(above).append(change.comments()).build();
+        if (SqlChanges.isOne(change)) {
+            if (change.value("path").isEmpty()) {
+                return text(set, change, set.file(), SqlChanges.body(change), set.fileComments(), comments);
+            }
+            return load(set, change, "path")
+                    .map(file -> text(
+                            set,
+                            change,
+                            file,
+                            ledger.project().filter(file.file(), SqlText.of(file.text())),
+                            NOTHING,
+                            NOTHING))
+                    .orElse(List.of());
+        }
+        Optional<List<SqlText>> statements = LoadData.isOne(change)
+                ? Optional.of(List.of(LoadData.sql(change, load(set, change, "file"), unread::add)))
+                : described.of(change);
+        if (statements.isEmpty()) {
+            if (javaSource(change).isEmpty()) {
+                unread.add(unknown(set, change));
+            }
+            return List.of();
+        }
+        // Adding a column with a value is two statements, and an allowance is meant for the UPDATE.
+        Predicate<SqlText> updates = text -> text.text().startsWith("UPDATE ");
+        boolean anyUpdates = statements.get().stream().anyMatch(updates);
+        List<SqlSource> sources = new ArrayList<>();
+        for (SqlText text : statements.get()) {
+            boolean commented = anyUpdates ? updates.test(text) : sources.isEmpty();
+            sources.add(new SqlSource(
+                    set.file().path(),
+                    join(
+                            set.fileComments(),
+                            commented ? comments : NOTHING,
+                            set.properties().expand(text)),
+                    dialect(set, change, set.file(), text)));
+        }
+        return sources;
+    }
+
+    private List<SqlSource> text(
+            ChangeSet set, DocumentNode change, TextFile file, SqlText body, SqlText fileComments, SqlText comments) {
+        SqlText text = set.properties().expand(SqlChanges.statement(change, body));
+        Dialect dialect = dialect(set, change, file, text);
+        SqlText header = LineComments.before(text.text(), 0, "--").within(text);
+        List<SqlSource> sources = new ArrayList<>();
+        for (SqlText part : Delimiters.split(text, change.value("endDelimiter").orElse(";"))) {
+            sources.add(new SqlSource(
+                    file.path(), join(fileComments, sources.isEmpty() ? comments : header, part), dialect));
+        }
+        return sources;
+    }
+
+    private static SqlText join(SqlText fileComments, SqlText comments, SqlText text) {
+        // Large SQL files have no comments to add, and are not copied.
+        return fileComments.length() + comments.length() == 0
+                ? text
+                : SqlText.builder()
+                        .append(fileComments)
+                        .append(comments)
+                        .append(text)
+                        .build();
+    }
+
+    private Dialect dialect(ChangeSet set, DocumentNode change, TextFile file, SqlText text) {
+        return dialects.of(
+                change.value("dbms")
+                        .or(() -> set.node().value("dbms"))
+                        .filter(dbms -> dbms.matches("\\w+"))
+                        .map(dbms -> dbms + ".sql")
+                        .orElse(file.path()),
+                text);
+    }
+
+    private Optional<TextFile> load(ChangeSet set, DocumentNode change, String attribute) {
+        Optional<Path> path = resolve(set, change, attribute);
+        if (path.isEmpty()) {
+            unread.add(set.region(change)
+                    .missing("The file " + change.value(attribute).orElse("")));
+        }
+        Optional<TextFile> file = path.flatMap(found -> ledger.load(found, change.value("encoding")));
+        file.ifPresent(found -> {
+            ledger.analysed(found);
+            files.add(found.path());
+        });
+        return file;
+    }
+
+    private Optional<Path> resolve(ChangeSet set, DocumentNode change, String attribute) {
+        return resolver
+                .referenced(set.file(), change.value(attribute).orElse(""), change.is("relativeToChangelogFile"))
+                .stream()
+                .filter(Files::isRegularFile)
+                .findFirst();
+    }
+
+    /** Returns the source of a custom change, which the Java analysis checks. */
+    private Optional<String> javaSource(DocumentNode change) {
+        return className(change)
+                .map(name -> "/" + name.replaceFirst("\\$.*", "").replace('.', '/') + ".java")
+                .flatMap(ending -> javaSources.stream()
+                        .map(TextFile::path)
+                        .filter(path -> ("/" + path).endsWith(ending))
+                        .findFirst());
+    }
+
+    private static Optional<String> className(DocumentNode change) {
+        return change.value("class").or(() -> change.value("className"));
+    }
+
+    private static UnreadPart unknown(ChangeSet set, DocumentNode change) {
+        Optional<String> type = className(change);
+        return set.region(change)
+                .unread(
+                        UnreadPart.Kind.EXECUTED,
+                        type.map(name -> "The source of the " + change.name() + " " + name + " was not found.")
+                                .orElse("The change " + change.name() + " cannot be analysed."),
+                        (type.isPresent() ? "Add its folder to fencing.sources" : "Write it as SQL")
+                                + ", or review it and add the comment: fencing:allow <table> because <reason>");
+    }
+}

@@ -1,0 +1,78 @@
+package dev.fencing.input.liquibase;
+
+import dev.fencing.input.config.Setting;
+import dev.fencing.input.config.Settings;
+import dev.fencing.sql.SqlText;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Substitutes changelog properties. Configured parameters come first, then the first global definition, then the
+ * definitions local to the file and the files that include it.
+ *
+ * @see <a href="https://docs.liquibase.com/concepts/changelogs/property-substitution.html">Liquibase: properties</a>
+ */
+final class ChangelogProperties {
+
+    private static final Pattern USE = Pattern.compile("\\$\\{\\s?([\\w.-]{1,200}+)\\s?}");
+
+    /** Properties that repeat each other grow exponentially. A longer value is left unknown. */
+    private static final int MAX_LENGTH = 100_000;
+
+    private final Settings settings;
+    private final Map<String, String> global;
+    private final Map<String, String> local;
+
+    /** Definitions for other environments, used where this environment has none. */
+    private final Map<String, String> fallback;
+
+    ChangelogProperties(Settings settings) {
+        this(settings, new HashMap<>(), new HashMap<>(), new HashMap<>());
+    }
+
+    private ChangelogProperties(
+            Settings settings, Map<String, String> global, Map<String, String> local, Map<String, String> fallback) {
+        this.settings = settings;
+        this.global = global;
+        this.local = local;
+        this.fallback = fallback;
+    }
+
+    /** Returns the properties for an included file. */
+    ChangelogProperties nested() {
+        return new ChangelogProperties(settings, global, new HashMap<>(local), fallback);
+    }
+
+    /** Adds a definition, and returns the properties for the rest of the file. */
+    ChangelogProperties define(String name, String value, boolean isGlobal, boolean applies) {
+        String key = name.toLowerCase(Locale.ROOT);
+        String bounded = value.length() > MAX_LENGTH ? "${" + name + "}" : value;
+        if (applies && !isGlobal) {
+            ChangelogProperties rest = nested();
+            rest.local.put(key, bounded);
+            return rest;
+        }
+        (applies ? global : fallback).putIfAbsent(key, bounded);
+        return this;
+    }
+
+    SqlText expand(SqlText text) {
+        return text.text().contains("${")
+                ? text.replace(USE, use -> value(use.group(1).toLowerCase(Locale.ROOT)))
+                : text;
+    }
+
+    private Optional<String> value(String name) {
+        Optional<Setting> parameter = settings.placeholder(name);
+        if (parameter.isPresent()) {
+            return parameter.filter(Setting::isFixed).map(Setting::value);
+        }
+        return Stream.of(global, local, fallback)
+                .flatMap(values -> Stream.ofNullable(values.get(name)))
+                .findFirst();
+    }
+}

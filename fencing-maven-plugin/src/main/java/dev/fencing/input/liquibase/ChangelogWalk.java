@@ -1,0 +1,236 @@
+package dev.fencing.input.liquibase;
+
+import dev.fencing.input.config.Settings;
+import dev.fencing.input.file.FileTree;
+import dev.fencing.input.file.IncludedFiles;
+import dev.fencing.input.file.InputLedger;
+import dev.fencing.input.file.Location;
+import dev.fencing.input.file.Region;
+import dev.fencing.input.file.ReportPath;
+import dev.fencing.input.format.DocumentNode;
+import dev.fencing.input.format.PropertiesFile;
+import dev.fencing.input.format.StatementText;
+import dev.fencing.input.format.TextFile;
+import dev.fencing.rule.UnreadPart;
+import dev.fencing.sql.SqlText;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Follows the includes of one root changelog and collects its changeSets. */
+final class ChangelogWalk {
+
+    private static final int MAX_DEPTH = 200;
+
+    private final InputLedger ledger;
+    private final ChangelogParser parser;
+    private final IncludedFiles resolver;
+    private final Environment environment;
+    private final List<ChangeSet> changeSets = new ArrayList<>();
+
+    /** For each changelog that was reached, whether it was only reached through ignored includes. */
+    private final Map<String, Boolean> visited = new HashMap<>();
+
+    /** Kept from the ledger until it is known that no other changelog includes this root and defines its properties. */
+    private final List<UnreadPart> unread = new ArrayList<>();
+
+    /** A changelog, and what it inherits from the includes that lead to it. */
+    private record Scope(TextFile file, SqlText comments, boolean ignored, boolean ordered, int depth) {
+
+        Region region(DocumentNode node) {
+            return new Region(
+                    file,
+                    node.start(),
+                    node.end(),
+                    SqlText.builder().append(comments).append(node.comments()).build());
+        }
+    }
+
+    ChangelogWalk(
+            TextFile root,
+            Settings settings,
+            Environment environment,
+            ChangelogParser parser,
+            IncludedFiles resolver,
+            InputLedger ledger) {
+        this.ledger = ledger;
+        this.parser = parser;
+        this.resolver = resolver;
+        this.environment = environment;
+        visit(root, new ChangelogProperties(settings), false, true, 0);
+    }
+
+    /** Returns the changeSets in execution order. */
+    List<ChangeSet> changeSets() {
+        return changeSets.stream()
+                .sorted(Comparator.comparingInt(ChangeSet::runOrder))
+                .toList();
+    }
+
+    Set<String> changelogs() {
+        return visited.keySet();
+    }
+
+    List<UnreadPart> unread() {
+        return unread;
+    }
+
+    private void visit(TextFile file, ChangelogProperties properties, boolean ignored, boolean ordered, int depth) {
+        Boolean wasIgnored = visited.get(file.path());
+        if (wasIgnored == null || (wasIgnored && !ignored)) {
+            visited.put(file.path(), ignored);
+            parser.parse(file)
+                    .ifPresent(root ->
+                            entries(root, new Scope(file, root.comments(), ignored, ordered, depth), properties));
+        }
+    }
+
+    private void entries(DocumentNode parent, Scope scope, ChangelogProperties inherited) {
+        ChangelogProperties properties = inherited;
+        for (DocumentNode written : parent.children()) {
+            DocumentNode node = written.map(
+                            text -> ledger.project().filter(scope.file().file(), text))
+                    .map(properties::expand);
+            switch (node.name()) {
+                case "changeSet" -> add(node, scope, properties);
+                case "include" ->
+                    include(
+                            node,
+                            scope,
+                            properties,
+                            resolve(node, "file", scope).stream()
+                                    .filter(Files::isRegularFile)
+                                    .limit(1)
+                                    .toList());
+                case "includeAll" -> include(node, scope, properties, folder(node, scope));
+                case "modifyChangeSets" -> entries(written, scope, properties);
+                case "property" -> properties = property(node, scope, properties);
+                case "preConditions" ->
+                    add(
+                            new DocumentNode(
+                                    "changeSet",
+                                    Map.of("runAlways", SqlText.of("true")),
+                                    List.of(node),
+                                    SqlText.of(""),
+                                    SqlText.of(""),
+                                    node.start(),
+                                    node.end()),
+                            scope,
+                            properties);
+                case "removeChangeSetProperty" ->
+                    ledger.exclude(scope.file().path() + "::" + node.name(), "affects only the order of columns");
+                default -> {
+                    // In YAML, attributes such as logicalFilePath are list entries too.
+                    if (!node.children().isEmpty()
+                            || !node.attributes().isEmpty()
+                            || StatementText.mayWrite(node.text().text())) {
+                        unread.add(scope.region(node)
+                                .unread(
+                                        UnreadPart.Kind.EXECUTED,
+                                        "The changelog entry " + node.name() + " is unknown.",
+                                        "Check its spelling and indentation."));
+                    }
+                }
+            }
+        }
+    }
+
+    private void add(DocumentNode node, Scope scope, ChangelogProperties properties) {
+        changeSets.add(new ChangeSet(
+                scope.file(),
+                node,
+                scope.comments(),
+                properties,
+                scope.ignored() || node.is("ignore"),
+                scope.ordered()));
+    }
+
+    private void include(DocumentNode node, Scope scope, ChangelogProperties properties, List<Path> targets) {
+        boolean ignored = scope.ignored() || node.is("ignore");
+        String key = node.name().equals("include") ? "file" : "path";
+        String name = node.value(key).orElse("");
+        if (scope.depth() >= MAX_DEPTH) {
+            unread.add(scope.region(node)
+                    .unread(
+                            UnreadPart.Kind.EXECUTED,
+                            "This include is nested more than " + MAX_DEPTH + " levels deep.",
+                            "Include the file from the master changelog."));
+            return;
+        }
+        if (targets.isEmpty()
+                && (key.equals("file") || resolve(node, key, scope).isEmpty())) {
+            if (ignored
+                    || (!name.contains("${")
+                            && (node.isFalse("errorIfMissing") || node.isFalse("errorIfMissingOrEmpty")))) {
+                ledger.exclude(scope.file().path() + "::" + name, "an optional or ignored include that does not exist");
+            } else {
+                unread.add(scope.region(node).missing("The included changelog " + name));
+            }
+        }
+        boolean ordered = scope.ordered() && node.value("resourceComparator").isEmpty();
+        targets.forEach(target ->
+                ledger.load(target).ifPresent(file -> visit(file, properties, ignored, ordered, scope.depth() + 1)));
+    }
+
+    private List<Path> folder(DocumentNode node, Scope scope) {
+        String ending = node.value("endsWithFilter").orElse("").toLowerCase(Locale.ROOT);
+        Map<String, Path> sorted = new TreeMap<>();
+        for (Path folder : resolve(node, "path", scope)) {
+            for (Path file : FileTree.of(new Location(folder, true), ledger)) {
+                String name = ReportPath.of(folder, file);
+                String extension = TextFile.extension(name);
+                int depth = folder.relativize(file).getNameCount();
+                if ((ChangelogParser.EXTENSIONS.contains(extension) || extension.equals("groovy"))
+                        && name.toLowerCase(Locale.ROOT).endsWith(ending)
+                        && depth >= number(node, "minDepth", 0)
+                        && depth <= number(node, "maxDepth", Integer.MAX_VALUE)) {
+                    sorted.put(name + '\0' + folder, file);
+                } else {
+                    ledger.exclude(ledger.path(file), "not selected by includeAll");
+                }
+            }
+        }
+        return List.copyOf(sorted.values());
+    }
+
+    private static int number(DocumentNode node, String name, int otherwise) {
+        return node.value(name)
+                .filter(value -> value.matches("\\d{1,9}"))
+                .map(Integer::parseInt)
+                .orElse(otherwise);
+    }
+
+    /** A missing property file needs no finding: its properties stay unknown, which is reported where it matters. */
+    private ChangelogProperties property(DocumentNode node, Scope scope, ChangelogProperties before) {
+        Map<String, String> values = new LinkedHashMap<>();
+        node.value("name")
+                .ifPresent(name ->
+                        values.put(name, node.sql("value").map(SqlText::text).orElse("")));
+        resolve(node, "file", scope).stream().findFirst().flatMap(ledger::load).ifPresent(file -> {
+            ledger.analysed(file);
+            PropertiesFile.entries(file.text())
+                    .forEach(entry -> values.put(
+                            entry.getKey(),
+                            before.expand(ledger.project().filter(file.file(), entry.getValue()))
+                                    .text()));
+        });
+        ChangelogProperties properties = before;
+        for (Map.Entry<String, String> value : values.entrySet()) {
+            properties = properties.define(
+                    value.getKey(), value.getValue(), !node.isFalse("global"), environment.applies(node));
+        }
+        return properties;
+    }
+
+    private List<Path> resolve(DocumentNode node, String attribute, Scope scope) {
+        return resolver.referenced(scope.file(), node.value(attribute).orElse(""), node.is("relativeToChangelogFile"));
+    }
+}

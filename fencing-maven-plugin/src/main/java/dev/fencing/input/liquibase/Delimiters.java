@@ -1,0 +1,43 @@
+package dev.fencing.input.liquibase;
+
+import dev.fencing.sql.SqlText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Splits SQL at a change's {@code endDelimiter}, outside strings and comments. */
+final class Delimiters {
+
+    /** Liquibase also accepts a pattern. These parts of one only ask for a line of its own. */
+    private static final Pattern LINE_ANCHORS = Pattern.compile("\\\\[nrs][*+?]?|^\\^(?=.)|(?<=[^$\\\\])\\$$");
+
+    private static final String SKIPPED = "'(?:[^'\\\\]++|\\\\.)*+'?|\"[^\"]*+\"?|--[^\\r\\n]*+|/\\*.*?(?:\\*/|\\z)";
+
+    private Delimiters() {}
+
+    static List<SqlText> split(SqlText text, String delimiter) {
+        String mark = LINE_ANCHORS
+                .matcher(delimiter.strip())
+                .replaceAll("")
+                .replace("\\", "")
+                .strip();
+        if (mark.isEmpty() || mark.equals(";")) {
+            return text.text().isBlank() ? List.of() : List.of(text);
+        }
+        String end = mark.equals("/")
+                ? "^[ \\t]*+/(?=[ \\t]*+$)"
+                : mark.matches("\\w+") ? "\\b" + mark + "\\b" : Pattern.quote(mark);
+        Matcher token = Pattern.compile("(?ims)(" + end + ")|" + SKIPPED).matcher(text.text());
+        List<SqlText> parts = new ArrayList<>();
+        int from = 0;
+        while (token.find()) {
+            if (token.start(1) >= 0) {
+                parts.add(text.slice(from, token.start()));
+                from = token.end();
+            }
+        }
+        parts.add(text.slice(from, text.length()));
+        return parts.stream().filter(part -> !part.text().isBlank()).toList();
+    }
+}

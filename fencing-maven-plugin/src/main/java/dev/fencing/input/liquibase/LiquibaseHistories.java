@@ -1,0 +1,125 @@
+package dev.fencing.input.liquibase;
+
+import dev.fencing.input.config.Setting;
+import dev.fencing.input.config.Settings;
+import dev.fencing.input.file.IncludedFiles;
+import dev.fencing.input.file.InputLedger;
+import dev.fencing.input.file.Step;
+import dev.fencing.input.format.DialectChoice;
+import dev.fencing.input.format.TextFile;
+import dev.fencing.rule.UnreadPart;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reads Liquibase changelogs. Each configured changelog, and each that no other includes, is the root of a history. */
+public final class LiquibaseHistories {
+
+    private final InputLedger ledger;
+    private final DialectChoice dialects;
+    private final List<Settings> configurations;
+    private final ChangelogParser parser;
+    private final IncludedFiles resolver;
+    private final Map<String, TextFile> configured = new LinkedHashMap<>();
+
+    /**
+     * What the changelogs run.
+     *
+     * @param included the files that belong to a changelog, and so are not scripts of their own
+     */
+    public record Result(List<List<Step>> histories, Set<String> included) {}
+
+    public LiquibaseHistories(List<Map<String, Setting>> documents, InputLedger ledger, DialectChoice dialects) {
+        this.ledger = ledger;
+        this.dialects = dialects;
+        this.configurations = Settings.of("liquibase", documents);
+        this.parser = new ChangelogParser(ledger);
+        IncludedFiles project = new IncludedFiles(ledger, List.of());
+        List<Path> searchPath = options("searchPath", "changeLogDirectory", "classpath")
+                .flatMap(setting -> setting.items().stream())
+                .flatMap(name -> project.configured("file:" + name).stream())
+                .filter(Files::isDirectory)
+                .distinct()
+                .toList();
+        this.resolver = new IncludedFiles(ledger, searchPath);
+        if (ledger.project().exists()) {
+            options("changeLogFile", "changeLog").forEach(setting -> {
+                Optional<Path> found =
+                        resolver.referenced(setting.origin().file(), setting.withDefaults(), false).stream()
+                                .filter(Files::isRegularFile)
+                                .findFirst();
+                if (found.isEmpty()) {
+                    setting.recordMissing("The configured changelog " + setting.value(), ledger);
+                }
+                found.flatMap(ledger::load).ifPresent(file -> configured.put(file.path(), file));
+            });
+        }
+    }
+
+    private Stream<Setting> options(String... names) {
+        return configurations.stream()
+                .flatMap(settings -> Stream.of(names).flatMap(name -> settings.option(name).stream()));
+    }
+
+    /**
+     * Reads the configured and the discovered changelogs.
+     *
+     * @param javaSources where the classes of custom changes are looked up
+     */
+    public Result read(List<TextFile> discovered, List<TextFile> javaSources) {
+        Map<String, Root> roots = new LinkedHashMap<>();
+        Set<String> included = new HashSet<>();
+        for (TextFile file :
+                Stream.concat(configured.values().stream(), discovered.stream()).toList()) {
+            if (!roots.containsKey(file.path())
+                    && (configured.containsKey(file.path()) || !included.contains(file.path()))) {
+                Root root = root(file, javaSources);
+                root.files().stream()
+                        .filter(path -> !configured.containsKey(path))
+                        .forEach(roots::remove);
+                roots.put(file.path(), root);
+                included.addAll(root.files());
+            }
+        }
+        roots.values().forEach(root -> root.unread().forEach(ledger::unread));
+        return new Result(
+                roots.values().stream()
+                        .flatMap(root -> root.histories().stream())
+                        .toList(),
+                roots.values().stream().flatMap(root -> root.files().stream()).collect(Collectors.toSet()));
+    }
+
+    private record Root(List<List<Step>> histories, Set<String> files, List<UnreadPart> unread) {}
+
+    private Root root(TextFile file, List<TextFile> javaSources) {
+        List<List<Step>> histories = new ArrayList<>();
+        Set<String> files = new HashSet<>();
+        List<UnreadPart> unread = new ArrayList<>();
+        for (Settings settings : configurations) {
+            Set<String> seen = new HashSet<>(Set.of(""));
+            Deque<String> conditions = new ArrayDeque<>(seen);
+            while (!conditions.isEmpty()) {
+                Environment environment = new Environment(conditions.remove());
+                ChangelogWalk walk = new ChangelogWalk(file, settings, environment, parser, resolver, ledger);
+                ChangeSetReader reader = new ChangeSetReader(environment, resolver, ledger, dialects, javaSources);
+                histories.add(reader.steps(walk.changeSets()));
+                files.addAll(walk.changelogs());
+                files.addAll(reader.files());
+                unread.addAll(walk.unread());
+                unread.addAll(reader.unread());
+                environment.conditions().stream().filter(seen::add).forEach(conditions::add);
+            }
+        }
+        return new Root(Step.distinct(histories), files, unread);
+    }
+}

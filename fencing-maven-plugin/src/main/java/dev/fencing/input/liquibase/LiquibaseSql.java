@@ -1,0 +1,239 @@
+package dev.fencing.input.liquibase;
+
+import dev.fencing.input.format.DocumentNode;
+import dev.fencing.sql.SqlText;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Translates Liquibase's schema changes to SQL, positioned at the change. Changes that cannot affect a protected row or
+ * its epoch column, such as indexes and sequences, give no SQL.
+ *
+ * @see <a href="https://docs.liquibase.com/change-types/home.html">Liquibase: change types</a>
+ */
+final class LiquibaseSql {
+
+    /** Changes that neither write rows nor change what the check knows of a schema. */
+    private static final Set<String> HARMLESS = Set.of(
+            "createIndex",
+            "dropIndex",
+            "addPrimaryKey",
+            "dropPrimaryKey",
+            "addUniqueConstraint",
+            "dropUniqueConstraint",
+            "createSequence",
+            "alterSequence",
+            "dropSequence",
+            "renameSequence",
+            "addCheckConstraint",
+            "dropCheckConstraint",
+            "enableCheckConstraint",
+            "disableCheckConstraint",
+            "validCheckSums",
+            "setViewRemarks",
+            "enableTrigger",
+            "disableTrigger",
+            "addAutoIncrement",
+            "dropDefaultValue",
+            "addDefaultValue",
+            "setTableRemarks",
+            "setColumnRemarks",
+            "tagDatabase",
+            "output",
+            "empty",
+            "stop",
+            "comment",
+            "validCheckSum",
+            "preConditions",
+            "rollback",
+            "modifySql",
+            "property",
+            "dropSynonym");
+
+    /** The names of the foreign keys added so far, by table. */
+    private final Map<String, Set<String>> foreignKeys = new HashMap<>();
+
+    /** Returns the SQL of the next change in a history, or empty if its type is unknown. */
+    Optional<List<SqlText>> of(DocumentNode change) {
+        change.descendants()
+                .forEach(node -> node.value("foreignKeyName")
+                        .ifPresent(key -> foreignKeys(table(change)).add(key)));
+        return switch (change.name()) {
+            case "createTable" -> all(createTable(change));
+            case "addColumn" -> Optional.of(addColumn(change));
+            case "dropColumn", "markUnused" -> Optional.of(dropColumn(change));
+            case "dropTable" ->
+                all(at(change, "DROP TABLE " + table(change) + (change.is("cascadeConstraints") ? " CASCADE" : "")));
+            case "renameTable" ->
+                all(at(
+                        change,
+                        "ALTER TABLE " + name(change, "schemaName", "oldTableName") + " RENAME TO "
+                                + value(change, "newTableName")));
+            case "renameColumn" ->
+                all(at(
+                        change,
+                        "ALTER TABLE " + table(change) + " RENAME COLUMN " + value(change, "oldColumnName") + " TO "
+                                + value(change, "newColumnName")));
+            case "modifyDataType" ->
+                all(at(
+                        change,
+                        "ALTER TABLE " + table(change) + " ALTER COLUMN " + value(change, "columnName") + " TYPE "
+                                + value(change, "newDataType")));
+            case "addNotNullConstraint" -> Optional.of(notNull(change));
+            case "dropNotNullConstraint" ->
+                all(at(
+                        change,
+                        "ALTER TABLE " + table(change) + " ALTER COLUMN " + value(change, "columnName")
+                                + " DROP NOT NULL"));
+            case "addForeignKeyConstraint" -> all(foreignKey(change));
+            case "dropForeignKeyConstraint" -> all(dropForeignKey(change, value(change, "constraintName")));
+            case "dropAllForeignKeyConstraints" ->
+                Optional.of(foreignKeys(baseTable(change)).stream()
+                        .map(key -> dropForeignKey(change, key))
+                        .toList());
+            case "renameView" ->
+                all(at(
+                        change,
+                        "CREATE VIEW " + name(change, "schemaName", "newViewName") + " AS SELECT * FROM "
+                                + name(change, "schemaName", "oldViewName")));
+            case "dropView", "dropProcedure", "dropTrigger", "dropFunction", "dropPackage" -> all(drop(change));
+            case "createSynonym" ->
+                all(at(
+                        change,
+                        "CREATE OR REPLACE SYNONYM " + name(change, "synonymSchemaName", "synonymName") + " FOR "
+                                + name(change, "objectSchemaName", "objectName")));
+            default -> HARMLESS.contains(change.name()) ? Optional.of(List.of()) : LiquibaseRows.of(change);
+        };
+    }
+
+    private Set<String> foreignKeys(String table) {
+        return foreignKeys.computeIfAbsent(table.toLowerCase(Locale.ROOT), name -> new TreeSet<>());
+    }
+
+    private static String baseTable(DocumentNode change) {
+        return name(change, "baseTableSchemaName", "baseTableName");
+    }
+
+    private static SqlText dropForeignKey(DocumentNode change, String key) {
+        return at(change, "ALTER TABLE " + baseTable(change) + " DROP CONSTRAINT " + key);
+    }
+
+    private static SqlText createTable(DocumentNode change) {
+        List<String> parts = new ArrayList<>();
+        for (DocumentNode column : columns(change)) {
+            parts.add(column(column));
+        }
+        return at(change, "CREATE TABLE " + table(change) + " (" + String.join(", ", parts) + ")");
+    }
+
+    private static List<SqlText> addColumn(DocumentNode change) {
+        List<SqlText> statements = new ArrayList<>();
+        for (DocumentNode column : columns(change)) {
+            statements.add(at(column, "ALTER TABLE " + table(change) + " ADD COLUMN " + column(column)));
+            LiquibaseRows.assigned(column)
+                    .ifPresent(value -> statements.add(
+                            at(column, "UPDATE " + table(change) + " SET " + value(column, "name") + " = " + value)));
+        }
+        return statements;
+    }
+
+    private static List<SqlText> dropColumn(DocumentNode change) {
+        List<SqlText> statements = new ArrayList<>();
+        change.value("columnName")
+                .ifPresent(name -> statements.add(at(change, "ALTER TABLE " + table(change) + " DROP COLUMN " + name)));
+        columns(change)
+                .forEach(column -> statements.add(
+                        at(column, "ALTER TABLE " + table(change) + " DROP COLUMN " + value(column, "name"))));
+        return statements;
+    }
+
+    private static List<SqlText> notNull(DocumentNode change) {
+        String column = value(change, "columnName");
+        List<SqlText> statements = new ArrayList<>();
+        change.value("defaultNullValue")
+                .map(value -> value.matches("-?\\d+") ? value : "'" + value.replace("'", "''") + "'")
+                .ifPresent(value -> statements.add(at(
+                        change,
+                        "UPDATE " + table(change) + " SET " + column + " = " + value + " WHERE " + column
+                                + " IS NULL")));
+        statements.add(at(change, "ALTER TABLE " + table(change) + " ALTER COLUMN " + column + " SET NOT NULL"));
+        return statements;
+    }
+
+    private SqlText foreignKey(DocumentNode change) {
+        String base = baseTable(change);
+        change.value("constraintName").ifPresent(foreignKeys(base)::add);
+        String referenced = name(change, "referencedTableSchemaName", "referencedTableName");
+        return at(
+                change,
+                "ALTER TABLE " + base + " ADD"
+                        + change.value("constraintName")
+                                .map(key -> " CONSTRAINT " + key)
+                                .orElse("") + " FOREIGN KEY (" + value(change, "baseColumnNames") + ") REFERENCES "
+                        + referenced + " (" + value(change, "referencedColumnNames") + ")"
+                        + (change.is("deleteCascade") ? " ON DELETE CASCADE" : "")
+                        + change.value("onDelete").map(a -> " ON DELETE " + a).orElse("")
+                        + change.value("onUpdate").map(a -> " ON UPDATE " + a).orElse(""));
+    }
+
+    private static SqlText drop(DocumentNode change) {
+        String kind = change.name().substring("drop".length());
+        String attribute = Character.toLowerCase(kind.charAt(0)) + kind.substring(1) + "Name";
+        return at(change, "DROP " + kind.toUpperCase(Locale.ROOT) + " " + name(change, "schemaName", attribute));
+    }
+
+    private static String column(DocumentNode column) {
+        StringBuilder sql = new StringBuilder(value(column, "name"));
+        column.value("type").ifPresent(type -> sql.append(' ').append(type));
+        LiquibaseRows.literal(column, "defaultValue")
+                .ifPresent(value -> sql.append(" DEFAULT ").append(value));
+        for (DocumentNode constraint : column.children("constraints")) {
+            boolean notNull = constraint.isFalse("nullable");
+            sql.append(notNull ? " NOT NULL" : "");
+            sql.append(constraint.is("primaryKey") ? " PRIMARY KEY" : "");
+            constraint
+                    .value("foreignKeyName")
+                    .ifPresent(key -> sql.append(" CONSTRAINT ").append(key));
+            constraint
+                    .value("references")
+                    .ifPresent(to -> sql.append(" REFERENCES ").append(to));
+            constraint
+                    .value("referencedTableName")
+                    .ifPresent(to -> sql.append(" REFERENCES ").append(to));
+            sql.append(constraint.is("deleteCascade") ? " ON DELETE CASCADE" : "");
+        }
+        return sql.toString();
+    }
+
+    static List<DocumentNode> columns(DocumentNode change) {
+        List<DocumentNode> columns = new ArrayList<>(change.children("column"));
+        change.children("columns").forEach(list -> columns.addAll(list.children("column")));
+        return columns;
+    }
+
+    static String table(DocumentNode change) {
+        return name(change, "schemaName", "tableName");
+    }
+
+    static String name(DocumentNode change, String schema, String name) {
+        return change.value(schema).map(s -> s + ".").orElse("") + value(change, name);
+    }
+
+    static String value(DocumentNode change, String attribute) {
+        return change.value(attribute).orElse(String.valueOf(SqlText.HOLE));
+    }
+
+    private static Optional<List<SqlText>> all(SqlText... statements) {
+        return Optional.of(List.of(statements));
+    }
+
+    static SqlText at(DocumentNode change, String sql) {
+        return SqlText.builder().appendWithHoles(sql, change.start()).build();
+    }
+}

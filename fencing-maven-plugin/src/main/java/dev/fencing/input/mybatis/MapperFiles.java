@@ -1,0 +1,171 @@
+package dev.fencing.input.mybatis;
+
+import dev.fencing.input.file.InputLedger;
+import dev.fencing.input.file.Region;
+import dev.fencing.input.format.DialectChoice;
+import dev.fencing.input.format.TextFile;
+import dev.fencing.mapper.MapperSql;
+import dev.fencing.mapper.MapperTexts;
+import dev.fencing.mapper.SqlMaps;
+import dev.fencing.rule.Notation;
+import dev.fencing.rule.UnreadPart;
+import dev.fencing.sql.SqlSource;
+import dev.fencing.sql.SqlText;
+import dev.fencing.xml.XmlComments;
+import dev.fencing.xml.XmlNode;
+import dev.fencing.xml.XmlNode.Element;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reads the statements of MyBatis and iBATIS mapper files. Any file may include the fragments of another. */
+public final class MapperFiles {
+
+    private static final Set<String> STATEMENTS =
+            Set.of("select", "insert", "update", "delete", "statement", "procedure");
+
+    private final InputLedger ledger;
+    private final DialectChoice dialects;
+    private final Map<String, List<Fragment>> fragments = new HashMap<>();
+    private final Set<String> databases = new TreeSet<>(Set.of(""));
+    private final List<MapperStatement> statements = new ArrayList<>();
+
+    private record Mapper(TextFile file, Element root, boolean isIbatis) {
+
+        String namespace() {
+            return root.attribute("namespace").orElse("");
+        }
+
+        String id(Element element) {
+            String id = element.attribute("id").orElse("");
+            return id.startsWith(namespace() + ".") ? id : namespace() + "." + id;
+        }
+    }
+
+    private record Fragment(TextFile file, Element element) {}
+
+    private MapperFiles(InputLedger ledger, DialectChoice dialects) {
+        this.ledger = ledger;
+        this.dialects = dialects;
+    }
+
+    public static List<MapperStatement> statements(List<TextFile> files, InputLedger ledger, DialectChoice dialects) {
+        MapperFiles reader = new MapperFiles(ledger, dialects);
+        List<Mapper> mappers = new ArrayList<>();
+        for (TextFile file : files) {
+            ledger.xml(file).ifPresent(root -> {
+                boolean isIbatis = root.name().equals("sqlMap");
+                mappers.add(new Mapper(file, isIbatis ? SqlMaps.asMapper(root) : root, isIbatis));
+            });
+        }
+        mappers.forEach(reader::collectFragments);
+        mappers.forEach(reader::readStatements);
+        return reader.statements;
+    }
+
+    private void collectFragments(Mapper mapper) {
+        for (Element element : mapper.root().elements()) {
+            if (element.name().equals("sql")) {
+                fragments
+                        .computeIfAbsent(mapper.id(element), id -> new ArrayList<>())
+                        .add(new Fragment(mapper.file(), element));
+                databases.add(database(element));
+            }
+        }
+    }
+
+    private void readStatements(Mapper mapper) {
+        List<XmlNode> children = mapper.root().children();
+        SqlText ofFile = XmlComments.ofFile(children);
+        Set<String> specific = mapper.root().elements().stream()
+                .filter(element -> STATEMENTS.contains(element.name())
+                        && !database(element).isEmpty())
+                .map(element -> mapper.id(element) + " " + database(element))
+                .collect(Collectors.toSet());
+        for (int i = 0; i < children.size(); i++) {
+            if (children.get(i) instanceof Element element && STATEMENTS.contains(element.name())) {
+                SqlText comments = SqlText.builder()
+                        .append(ofFile)
+                        .append(XmlComments.before(children, i))
+                        .build();
+                String id = mapper.id(element);
+                // A statement without a databaseId runs on every database that has no statement of its own.
+                List<String> runsOn = database(element).isEmpty()
+                        ? databases.stream()
+                                .filter(database -> !specific.contains(id + " " + database))
+                                .toList()
+                        : List.of(database(element));
+                element.elements().stream()
+                        .filter(key -> key.name().equals("selectKey"))
+                        .forEach(key -> add(mapper, id, key, runsOn, comments));
+                add(mapper, id, element, runsOn, comments);
+            }
+        }
+    }
+
+    private void add(Mapper mapper, String id, Element element, List<String> runsOn, SqlText comments) {
+        String path = mapper.file().path();
+        Map<String, SqlSource> variants = new LinkedHashMap<>();
+        Set<String> gaps = new LinkedHashSet<>();
+        boolean dynamic = false;
+        for (String database : runsOn) {
+            MapperTexts texts = MapperSql.ofElement(element, refid -> fragments(mapper, refid, database, runsOn));
+            dynamic |= texts.dynamic();
+            gaps.addAll(texts.gaps());
+            for (SqlText body : texts.texts()) {
+                SqlText text = SqlText.builder()
+                        .append(comments)
+                        .append(ledger.project().filter(mapper.file().file(), body))
+                        .build();
+                variants.computeIfAbsent(
+                        text.text(),
+                        key -> new SqlSource(
+                                path,
+                                text,
+                                dialects.of(element.attribute("databaseId").orElse(path), text)));
+            }
+        }
+        Optional<UnreadPart> unread = gaps.stream()
+                .findFirst()
+                .map(
+                        gap -> new Region(mapper.file(), element.start(), element.end(), comments)
+                                .unread(
+                                        UnreadPart.Kind.EXECUTED,
+                                        "This statement was not fully read: " + gap + ".",
+                                        "Add the folder of any missing mapper to fencing.mappers, or write the SQL in the statement."));
+        Notation notation = mapper.isIbatis()
+                ? Notation.SQL_MAP
+                : dynamic || variants.size() > 1 ? Notation.DYNAMIC_MAPPER : Notation.MAPPER;
+        statements.add(new MapperStatement(path, id, List.copyOf(variants.values()), notation, false, unread));
+    }
+
+    /** Returns the fragments that an include may mean. Projects with a mapper folder per database repeat their ids. */
+    private List<Element> fragments(Mapper from, String refid, String database, List<String> runsOn) {
+        List<Fragment> all =
+                fragments.getOrDefault(from.namespace() + "." + refid, fragments.getOrDefault(refid, List.of()));
+        List<Fragment> forDatabase = Stream.concat(Stream.of(database, ""), runsOn.stream())
+                .map(wanted -> all.stream()
+                        .filter(fragment -> database(fragment.element()).equals(wanted))
+                        .toList())
+                .filter(found -> !found.isEmpty())
+                .findFirst()
+                .orElse(all);
+        List<Fragment> inFile = forDatabase.stream()
+                .filter(fragment -> fragment.file().path().equals(from.file().path()))
+                .toList();
+        return (inFile.isEmpty() ? forDatabase : inFile)
+                .stream().map(Fragment::element).toList();
+    }
+
+    private static String database(Element element) {
+        return element.attribute("databaseId").orElse("");
+    }
+}

@@ -1,0 +1,48 @@
+package dev.fencing.input.mybatis;
+
+import dev.fencing.mapper.SqlMaps;
+import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.Notation;
+import dev.fencing.rule.UnreadPart;
+import dev.fencing.sql.SqlSource;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A statement of a mapper file.
+ *
+ * @param method the fully qualified name of the mapper's interface method that runs it: its namespace and id
+ * @param variants the texts that it can come to, depending on what is passed to it; at least one
+ * @param ofProvider whether a provider runs it by itself, in place of one that it would make up
+ * @param unread set if a part of the statement could not be read
+ */
+public record MapperStatement(
+        String path,
+        String method,
+        List<SqlSource> variants,
+        Notation notation,
+        boolean ofProvider,
+        Optional<UnreadPart> unread) {
+
+    public MapperStatement {
+        variants = List.copyOf(variants);
+    }
+
+    /** What is wrong with it, said in the words of its file. */
+    public CheckResult inItsWords(CheckResult found) {
+        return notation == Notation.SQL_MAP
+                ? new CheckResult(
+                        found.findings().stream()
+                                .map(MapperStatement::inWordsOfIbatis)
+                                .toList(),
+                        found.sites())
+                : found;
+    }
+
+    private static Finding inWordsOfIbatis(Finding finding) {
+        return finding.remedy()
+                .map(remedy -> finding.saying(SqlMaps.inItsWords(finding.message()), SqlMaps.inItsWords(remedy)))
+                .orElse(finding);
+    }
+}

@@ -1,0 +1,85 @@
+package dev.fencing.input.script;
+
+import dev.fencing.input.file.IncludedFiles;
+import dev.fencing.input.file.InputLedger;
+import dev.fencing.input.file.Region;
+import dev.fencing.input.format.TextFile;
+import dev.fencing.sql.SqlFiles;
+import dev.fencing.sql.SqlText;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Follows the commands that run another SQL file: {@code \i} and {@code \ir} of psql, {@code @}, {@code @@} and
+ * {@code START} of SQL*Plus, {@code SOURCE} of mysql, {@code :r} of sqlcmd, {@code .read} of sqlite3, {@code RUNSCRIPT
+ * FROM} of H2, and {@code psql -f} and the like in a shell script.
+ */
+public final class ScriptIncludes {
+
+    private static final Pattern COMMAND = Pattern.compile(
+            "(?im)^[ \\t]*+(?:(?<sure>\\\\(?:ir?|include(?:_relative)?|\\.)|:r|\\.read|runscript[ \\t]++from)[ \\t]++|@@?+[ \\t]*+|(?:start|source)[ \\t]++)"
+                    + "(?<path>'[^'\\r\\n]*+'|\"[^\"\\r\\n]*+\"|[^\\s'\";]++)");
+
+    private static final Pattern CLIENT = Pattern.compile(
+            "(?m)#[^\\n]*+|\\b(?:psql|mysql|mariadb|sqlcmd|sqlplus|sqlite3)\\s(?:[^\\n|;&]|(?<=\\\\)\\n){0,400}?"
+                    + "(?:-f|--file=?|-i|(?<!<)<|@)[ \\t]*+[\"']?(?<path>[^\\s;<>|]{1,300}\\.sql)\\b");
+
+    private final InputLedger ledger;
+    private final IncludedFiles resolver;
+
+    public ScriptIncludes(InputLedger ledger) {
+        this.ledger = ledger;
+        this.resolver = new IncludedFiles(ledger, List.of());
+    }
+
+    /** Returns the files that some SQL runs, and records the references that cannot be followed. */
+    public List<Path> inSql(TextFile file, SqlText sql) {
+        List<Path> found = new ArrayList<>();
+        Matcher command = COMMAND.matcher(sql.text());
+        while (command.find()) {
+            String path = command.group("path").replaceAll("^['\"]|['\"]$", "");
+            boolean sure = command.group("sure") != null;
+            // A variable or START TRANSACTION names no file.
+            if (sure || path.indexOf('.') > 0 || path.contains("/")) {
+                Optional<Path> target = find(file, path).or(() -> find(file, path + ".sql"));
+                target.ifPresent(found::add);
+                if (target.isEmpty() && (sure || SqlFiles.isOne(path))) {
+                    ledger.unread(Region.line(file, sql.sourceOffset(command.start()), "--")
+                            .missing("The script " + path));
+                }
+            }
+        }
+        return found;
+    }
+
+    /** The same for the files that a shell script passes to a database client. */
+    public List<Path> inShell(TextFile file) {
+        List<Path> found = new ArrayList<>();
+        Matcher command = CLIENT.matcher(file.text());
+        while (command.find()) {
+            String path = command.group("path");
+            if (path == null) {
+                continue;
+            }
+            Optional<Path> target = find(file, path.replaceFirst("^.*\\$[^/]*/", ""));
+            target.ifPresent(found::add);
+            // A container sees the project's files under other paths.
+            String name = path.substring(path.lastIndexOf('/') + 1);
+            if (target.isEmpty()
+                    && ledger.analysedFiles().stream()
+                            .noneMatch(known -> known.name().equals(name))) {
+                ledger.unread(Region.line(file, command.start(), "#").missing("The script " + path));
+            }
+        }
+        return found;
+    }
+
+    private Optional<Path> find(TextFile from, String path) {
+        return resolver.near(from, path).filter(Files::isRegularFile);
+    }
+}

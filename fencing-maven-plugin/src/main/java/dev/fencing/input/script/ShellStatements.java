@@ -1,0 +1,92 @@
+package dev.fencing.input.script;
+
+import dev.fencing.input.file.InputLedger;
+import dev.fencing.input.file.Region;
+import dev.fencing.input.format.DialectChoice;
+import dev.fencing.input.format.LineComments;
+import dev.fencing.input.format.StatementText;
+import dev.fencing.input.format.TextFile;
+import dev.fencing.input.format.YamlValues;
+import dev.fencing.rule.UnreadPart;
+import dev.fencing.sql.SqlSource;
+import dev.fencing.sql.SqlText;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Finds the SQL that a shell script passes to a client, also by way of other shells: {@code ssh db "psql -c '…'"}. */
+public final class ShellStatements {
+
+    private static final int DEEPEST = 4;
+
+    /** How lines of a shell script begin, and none of SQL. */
+    private static final Pattern COMMAND = Pattern.compile(
+            "(?m)^[ \\t]*+(?:#!|set [-+]\\w|(?:export|echo|cd|exec|psql|mysql|mariadb|sqlplus|sqlcmd) |if \\[|fi$|done$)");
+
+    private final TextFile file;
+    private final InputLedger ledger;
+    private final DialectChoice dialects;
+
+    private ShellStatements(TextFile file, InputLedger ledger, DialectChoice dialects) {
+        this.file = file;
+        this.ledger = ledger;
+        this.dialects = dialects;
+    }
+
+    /** The statements in a shell script, each with what is said in front of its command. */
+    public static List<SqlSource> ofScript(TextFile file, InputLedger ledger, DialectChoice dialects) {
+        ShellStatements reader = new ShellStatements(file, ledger, dialects);
+        return reader.sources(reader.in(SqlText.of(file.text()), SqlText.of(""), 0));
+    }
+
+    /** The statements in a file of YAML that says what is run: its texts are SQL, or commands of a shell. */
+    public static List<SqlSource> ofDeployment(TextFile file, InputLedger ledger, DialectChoice dialects) {
+        ShellStatements reader = new ShellStatements(file, ledger, dialects);
+        return reader.sources(YamlValues.of(file.text(), error -> ledger.unparsed(file, error.offset(), error)).stream()
+                .flatMap(text -> reader.statements(text, YamlValues.comments(file.text(), text), 0)));
+    }
+
+    private List<SqlSource> sources(Stream<SqlText> statements) {
+        return statements
+                .map(text -> new SqlSource(file.path(), text, dialects.of(file.path(), text)))
+                .toList();
+    }
+
+    private Stream<SqlText> statements(SqlText text, SqlText said, int level) {
+        boolean commands = COMMAND.matcher(text.text()).find();
+        return !commands && StatementText.isScript(text, dialects, file.path())
+                ? Stream.of(SqlText.builder().append(said).append(text).build())
+                : in(text, said, level + 1);
+    }
+
+    private Stream<SqlText> in(SqlText script, SqlText above, int level) {
+        if (!StatementText.mayWrite(script.text())) {
+            return Stream.empty();
+        }
+        ShellWords.Parsed parsed = level > DEEPEST ? new ShellWords.Parsed(List.of(), 0) : ShellWords.of(script.text());
+if (parsed.end() < script.length()) {
+            ledger.unread(new Region(
+                            file,
+                            script.sourceOffset(parsed.end()),
+                            script.sourceOffset(script.length()),
+                            SqlText.builder()
+                                    .append(Region.of(file).comments())
+                                    .append(above)
+                                    .build())
+                    .unread(
+                            UnreadPart.Kind.UNKNOWN,
+                            script.text().substring(parsed.end()),
+                            "This command has more than " + DEEPEST + " levels of quoting or " + ShellWords.DEEPEST
+                                    + " of subshells, or a here document without an end.",
+                            "Move the SQL to a .sql file."));
+        }
+        return parsed.words().stream().flatMap(word -> {
+            SqlText said = SqlText.builder()
+                    .append(above)
+                    .append(LineComments.before(script.text(), word.command(), "#")
+                            .within(script))
+                    .build();
+            return statements(word.text().within(script), said, level);
+        });
+    }
+}

@@ -1,0 +1,89 @@
+package dev.fencing.input.script;
+
+import dev.fencing.input.file.InputLedger;
+import dev.fencing.input.format.DialectChoice;
+import dev.fencing.input.format.DocumentNode;
+import dev.fencing.input.format.LineComments;
+import dev.fencing.input.format.PropertiesFile;
+import dev.fencing.input.format.StatementText;
+import dev.fencing.input.format.SyntaxException;
+import dev.fencing.input.format.TemplateGroup;
+import dev.fencing.input.format.TextFile;
+import dev.fencing.input.format.XmlFile;
+import dev.fencing.input.format.YamlValues;
+import dev.fencing.sql.SqlSource;
+import dev.fencing.sql.SqlText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * Reads the texts that a program looks up by their names, and that may be SQL: in properties, YAML and JSON, and in XML
+ * that is of no other kind, as the beans of Spring are.
+ */
+public final class ValueFiles {
+
+    private ValueFiles() {}
+
+    /** The statements of a file that may write, each with what is said directly in front of it. */
+    public static List<SqlSource> statements(TextFile file, InputLedger ledger, DialectChoice dialects) {
+        Predicate<SqlText> isStatement =
+                text -> StatementText.isOne(ledger.project().filter(file.file(), text), dialects, file.path());
+
+        List<SqlText> texts = switch (file.extension()) {
+            case "xml" -> xml(file, ledger, isStatement);
+            case "properties" ->
+                commented(
+                        PropertiesFile.entries(file.text()).stream()
+                                .map(Map.Entry::getValue)
+                                .toList(),
+                        isStatement,
+                        value -> LineComments.before(file.text(), value.sourceOffset(0), "#"));
+            case "stg" ->
+                TemplateGroup.values(file.text()).stream().filter(isStatement).toList();
+            default ->
+                commented(
+                        YamlValues.of(file.text(), error -> ledger.unparsed(file, error.offset(), error)),
+                        isStatement,
+                        value -> YamlValues.comments(file.text(), value));
+        };
+        return texts.stream()
+                .map(text -> ledger.project().filter(file.file(), text))
+                .map(text -> new SqlSource(file.path(), text, dialects.of(file.path(), text)))
+                .toList();
+    }
+
+    private static List<SqlText> commented(
+            List<SqlText> values, Predicate<SqlText> isStatement, UnaryOperator<SqlText> comments) {
+        return values.stream()
+                .filter(isStatement)
+                .map(value -> with(comments.apply(value), value))
+                .toList();
+    }
+
+    private static List<SqlText> xml(TextFile file, InputLedger ledger, Predicate<SqlText> isStatement) {
+        List<SqlText> found = new ArrayList<>();
+        try {
+            below(DocumentNode.of(XmlFile.read(file.text())), SqlText.of(""), isStatement, found);
+        } catch (SyntaxException e) {
+            ledger.unparsed(file, 0, e);
+        }
+        return found;
+    }
+
+    /** The reader of XML bounds how deep elements nest. */
+    private static void below(DocumentNode node, SqlText above, Predicate<SqlText> isStatement, List<SqlText> found) {
+        SqlText comments = with(above, node.comments());
+        Stream.concat(node.attributes().values().stream(), Stream.of(node.text()))
+                .filter(isStatement)
+                .forEach(value -> found.add(with(comments, value)));
+        node.children().forEach(child -> below(child, comments, isStatement, found));
+    }
+
+    private static SqlText with(SqlText comments, SqlText text) {
+        return SqlText.builder().append(comments).append(text).build();
+    }
+}

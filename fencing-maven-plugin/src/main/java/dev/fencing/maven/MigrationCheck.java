@@ -1,0 +1,123 @@
+package dev.fencing.maven;
+
+import dev.fencing.input.Inputs;
+import dev.fencing.input.file.Step;
+import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.FenceChecker;
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.Migration;
+import dev.fencing.rule.Rule;
+import dev.fencing.rule.WriteSite;
+import dev.fencing.schema.Schema;
+import dev.fencing.table.TableName;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Checks migration histories, and places Java migrations in them. */
+final class MigrationCheck {
+
+    /** What outlives the migration that creates it. */
+    private static final Pattern LASTING =
+            Pattern.compile("(?i)\\bcreate\\b[^;(]{0,100}\\b(?:function|procedure|trigger|rule|event|package)\\b");
+
+    /** The findings for a write, which do not apply before its table is protected. */
+    private static final Set<Rule> OF_WRITES = EnumSet.of(
+            Rule.UnfencedWrite,
+            Rule.UnverifiableWrite,
+            Rule.UnverifiableSql,
+            Rule.UnfencedClaim,
+            Rule.UnfencedAcknowledgement);
+
+    private final Inputs inputs;
+    private final FenceChecker checker;
+
+    MigrationCheck(Inputs inputs, FenceChecker checker) {
+        this.inputs = inputs;
+        this.checker = checker;
+    }
+
+    /** Returns the schema after all migrations. */
+    Schema schema() {
+        Schema schema = Schema.unknown();
+        for (List<Step> history : inputs.histories()) {
+            schema = checker.knowing(schema).schemaAfter(migrations(history));
+        }
+        return schema;
+    }
+
+    /** Checks the SQL. A statement in several histories is reported once. */
+    CheckResult sql() {
+        List<Finding> findings = new ArrayList<>();
+        List<WriteSite> sites = new ArrayList<>();
+        Set<String> reported = new HashSet<>();
+        for (List<Step> history : inputs.histories()) {
+            CheckResult result = checker.history(migrations(history));
+            result.findings().stream()
+                    .filter(finding -> !reported.contains(key(finding)))
+                    .forEach(findings::add);
+            result.findings().forEach(finding -> reported.add(key(finding)));
+            sites.addAll(result.sites());
+        }
+        // The Java analysis reports the DDL in Java migrations itself.
+        findings.removeIf(finding -> finding.path().endsWith(".java") && finding.rule() != Rule.EpochColumnMissing);
+        return new CheckResult(findings, sites);
+    }
+
+    /**
+     * Removes from the result of the Java analysis the writes of migrations that run before their table is protected.
+     */
+    CheckResult inHistory(CheckResult java) {
+        Map<String, Set<String>> protectedIn = new HashMap<>();
+        for (List<Step> history : inputs.histories()) {
+            if (history.stream().allMatch(step -> step.javaFiles().isEmpty())) {
+                continue;
+            }
+            List<Set<TableName>> tables = checker.protectedTables(migrations(history));
+            for (int i = 0; i < history.size(); i++) {
+                for (String path : history.get(i).javaFiles()) {
+                    protectedIn
+                            .computeIfAbsent(path, p -> new HashSet<>())
+                            .addAll(tables.get(i).stream()
+                                    .map(TableName::toString)
+                                    .toList());
+                }
+            }
+        }
+        protectedIn
+                .keySet()
+                .removeIf(path ->
+                        LASTING.matcher(inputs.texts().getOrDefault(path, "")).find());
+        return new CheckResult(
+                java.findings().stream()
+                        .filter(finding -> !OF_WRITES.contains(finding.rule())
+                                || counts(
+                                        protectedIn.get(finding.path()),
+                                        finding.table().filter(table -> finding.rule() != Rule.UnverifiableWrite)))
+                        .toList(),
+                java.sites().stream()
+                        .filter(site -> counts(
+                                protectedIn.get(site.path()),
+                                Optional.of(site.table()).filter(table -> !table.equals("*"))))
+                        .toList());
+    }
+
+    private static boolean counts(@Nullable Set<String> protectedTables, Optional<String> written) {
+        return protectedTables == null || written.map(protectedTables::contains).orElse(!protectedTables.isEmpty());
+    }
+
+    private static String key(Finding finding) {
+        return finding.rule() + " " + finding.table() + " " + finding.start() + " " + finding.path();
+    }
+
+    private static List<Migration> migrations(List<Step> history) {
+        return history.stream().map(Step::migration).toList();
+    }
+}

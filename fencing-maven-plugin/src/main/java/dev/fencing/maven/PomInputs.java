@@ -1,0 +1,167 @@
+package dev.fencing.maven;
+
+import dev.fencing.input.file.Glob;
+import dev.fencing.input.file.Project;
+import dev.fencing.input.file.ResourceDirectory;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.maven.model.Model;
+import org.apache.maven.model.Plugin;
+import org.apache.maven.model.Resource;
+import org.codehaus.plexus.util.xml.Xpp3Dom;
+
+/** Reads from an effective POM where a module's inputs are, and how Flyway and Liquibase are configured. */
+public final class PomInputs {
+
+    private static final String NAME = "([\\w.-]{1,200}+)";
+
+    /** The usual places for scripts, deployment files and code in other languages. */
+    static final List<String> OTHER_PLACES = List.of(
+            "src/main/kotlin",
+            "src/main/groovy",
+            "src/main/scala",
+            "src/main/sql",
+            "src/main/db",
+            "src/main/webapp/WEB-INF",
+            "db",
+            "database",
+            "sql",
+            "scripts",
+            "deploy",
+            "docker",
+            "helm",
+            "k8s",
+            ".github/workflows",
+            ".gitlab-ci.yml",
+            "Makefile",
+            "Dockerfile",
+            "compose.yaml",
+            "docker-compose.yml");
+
+    private PomInputs() {}
+
+    /** Returns the locations that are read without being named, besides the resources and Java sources. */
+    public static List<Path> defaultLocations(Model pom) {
+        // Flyway's plugin reads this folder even if the resources exclude it.
+        Stream<String> flyway = pom.getBuild().getPlugins().stream()
+                .filter(plugin -> plugin.getArtifactId().equals("flyway-maven-plugin"))
+                .map(plugin -> "src/main/resources/db/migration");
+        return Stream.concat(OTHER_PLACES.stream(), flyway)
+                .map(folder(pom)::resolve)
+                .toList();
+    }
+
+    /**
+     * Describes a module.
+     *
+     * @param others the modules of the build
+     * @param commandLine the properties set with {@code -D}
+     */
+    public static Project of(Model pom, List<Model> others, Properties commandLine) {
+        Map<String, String> properties = new HashMap<>();
+        Stream.of(pom.getProperties(), commandLine)
+                .forEach(each ->
+                        each.stringPropertyNames().forEach(name -> properties.put(name, each.getProperty(name))));
+        return new Project(
+                folder(pom),
+                resources(pom),
+                List.of(folder(pom).resolve(pom.getBuild().getSourceDirectory())),
+                others.stream()
+                        .flatMap(other -> resources(other).stream())
+                        .map(ResourceDirectory::path)
+                        .sorted()
+                        .toList(),
+                properties,
+                Stream.of("flyway", "liquibase")
+                        .flatMap(tool -> settings(pom, tool, properties))
+                        .toList());
+    }
+
+    private static Path folder(Model pom) {
+        return pom.getProjectDirectory().toPath().toAbsolutePath().normalize();
+    }
+
+    private static List<ResourceDirectory> resources(Model pom) {
+        // Spring Boot's parent switches ${…} off, since Spring and Flyway use that syntax themselves.
+        boolean onlyAt = configurations(pom, "maven-resources-plugin")
+                .anyMatch(settings -> "false".equals(settings.get("useDefaultDelimiters")));
+        Pattern tokens = Pattern.compile(onlyAt ? "@" + NAME + "@" : "(?:@|\\$\\{)" + NAME + "[@}]");
+        List<ResourceDirectory> directories = new ArrayList<>();
+        for (Resource resource : pom.getBuild().getResources()) {
+            directories.add(new ResourceDirectory(
+                    folder(pom).resolve(resource.getDirectory()).normalize(),
+                    Objects.requireNonNullElse(resource.getTargetPath(), "")
+                            .replaceAll("^.*target/classes/?|^\\./?|/$", ""),
+                    resource.getIncludes().stream().map(Glob::new).toList(),
+                    resource.getExcludes().stream().map(Glob::new).toList(),
+                    resource.isFiltering() ? Optional.of(tokens) : Optional.empty()));
+        }
+        return directories;
+    }
+
+    /** Returns the settings of each execution of a tool's plugin, which can also be given as properties. */
+    private static Stream<Map<String, String>> settings(Model pom, String tool, Map<String, String> properties) {
+        Map<String, String> shared = new HashMap<>(properties);
+        shared.keySet().removeIf(key -> !key.startsWith(tool + ".") || key.endsWith(".version"));
+        List<Map<String, String>> all = new ArrayList<>();
+        configurations(pom, tool + "-maven-plugin").forEach(configuration -> {
+            Map<String, String> settings = new HashMap<>(shared);
+            configuration.forEach((key, value) -> settings.put(tool + "." + key, value));
+            all.add(settings);
+        });
+        return Stream.concat(all.stream(), Stream.of(shared))
+                .filter(settings -> !settings.isEmpty())
+                .distinct();
+    }
+
+    /** Includes managed plugins and inactive profiles: migrations are often run by a separate command. */
+    private static Stream<Map<String, String>> configurations(Model pom, String artifactId) {
+        return Stream.concat(
+                        Stream.of(pom.getBuild()),
+                        pom.getProfiles().stream().flatMap(profile -> Stream.ofNullable(profile.getBuild())))
+                .flatMap(build -> Stream.concat(
+                        build.getPlugins().stream(),
+                        Stream.ofNullable(build.getPluginManagement())
+                                .flatMap(managed -> managed.getPlugins().stream())))
+                .filter(plugin -> artifactId.equals(plugin.getArtifactId()))
+                .flatMap(PomInputs::configurations);
+    }
+
+    private static Stream<Map<String, String>> configurations(Plugin plugin) {
+        return Stream.concat(
+                        Stream.ofNullable(plugin.getConfiguration()),
+                        plugin.getExecutions().stream()
+                                .flatMap(execution -> Stream.ofNullable(execution.getConfiguration())))
+                .map(configuration -> flatten((Xpp3Dom) configuration));
+    }
+
+    /** Maven writes lists and maps alike, so a parameter with children is offered as both. */
+    private static Map<String, String> flatten(Xpp3Dom configuration) {
+        Map<String, String> flat = new HashMap<>();
+        for (Xpp3Dom parameter : configuration.getChildren()) {
+            flat.put(parameter.getName(), value(parameter));
+            for (Xpp3Dom item : parameter.getChildren()) {
+                boolean isPair = item.getChild("name") != null && item.getChild("value") != null;
+                flat.put(
+                        parameter.getName() + "." + (isPair ? value(item.getChild("name")) : item.getName()),
+                        value(isPair ? item.getChild("value") : item));
+            }
+        }
+        return flat;
+    }
+
+    private static String value(Xpp3Dom element) {
+        return element.getChildCount() == 0
+                ? Objects.requireNonNullElse(element.getValue(), "")
+                : Stream.of(element.getChildren()).map(PomInputs::value).collect(Collectors.joining(","));
+    }
+}
