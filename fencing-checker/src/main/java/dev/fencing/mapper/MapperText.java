@@ -59,6 +59,11 @@ sealed interface MapperText {
 
     /** The text that comes of a decision. */
     default SqlText decided(Decision decision) {
+        return decided(decision, true);
+    }
+
+    /** MyBatis separates the parts with a space, except inside a trimmed element. */
+    private SqlText decided(Decision decision, boolean spaced) {
         if (this instanceof Plain plain) {
             return plain.text();
         }
@@ -66,16 +71,18 @@ sealed interface MapperText {
             int taken = decision.of(choice);
             return taken == Decision.OPEN
                     ? SqlText.builder().hole(choice.start()).build()
-                    : choice.alternatives().get(taken).decided(decision);
+                    : choice.alternatives().get(taken).decided(decision, spaced);
         }
         SqlText.Builder text = SqlText.builder();
         if (this instanceof Sequence sequence) {
-            // MyBatis separates the parts with a space.
+
             boolean separated = true;
             for (MapperText part : sequence.parts()) {
-                SqlText next = part.decided(decision);
+                SqlText next = part.decided(decision, spaced);
                 if (next.length() > 0) {
-                    if (!separated && !Character.isWhitespace(next.text().charAt(0))) {
+                    if (spaced
+                            && !separated
+                            && !Character.isWhitespace(next.text().charAt(0))) {
                         text.appendAt(" ", next.sourceOffset(0));
                     }
                     text.append(next);
@@ -83,14 +90,14 @@ sealed interface MapperText {
                 }
             }
         } else if (this instanceof Repeated repeated) {
-            SqlText body = repeated.body().decided(decision);
+            SqlText body = repeated.body().decided(decision, spaced);
             text.appendWithHoles(repeated.open(), repeated.start())
                     .append(body)
                     .appendWithHoles(" " + repeated.separator() + " ", repeated.start())
                     .append(body)
                     .appendWithHoles(repeated.close(), repeated.start());
         } else if (this instanceof Trimmed trimmed) {
-            text.append(trimmed(trimmed, trimmed.body().decided(decision)));
+            text.append(trimmed(trimmed, trimmed.body().decided(decision, false)));
         }
         return text.build();
     }

@@ -100,7 +100,7 @@ public final class UnreadPartCheck {
     }
 
     private void report(UnreadPart part, Rule rule, Optional<TableName> table, String consequence) {
-        for (AllowanceComment comment : AllowanceComment.in(part.comments().text())) {
+        for (AllowanceComment comment : AllowanceComment.in(part.comments().chars())) {
             Allowance allowance = comment.allowance();
             Optional<String> fault = comment.fault()
                     .or(() -> allowance.fault(today, name -> !tables.named(name).isEmpty()));

@@ -151,10 +151,15 @@ public final class InputReader {
                         found.get(file) != Origin.DISCOVERED,
                         flyway.isNamedAsMigration(String.valueOf(file.getFileName())),
                         ledger));
-        Set<String> corrupt = ledger.unreadParts().stream().filter(part -> part.kind() != UnreadPart.Kind.EXECUTED).map(UnreadPart::path).collect(Collectors.toSet());
-checkForDamage(corrupt);
+        Set<String> corrupt = ledger.unreadParts().stream()
+                .filter(part -> part.kind() != UnreadPart.Kind.EXECUTED)
+                .map(UnreadPart::path)
+                .collect(Collectors.toSet());
+        checkForDamage(corrupt);
 
-        int mappers = (int) Stream.concat(of(FileKind.MAPPER).stream(), of(FileKind.MAPPING).stream()).filter(file -> !corrupt.contains(file.path())).count()
+        int mappers = (int) Stream.concat(of(FileKind.MAPPER).stream(), of(FileKind.MAPPING).stream())
+                        .filter(file -> !corrupt.contains(file.path()))
+                        .count()
                 + (int) lookedUp.stream().map(SqlSource::path).distinct().count();
         return new Inputs(
                 histories,

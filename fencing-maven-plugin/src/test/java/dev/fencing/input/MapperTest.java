@@ -116,7 +116,7 @@ class MapperTest {
 
         assertThat(variants("INSERT INTO t " + columns + " " + values))
                 .containsExactly(
-                        "INSERT INTO t ( a, b ) VALUES ( 1, 2 )",
+                        "INSERT INTO t ( a,b ) VALUES ( 1,2 )",
                         "INSERT INTO t ( a ) VALUES ( 1 )",
                         "INSERT INTO t ( b ) VALUES ( 2 )",
                         "INSERT INTO t");

@@ -209,7 +209,8 @@ class CheckRunTest {
 
         assertThat(findings(both()))
                 .containsExactly(
-                        "db/orm.xml:3:36 MissingEpochPredicate", "db/orm.xml:7:40 UnreadInput",
+                        "db/orm.xml:3:36 MissingEpochPredicate",
+                        "db/orm.xml:7:40 UnreadInput",
                         "src/Stock.java:1:15 MutableFencedEntity",
                         "src/Stocks.java:7:42 UnfencedWrite",
                         "src/Stocks.java:8:31 UnfencedWrite");
@@ -778,7 +779,11 @@ class CheckRunTest {
         write("db/old/more.lua", "");
         write("db/README.md", "");
 
-assertThat(findings(config())).containsExactly("db/old/fix.lua:1:1 UnreadInput", "db/old/more.lua:1:1 UnreadInput", "db/run.ps1:1:1 UnparsableSql");
+        assertThat(findings(config()))
+                .containsExactly(
+                        "db/old/fix.lua:1:1 UnreadInput",
+                        "db/old/more.lua:1:1 UnreadInput",
+                        "db/run.ps1:1:1 UnparsableSql");
     }
 
     @Test

@@ -155,9 +155,14 @@ public final class InputLedger {
 
     /** Parses a changelog or mapper in XML, and records what of it cannot be read. */
     public Optional<XmlNode.Element> xml(TextFile file) {
+        return xml(file, XmlEntities.expand(file.text()));
+    }
+
+    /** The same for a given text of the file. */
+    public Optional<XmlNode.Element> xml(TextFile file, SqlText text) {
         try {
-            XmlNode.Element element = XmlFile.read(file.text());
-            for (SqlText entity : XmlEntities.unresolved(file.text())) {
+            XmlNode.Element element = XmlFile.read(text);
+            for (SqlText entity : XmlEntities.unresolved(text)) {
                 unread(new Region(
                                 file,
                                 entity.sourceOffset(0),
@@ -165,7 +170,8 @@ public final class InputLedger {
                                 XmlComments.ofFile(element.children()))
                         .unread(
                                 UnreadPart.Kind.EXECUTED,
-                                "The entity " + entity.text() + " is external, undeclared or past the expansion limit.",
+                                "The entity " + entity.text()
+                                        + " was not expanded: it is external, undeclared, too large or in a mapper.",
                                 "Write its text in place, or use an include."));
             }
             return Optional.of(element);

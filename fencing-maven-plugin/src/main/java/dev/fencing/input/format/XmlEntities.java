@@ -24,13 +24,12 @@ public final class XmlEntities {
     private XmlEntities() {}
 
     /** Returns the file with its entities expanded. References past a limit remain. */
-    static SqlText expand(String file) {
+    public static SqlText expand(String file) {
         return file.contains("<!ENTITY") ? new XmlEntities().expand(file, 0) : SqlText.of(file);
     }
 
-    /** Returns the references that could not be expanded, one per position. */
-    public static Collection<SqlText> unresolved(String file) {
-        SqlText expanded = expand(file);
+    /** Returns the entity references that remain in a text, one per position. */
+    public static Collection<SqlText> unresolved(SqlText expanded) {
         Map<Integer, SqlText> references = new TreeMap<>();
         MARKUP.matcher(expanded.text())
                 .results()

@@ -34,13 +34,13 @@ public final class XmlFile {
 
     private XmlFile() {}
 
-    public static XmlNode.Element read(String file) throws SyntaxException {
-        SqlText expanded = XmlEntities.expand(file);
+    /** Parses a file, in which the caller may have expanded entities. */
+    public static XmlNode.Element read(SqlText expanded) throws SyntaxException {
         String text = expanded.text();
         try {
             XmlNode.Element root =
                     root((XMLStreamReader2) factory().createXMLStreamReader(new StringReader(text)), text);
-            return text.equals(file) ? root : within(root, expanded);
+            return text.contains("<!ENTITY") ? within(root, expanded) : root;
         } catch (XMLStreamException e) {
             int offset = e.getLocation() == null ? 0 : e.getLocation().getCharacterOffset();
             String message = String.valueOf(e.getMessage()).lines().findFirst().orElse("");

@@ -61,7 +61,8 @@ public final class MapperFiles {
         MapperFiles reader = new MapperFiles(ledger, dialects);
         List<Mapper> mappers = new ArrayList<>();
         for (TextFile file : files) {
-            ledger.xml(file).ifPresent(root -> {
+            // MyBatis can drop entity references, so no proof may rest on their text.
+            ledger.xml(file, SqlText.of(file.text())).ifPresent(root -> {
                 boolean isIbatis = root.name().equals("sqlMap");
                 mappers.add(new Mapper(file, isIbatis ? SqlMaps.asMapper(root) : root, isIbatis));
             });

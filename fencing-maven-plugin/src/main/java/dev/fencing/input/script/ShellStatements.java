@@ -64,7 +64,7 @@ public final class ShellStatements {
             return Stream.empty();
         }
         ShellWords.Parsed parsed = level > DEEPEST ? new ShellWords.Parsed(List.of(), 0) : ShellWords.of(script.text());
-if (parsed.end() < script.length()) {
+        if (parsed.end() < script.length()) {
             ledger.unread(new Region(
                             file,
                             script.sourceOffset(parsed.end()),

@@ -42,26 +42,32 @@ final class ShellWords {
      */
     record Word(SqlText text, int command) {}
 
-/**
- * The quoted words and here documents of a script, in the order in which they end.
- *
- * @param end how far the script could be read
- */
-record Parsed(List<Word> words, int end) {}
+    /**
+     * The quoted words and here documents of a script, in the order in which they end.
+     *
+     * @param end how far the script could be read
+     */
+    record Parsed(List<Word> words, int end) {}
 
-static Parsed of(String script) {
+    static Parsed of(String script) {
         ShellWords reader = new ShellWords(script, 0, script.length());
         while (reader.at < script.length()) {
             reader.commands('\0', 0);
             reader.at++;
         }
         int end = Math.min(reader.unreadFrom, script.length());
-return new Parsed(reader.words.stream().filter(word -> word.text().sourceOffset(0) < end).toList(), end);
+        return new Parsed(
+                reader.words.stream()
+                        .filter(word -> word.text().sourceOffset(0) < end)
+                        .toList(),
+                end);
     }
 
     /** Reads commands up to {@code close}, which is not passed. */
     private void commands(char close, int depth) {
-        if (depth >= DEEPEST) { unreadFrom = Math.min(unreadFrom, at); }
+        if (depth >= DEEPEST) {
+            unreadFrom = Math.min(unreadFrom, at);
+        }
         SqlText.Builder word = SqlText.builder();
         boolean quoted = false;
         while (at < to && text.charAt(at) != close) {
@@ -177,7 +183,9 @@ return new Parsed(reader.words.stream().filter(word -> word.text().sourceOffset(
         endless |= end >= to;
         if (endless) {
             // Otherwise the operator was a shift, or the document holds no SQL.
-            if (from < unreadFrom && StatementText.mayWrite(text.substring(from, endOfLine(from)))) { unreadFrom = from; }
+            if (from < unreadFrom && StatementText.mayWrite(text.substring(from, endOfLine(from)))) {
+                unreadFrom = from;
+            }
             return;
         }
         SqlText.Builder document = SqlText.builder();

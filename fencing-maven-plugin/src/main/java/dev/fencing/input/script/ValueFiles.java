@@ -9,6 +9,7 @@ import dev.fencing.input.format.StatementText;
 import dev.fencing.input.format.SyntaxException;
 import dev.fencing.input.format.TemplateGroup;
 import dev.fencing.input.format.TextFile;
+import dev.fencing.input.format.XmlEntities;
 import dev.fencing.input.format.XmlFile;
 import dev.fencing.input.format.YamlValues;
 import dev.fencing.sql.SqlSource;
@@ -67,7 +68,7 @@ public final class ValueFiles {
     private static List<SqlText> xml(TextFile file, InputLedger ledger, Predicate<SqlText> isStatement) {
         List<SqlText> found = new ArrayList<>();
         try {
-            below(DocumentNode.of(XmlFile.read(file.text())), SqlText.of(""), isStatement, found);
+            below(DocumentNode.of(XmlFile.read(XmlEntities.expand(file.text()))), SqlText.of(""), isStatement, found);
         } catch (SyntaxException e) {
             ledger.unparsed(file, 0, e);
         }
