@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.logging.Logger;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -145,6 +146,7 @@ class ExecutionTest {
 
     @ParameterizedTest
     @EnumSource
+    @org.junit.jupiter.api.parallel.Execution(ExecutionMode.CONCURRENT)
     void aRefusedRenewalInterruptsTheHandlerAndEndsItTheSameWay(TestDatabase database) throws Exception {
         JobService service = JobService.on(database);
         Arbiter arbiter = service.arbiter().withListener(recorder);
@@ -172,6 +174,7 @@ class ExecutionTest {
 
     @ParameterizedTest
     @EnumSource
+    @org.junit.jupiter.api.parallel.Execution(ExecutionMode.CONCURRENT)
     void theLeaseIsRenewedForAsLongAsTheHandlerRuns(TestDatabase database) throws Exception {
         JobService service = JobService.on(database);
         Arbiter arbiter = service.arbiter().withListener(recorder);

@@ -86,4 +86,29 @@ class FencedInsertTest {
                 .as("the job table was restored from a backup, and knows no such claim")
                 .isEqualTo(new WriteOutcome.FencedOut(current, "jobs where id = :job [job=7]", 1));
     }
+
+    @ParameterizedTest
+    @EnumSource(names = {"POSTGRESQL", "MARIADB", "MYSQL_DRIVER"})
+    void aStaleUpsertThatChecksItsClaimDoesNotRecreateADeletedRow(TestDatabase database) throws Exception {
+        JobService service = JobService.withJobAndItem(database);
+        FencingToken stale = service.claimAndLapse(7).token();
+        FencingToken current = service.claim(7).token();
+        String sql =
+                "INSERT INTO inventory (sku, quantity, writer_epoch) SELECT :sku, :quantity, :epoch FROM (SELECT 1) one"
+                        + " WHERE EXISTS (SELECT 1 FROM jobs WHERE id = :job AND lease_epoch = :epoch "
+                        + (database.isMariaDb()
+                                ? "LOCK IN SHARE MODE) ON DUPLICATE KEY UPDATE quantity = IF(writer_epoch < :epoch, :quantity, quantity), writer_epoch = GREATEST(writer_epoch, :epoch)"
+                                : "FOR SHARE) ON CONFLICT (sku) DO UPDATE SET quantity = :quantity, writer_epoch = :epoch WHERE inventory.writer_epoch < :epoch");
+        FencedStatement upsert = FencedStatement.upsert(sql, JobService.STOCK, JobTable.of("jobs"));
+        JobService.DELETE
+                .bind(current)
+                .set("sku", "A")
+                .execute(service.dataSource)
+                .orThrow();
+
+        assertThat(put(service, upsert, stale, 99)).isInstanceOf(WriteOutcome.FencedOut.class);
+        assertThat(service.number("SELECT COUNT(*) FROM inventory")).isZero();
+        put(service, upsert, current, 5).orThrow();
+        assertThat(service.quantity()).isEqualTo(5);
+    }
 }

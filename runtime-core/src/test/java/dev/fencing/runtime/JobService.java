@@ -1,5 +1,6 @@
 package dev.fencing.runtime;
 
+import com.zaxxer.hikari.HikariDataSource;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -85,6 +86,43 @@ final class JobService {
             }
         }
         return service;
+    }
+
+    /** Job 7 is due, and item A has quantity 10. */
+    static JobService withJobAndItem(TestDatabase database) throws SQLException {
+        JobService service = on(database);
+        service.enqueue(7);
+        service.stock("A", 10);
+        return service;
+    }
+
+    long quantity() throws SQLException {
+        return number("SELECT quantity FROM inventory WHERE sku = 'A'");
+    }
+
+    /** A pool that starts on first use, so that the test can still configure it. */
+    HikariDataSource pool(int size) {
+        HikariDataSource pool = new HikariDataSource();
+        pool.setDataSource(dataSource);
+        pool.setMaximumPoolSize(size);
+        return pool;
+    }
+
+    /** Reads an item's quantity under a row lock and writes back one more, without an epoch. */
+    static long increment(FencedTransaction transaction, String sku) throws SQLException {
+        try (PreparedStatement read =
+                transaction.connection().prepareStatement("SELECT quantity FROM inventory WHERE sku = ? FOR UPDATE")) {
+            read.setString(1, sku);
+            try (ResultSet row = read.executeQuery()) {
+                return row.next()
+                        ? Jdbc.update(
+                                transaction.connection(),
+                                "UPDATE inventory SET quantity = ? WHERE sku = ?",
+                                row.getInt(1) + 1,
+                                sku)
+                        : 0;
+            }
+        }
     }
 
     /** The same schema through connections that are kept. */

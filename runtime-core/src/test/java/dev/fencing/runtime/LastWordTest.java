@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -166,6 +167,7 @@ class LastWordTest {
 
     @ParameterizedTest
     @EnumSource
+    @org.junit.jupiter.api.parallel.Execution(ExecutionMode.CONCURRENT)
     void aRolledBackCompletionLeavesTheClaimToBeAskedAbout(TestDatabase database) throws Exception {
         JobService service = JobService.on(database);
         Arbiter arbiter = service.arbiter();
@@ -192,6 +194,7 @@ class LastWordTest {
 
     @ParameterizedTest
     @EnumSource
+    @org.junit.jupiter.api.parallel.Execution(ExecutionMode.CONCURRENT)
     void aRolledBackCompletionCanBeRepeatedAfterAPauseIfNobodyTookTheJob(TestDatabase database) throws Exception {
         JobService service = JobService.on(database);
         Arbiter arbiter = service.arbiter();
@@ -219,6 +222,7 @@ class LastWordTest {
     @ParameterizedTest
     @EnumSource
     @Timeout(30)
+    @org.junit.jupiter.api.parallel.Execution(ExecutionMode.CONCURRENT)
     void whatFollowsTheCompletionInItsTransactionGoesOnAfterAPause(TestDatabase database) throws Exception {
         JobService service = JobService.on(database);
         Arbiter arbiter = service.arbiter();

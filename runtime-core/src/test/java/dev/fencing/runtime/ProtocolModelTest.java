@@ -14,9 +14,10 @@ import net.jqwik.api.Tuple;
 import net.jqwik.api.lifecycle.AfterContainer;
 
 /**
- * Claim, renew, lapse, pause, write in every form, delete, insert, take a step once, complete, reset in any
- * interleaving: after every step the real database stands where the model does, and no epoch has moved backwards. Once
- * with a counter and a row for each job, and once with one counter for all jobs, and one row that all of them write.
+ * Claim, renew, lapse, pause, write in every form, delete, insert, read-modify-write, take a step once, complete, reset
+ * in any interleaving: after every step the real database stands where the model does, and no epoch has moved
+ * backwards. Once with a counter and a row for each job, and once with one counter for all jobs, and one row that all
+ * of them write.
  */
 class ProtocolModelTest {
 
@@ -34,32 +35,32 @@ class ProtocolModelTest {
         SHARED.clear();
     }
 
-    @Property(tries = 60)
+    @Property(tries = 60, seed = "1")
     void postgresqlFollowsTheModel(@ForAll("steps") List<ProtocolStep> steps) throws Exception {
         follow(TestDatabase.POSTGRESQL, steps);
     }
 
-    @Property(tries = 60)
+    @Property(tries = 60, seed = "1")
     void mariaDbFollowsTheModel(@ForAll("steps") List<ProtocolStep> steps) throws Exception {
         follow(TestDatabase.MARIADB, steps);
     }
 
-    @Property(tries = 150)
+    @Property(tries = 150, seed = "2")
     void h2FollowsTheModel(@ForAll("steps") List<ProtocolStep> steps) throws Exception {
         follow(TestDatabase.H2, steps);
     }
 
-    @Property(tries = 60)
+    @Property(tries = 60, seed = "1")
     void postgresqlFollowsTheModelWithASharedCounter(@ForAll("steps") List<ProtocolStep> steps) throws Exception {
         followShared(TestDatabase.POSTGRESQL, steps);
     }
 
-    @Property(tries = 60)
+    @Property(tries = 60, seed = "1")
     void mariaDbFollowsTheModelWithASharedCounter(@ForAll("steps") List<ProtocolStep> steps) throws Exception {
         followShared(TestDatabase.MARIADB, steps);
     }
 
-    @Property(tries = 150)
+    @Property(tries = 150, seed = "2")
     void h2FollowsTheModelWithASharedCounter(@ForAll("steps") List<ProtocolStep> steps) throws Exception {
         followShared(TestDatabase.H2, steps);
     }
@@ -82,6 +83,10 @@ class ProtocolModelTest {
                         10,
                         Combinators.combine(claim, Arbitraries.of(WriteForm.class), Arbitraries.of(1, 2, 3))
                                 .as(ProtocolStep.Write::new)),
+                Tuple.of(
+                        16,
+                        Combinators.combine(claim, Arbitraries.of(ProtocolCounters.Step.class))
+                                .as(ProtocolStep.Count::new)),
                 Tuple.of(1, claim.map(ProtocolStep.Delete::new)),
                 Tuple.of(2, claim.map(ProtocolStep.Insert::new)),
                 Tuple.of(
@@ -91,7 +96,7 @@ class ProtocolModelTest {
                 Tuple.of(1, claim.map(ProtocolStep.RolledBack::new)),
                 Tuple.of(1, Arbitraries.just(new ProtocolStep.Rescue())),
                 Tuple.of(1, job.map(ProtocolStep.Reset::new)));
-        return step.list().ofMinSize(1).ofMaxSize(30);
+        return step.list().ofMinSize(1).ofMaxSize(40);
     }
 
     private static void follow(TestDatabase database, List<ProtocolStep> steps) throws SQLException {

@@ -25,6 +25,7 @@ final class ProtocolRun {
     private final EffectLog effects;
     private final ProtocolModel model;
     private final List<FencingToken> claims = new ArrayList<>();
+    private final ProtocolCounters counters;
     private int value;
 
     private ProtocolRun(JobService service, Arbiter arbiter) throws SQLException {
@@ -32,6 +33,7 @@ final class ProtocolRun {
         this.arbiter = arbiter;
         this.effects = service.effects(arbiter);
         this.model = new ProtocolModel(arbiter.jobs().sharedCounter().isPresent());
+        this.counters = new ProtocolCounters(service, arbiter, model);
     }
 
     /** Plays the steps from the beginning: jobs that were never claimed, rows that were never written. */
@@ -39,6 +41,7 @@ final class ProtocolRun {
         ProtocolRun run = new ProtocolRun(service, Arbiter.of(service.dataSource, jobs));
         run.begin();
         run.play(steps);
+        run.counters.finish();
     }
 
     private void begin() throws SQLException {
@@ -46,6 +49,7 @@ final class ProtocolRun {
         service.execute("DELETE FROM inventory");
         service.execute("DELETE FROM fencing_effect");
         service.enqueue(1, 2, 3);
+        counters.begin();
         for (int i = 0; i < ProtocolModel.JOBS; i++) {
             service.stock("row-" + (i + 1), 0);
         }
@@ -108,6 +112,8 @@ final class ProtocolRun {
             insert(claims.get(insert.claim()));
         } else if (step instanceof ProtocolStep.Effect effect && isClaim(effect.claim())) {
             takeStep(claims.get(effect.claim()), effect.step());
+        } else if (step instanceof ProtocolStep.Count count && !claims.isEmpty()) {
+            counters.play(claims.get(count.claim() % claims.size()), count.step());
         } else if (step instanceof ProtocolStep.RolledBack rolledBack && isClaim(rolledBack.claim())) {
             rollBack(claims.get(rolledBack.claim()));
         }

@@ -48,6 +48,9 @@ sealed interface ProtocolStep {
     /** A holder writes and completes in one transaction, which is rolled back. */
     record RolledBack(int claim) implements ProtocolStep {}
 
+    /** A holder takes a step of the {@link ProtocolCounters} workload. */
+    record Count(int claim, ProtocolCounters.Step step) implements ProtocolStep {}
+
     /** Jobs whose lease ran out are put back. */
     record Rescue() implements ProtocolStep {}
 

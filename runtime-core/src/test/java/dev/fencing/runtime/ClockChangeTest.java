@@ -1,0 +1,93 @@
+package dev.fencing.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.zaxxer.hikari.HikariDataSource;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import javax.sql.DataSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Leases on MariaDB and MySQL keep their length when the session's time zone changes its offset. */
+class ClockChangeTest {
+
+    private static final Duration LEASE = Duration.ofSeconds(30);
+    private static final long SPRING = Instant.parse("2026-03-29T01:00:00Z").getEpochSecond();
+    private static final long AUTUMN = Instant.parse("2026-10-25T01:00:00Z").getEpochSecond();
+
+    @ParameterizedTest
+    @CsvSource({"MARIADB, false", "MARIADB, true", "MYSQL_DRIVER, false", "MYSQL_DRIVER, true"})
+    void aLeaseLastsAsLongAsRequested(TestDatabase database, boolean preparesOnServer) throws Exception {
+        JobService service = JobService.on(database, "&useServerPrepStmts=" + preparesOnServer);
+        loadBerlin(service);
+        try (HikariDataSource session = service.pool(1)) {
+            session.setConnectionInitSql("SET time_zone = 'Europe/Berlin'");
+            Arbiter arbiter = Arbiter.of(session, JobTable.of("jobs"));
+            for (long now : new long[] {SPRING - 10, AUTUMN - 3610, AUTUMN - 10, AUTUMN + 10, AUTUMN + 3590}) {
+                service.execute("DELETE FROM jobs");
+                setClock(session, now);
+                try (Connection connection = session.getConnection()) {
+                    arbiter.enqueue(connection, JobId.of(7), Duration.ZERO);
+                }
+                FencingToken token =
+                        arbiter.claim(JobId.of(7), "a", LEASE).orElseThrow().token();
+                assertThat(expiry(service)).isEqualTo(now + 30);
+                setClock(session, now + 1);
+                arbiter.renew(token, LEASE).orThrow();
+                assertThat(expiry(service)).isEqualTo(now + 31);
+                assertThat(arbiter.claimDue(1, "b", LEASE)).isEmpty();
+                assertThat(arbiter.rescue()).isZero();
+
+                setClock(session, now + 32);
+                FencingToken next = arbiter.claimDue(1, "b", LEASE).get(0).token();
+                assertThat(expiry(service)).isEqualTo(now + 62);
+                arbiter.retryLater(next, Duration.ofHours(1)).orThrow();
+                assertThat(service.number("SELECT UNIX_TIMESTAMP(run_at) FROM jobs"))
+                        .isEqualTo(now + 3632);
+            }
+            try (Connection connection = session.getConnection()) {
+                assertThat(Jdbc.exists(connection, "SELECT 1 FROM DUAL WHERE @@time_zone = 'Europe/Berlin'"))
+                        .isTrue();
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"MARIADB", "MYSQL_DRIVER"})
+    void datetimeColumnsStayInLocalTime(TestDatabase database) throws Exception {
+        JobService service = JobService.on(database);
+        service.execute("ALTER TABLE jobs MODIFY run_at DATETIME(6), MODIFY lease_expires_at DATETIME(6)");
+        try (HikariDataSource session = service.pool(1)) {
+            session.setConnectionInitSql("SET time_zone = '+05:00'");
+            Jdbc.inOwnStatement(
+                    session,
+                    connection -> Jdbc.update(
+                            connection, "INSERT INTO jobs (id, status, run_at) VALUES (7, 'pending', NOW())"));
+
+            assertThat(Arbiter.of(session, JobTable.of("jobs")).claimDue(1, "w", LEASE))
+                    .hasSize(1);
+        }
+    }
+
+    private static long expiry(JobService service) throws SQLException {
+        return service.number("SELECT UNIX_TIMESTAMP(lease_expires_at) FROM jobs");
+    }
+
+    private static void setClock(DataSource session, long epochSecond) throws SQLException {
+        Jdbc.inOwnStatement(session, connection -> Jdbc.update(connection, "SET timestamp = " + epochSecond));
+    }
+
+    /** A new server has no time zones. */
+    private static void loadBerlin(JobService service) throws SQLException {
+        service.execute("REPLACE INTO mysql.time_zone VALUES (1, 'N')");
+        service.execute("REPLACE INTO mysql.time_zone_name VALUES ('Europe/Berlin', 1)");
+        service.execute(
+                "REPLACE INTO mysql.time_zone_transition_type VALUES (1, 0, 3600, 0, 'CET'), (1, 1, 7200, 1, 'CEST')");
+        service.execute(
+                "REPLACE INTO mysql.time_zone_transition VALUES (1, " + SPRING + ", 1), (1, " + AUTUMN + ", 0)");
+    }
+}

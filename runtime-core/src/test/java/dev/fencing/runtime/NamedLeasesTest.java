@@ -1,0 +1,69 @@
+package dev.fencing.runtime;
+
+import static dev.fencing.runtime.JobService.MINUTE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.sql.Connection;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** A name has one holder at a time, and its epoch never restarts. */
+@Timeout(120)
+class NamedLeasesTest {
+
+    @ParameterizedTest
+    @EnumSource
+    void aNameIsFreeAgainHoweverItsRunEnded(TestDatabase database) throws Exception {
+        JobService service = JobService.withShippedTables(database);
+        try (LeaseKeeper keeper = LeaseKeeper.of(Arbiter.of(service.dataSource, JobTable.of("fencing_lease")))) {
+            NamedLeases leases = NamedLeases.of(keeper);
+            List<NamedLeases.Task> endings = List.of(
+                    execution -> {},
+                    Execution::fail,
+                    Execution::release,
+                    execution -> execution.runInTransaction(service.dataSource, FencedTransaction::completeOnCommit));
+            for (NamedLeases.Task ending : endings) {
+                assertThat(leases.runIfFree("report", "w", MINUTE, ending)).isTrue();
+            }
+            assertThatThrownBy(() -> leases.runIfFree("report", "w", MINUTE, execution -> {
+                        throw new IOException("failed");
+                    }))
+                    .isInstanceOf(IOException.class);
+
+            Claim sixth = leases.tryAcquire("report", "w", MINUTE).orElseThrow();
+            assertThat(sixth.token().epoch()).isEqualTo(6);
+            keeper.arbiter().retryLater(sixth.token(), MINUTE).orThrow();
+            assertThat(leases.tryAcquire("report", "w", MINUTE)).isEmpty();
+            assertThat(leases.tryAcquire("Report", "w", MINUTE)).isPresent();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void oneContenderWinsAndIsFencedOutAfterItsLeaseExpires(TestDatabase database) throws Exception {
+        JobService service = JobService.withShippedTables(database);
+        try (LeaseKeeper keeper = LeaseKeeper.of(Arbiter.of(service.dataSource, JobTable.of("fencing_lease")))) {
+            NamedLeases leases = NamedLeases.of(keeper);
+            List<Claim> winners = new CopyOnWriteArrayList<>();
+            Threads.run(4, n -> leases.tryAcquire("leader", "w" + n, MINUTE).ifPresent(winners::add));
+            assertThat(winners).hasSize(1);
+            FencingToken first = winners.get(0).token();
+            service.execute("UPDATE fencing_lease SET lease_expires_at = run_at");
+            try (Connection holder = service.transaction(Connection.TRANSACTION_READ_COMMITTED)) {
+                keeper.arbiter().confirm(holder, first).orThrow();
+                assertThat(leases.runIfFree("leader", "next", MINUTE, execution -> {}))
+                        .as("without waiting for the lock")
+                        .isFalse();
+                holder.commit();
+            }
+
+            assertThat(leases.tryAcquire("leader", "next", MINUTE)).isPresent();
+            assertThat(keeper.arbiter().release(first)).isEqualTo(new Acknowledgement.Superseded(first, 2));
+        }
+    }
+}

@@ -1,0 +1,67 @@
+package dev.fencing.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.zaxxer.hikari.HikariDataSource;
+import java.sql.Connection;
+import java.sql.SQLException;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** A presented epoch never reaches the next borrower of a connection. */
+class PresentedEpochTest {
+
+    @ParameterizedTest
+    @EnumSource
+    void aCommitBeforeTheCloseLeavesNothingBehind(TestDatabase database) throws Exception {
+        JobService service = JobService.withJobAndItem(database);
+        FencingToken token = service.claim(7).token();
+        try (HikariDataSource pool = service.pool(1)) {
+            for (boolean presentedInAutoCommit : new boolean[] {false, true}) {
+                try (Connection connection = pool.getConnection()) {
+                    connection.setAutoCommit(presentedInAutoCommit);
+                    PresentedEpoch presented = PresentedEpoch.on(connection, token);
+                    try (presented) {
+                        connection.setAutoCommit(false);
+                        assertThat(isPresented(connection)).isTrue();
+                        connection.commit();
+                    }
+                }
+                assertThat(Jdbc.inOwnStatement(pool, PresentedEpochTest::isPresented))
+                        .isFalse();
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aFencedTransactionPresentsItsEpochUntilItEnds(TestDatabase database) throws Exception {
+        JobService service = JobService.withJobAndItem(database);
+        FencingToken token = service.claim(7).token();
+        Arbiter arbiter = service.arbiter();
+        try (HikariDataSource pool = service.pool(1)) {
+            boolean inside = arbiter.inTransaction(pool, token, tx -> {
+                PresentedEpoch.on(tx.connection(), token).close();
+                return isPresented(tx.connection());
+            });
+            assertThat(inside).isTrue();
+            assertThat(Jdbc.inOwnStatement(pool, PresentedEpochTest::isPresented))
+                    .isFalse();
+
+            assertThatThrownBy(() -> arbiter.inTransaction(
+                            pool, token, tx -> Jdbc.update(tx.connection(), "DELETE FROM missing")))
+                    .isInstanceOf(SQLException.class);
+            assertThat(Jdbc.inOwnStatement(pool, PresentedEpochTest::isPresented))
+                    .isFalse();
+        }
+    }
+
+    private static boolean isPresented(Connection connection) throws SQLException {
+        return Jdbc.exists(
+                connection,
+                Dialect.of(connection) instanceof PostgreSql
+                        ? "SELECT 1 WHERE current_setting('fencing.epoch', true) = '1'"
+                        : "SELECT 1 FROM DUAL WHERE @fencing_epoch = 1");
+    }
+}

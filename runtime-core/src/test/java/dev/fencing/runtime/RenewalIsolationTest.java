@@ -1,0 +1,165 @@
+package dev.fencing.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.zaxxer.hikari.HikariDataSource;
+import java.net.URI;
+import java.sql.Connection;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Nothing that one job does, or that happens to its connection, costs a healthy job its lease. */
+@org.junit.jupiter.api.parallel.Execution(ExecutionMode.CONCURRENT)
+@Timeout(120)
+class RenewalIsolationTest {
+
+    private static final Duration LEASE = Duration.ofSeconds(3);
+
+    /** Longer than the lease and the extra third that a lapsed lease gets. */
+    private static final Duration WORK = Duration.ofMillis(4_500);
+
+    @ParameterizedTest
+    @EnumSource(names = {"POSTGRESQL", "MARIADB", "MYSQL_DRIVER"})
+    void silentConnectionsTimeOutAndDelayNoOtherRenewal(TestDatabase database) throws Exception {
+        JobService service = JobService.on(database);
+        String url = Jdbc.inOwnStatement(
+                service.dataSource, connection -> connection.getMetaData().getURL());
+        int port = URI.create(url.substring("jdbc:".length(), url.indexOf('?'))).getPort();
+        try (Relay relay = new Relay(port);
+                HikariDataSource pool = new HikariDataSource()) {
+            pool.setJdbcUrl(url.replace(":" + port, ":" + relay.port()));
+            pool.setUsername(database.isMariaDb() ? "root" : "postgres");
+            pool.setMaximumPoolSize(4);
+            relay.silenceRenewals(2);
+            try (LeaseKeeper keeper = LeaseKeeper.of(Arbiter.of(pool, JobTable.of("jobs")))) {
+                runJobs(service, keeper, 6, execution -> work());
+            }
+            assertThat(relay.awaitAbandoned(2)).isTrue();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"POSTGRESQL", "MARIADB", "MYSQL_DRIVER"})
+    void handlersThatExhaustASharedPoolKeepTheirLeases(TestDatabase database) throws Exception {
+        JobService service = JobService.on(database);
+        try (HikariDataSource pool = service.pool(4)) {
+            try (LeaseKeeper keeper = LeaseKeeper.of(Arbiter.of(pool, JobTable.of("jobs")))) {
+                runJobs(service, keeper, 4, execution -> {
+                    Deadline end = Deadline.after(WORK);
+                    execution.runInTransaction(
+                            pool,
+                            tx -> TimeUnit.NANOSECONDS.sleep(end.remaining().toNanos()));
+                });
+                while (pool.getHikariPoolMXBean().getActiveConnections() > 0) {
+                    Thread.sleep(20); // an idle keeper returns its connection
+                }
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"POSTGRESQL", "MARIADB", "MYSQL_DRIVER"})
+    void transactionsThatLockTheirJobsCancelNobody(TestDatabase database) throws Exception {
+        JobService service = JobService.on(database);
+        service.execute("CREATE TABLE job_log (job_id BIGINT, FOREIGN KEY (job_id) REFERENCES jobs (id))");
+        Arbiter arbiter = service.arbiter();
+        EffectLog effects = service.effects(arbiter);
+        try (HikariDataSource renewals = service.pool(1);
+                LeaseKeeper keeper = LeaseKeeper.of(arbiter, renewals)) {
+            runJobs(service, keeper, 6, execution -> {
+                long job = (Long) execution.token().jobId().value();
+                if (job <= 2) {
+                    try (Connection connection = service.transaction(Connection.TRANSACTION_READ_COMMITTED)) {
+                        effects.once(connection, execution, "slow", RenewalIsolationTest::work);
+                        connection.commit();
+                    }
+                } else if (job == 3) {
+                    execution.runInTransaction(service.dataSource, tx -> {
+                        Jdbc.update(tx.connection(), "INSERT INTO job_log VALUES (3)");
+                        work();
+                    });
+                } else {
+                    work();
+                }
+            });
+        }
+    }
+
+    @Test
+    void aPoolOfOneIsLeftToTheHandler() throws Exception {
+        JobService service = JobService.on(TestDatabase.H2);
+        try (HikariDataSource pool = service.pool(1);
+                LeaseKeeper keeper = LeaseKeeper.of(Arbiter.of(pool, JobTable.of("jobs")))) {
+            runJobs(
+                    service,
+                    keeper,
+                    1,
+                    execution -> execution.runInTransaction(pool, tx -> JobService.increment(tx, "A")));
+        }
+    }
+
+    @Test
+    void aTakeoverByTheHolderOfTheLockIsNoticed() throws Exception {
+        JobService service = JobService.withJobAndItem(TestDatabase.H2);
+        try (LeaseKeeper keeper = LeaseKeeper.of(service.arbiter())) {
+            Claim claim = service.arbiter().claim(JobId.of(7), "w", LEASE).orElseThrow();
+            assertThatThrownBy(() -> keeper.run(claim, execution -> {
+                        try (Connection connection = service.transaction(Connection.TRANSACTION_READ_COMMITTED)) {
+                            Jdbc.update(connection, "UPDATE jobs SET lease_epoch = 2");
+                            work();
+                            connection.commit();
+                        }
+                        Thread.sleep(60_000);
+                        return "not interrupted";
+                    }))
+                    .isInstanceOf(FencedOutException.class);
+        }
+    }
+
+    @Test
+    void aHandlerThatOutlivesItsKeeperIsCancelled() throws Exception {
+        JobService service = JobService.withJobAndItem(TestDatabase.H2);
+        LeaseKeeper keeper = LeaseKeeper.of(service.arbiter());
+        Claim claim =
+                service.arbiter().claim(JobId.of(7), "w", Duration.ofSeconds(1)).orElseThrow();
+        assertThatThrownBy(() -> keeper.run(claim, execution -> {
+                    keeper.close();
+                    Thread.sleep(60_000);
+                    return "not interrupted";
+                }))
+                .isInstanceOf(LeaseLapsedException.class);
+    }
+
+    /** Runs the jobs at once. A rival tries to claim each one right after its work. */
+    private static void runJobs(JobService service, LeaseKeeper keeper, int jobs, NamedLeases.Task task)
+            throws Exception {
+        service.enqueue(LongStream.rangeClosed(1, jobs).toArray());
+        List<Claim> claims = keeper.arbiter().claimDue(jobs, "w", LEASE);
+        Threads.run(jobs, n -> {
+            Optional<Claim> rival = keeper.run(claims.get((int) n - 1), execution -> {
+                task.run(execution);
+                return keeper.arbiter().claim(execution.token().jobId(), "rival", LEASE);
+            });
+            assertThat(rival).isEmpty();
+        });
+        assertThat(service.numbers("SELECT id FROM jobs WHERE status = 'done' AND lease_epoch = 1"))
+                .hasSize(jobs);
+    }
+
+    private static void work() {
+        try {
+            Thread.sleep(WORK.toMillis());
+        } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}
