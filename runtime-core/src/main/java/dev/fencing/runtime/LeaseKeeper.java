@@ -115,7 +115,7 @@ public final class LeaseKeeper implements AutoCloseable {
         LeaseWatch watch = new LeaseWatch(renewal, arbiter.listener(), timer, workers, () -> isClosed);
         watch.begin();
         try {
-            connections.prepare(renewal.interval());
+            connections.prepare();
             R result = handler.handle(execution);
             cancellation.throwIfCancelled();
             if (state.phase() instanceof ClaimState.Uncommitted acknowledgement) {

@@ -15,8 +15,8 @@ sealed interface RenewalConnections permits RenewalConnections.Dedicated, Reserv
      */
     <T> T use(Duration patience, int seconds, Jdbc.Work<T> work) throws SQLException;
 
-    /** Called before each handler starts. Waits no longer than the given time. */
-    default void prepare(Duration patience) {}
+    /** Called before each handler starts. May wait briefly for the pool. */
+    default void prepare() {}
 
     /** Called after each handler. */
     default void finished() {}

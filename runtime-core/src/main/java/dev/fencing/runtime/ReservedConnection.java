@@ -10,6 +10,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class ReservedConnection implements RenewalConnections {
 
     private static final Logger LOGGER = System.getLogger(LeaseKeeper.class.getName());
-    private static final long MAX_RESERVATION_NANOS = Duration.ofSeconds(2).toNanos();
+    private static final Duration RESERVATION_TIMEOUT = Duration.ofSeconds(2);
 
     /** A healthy renewal frees the reserved connection within this time. */
     private static final Duration HANDOVER = Duration.ofMillis(20);
@@ -43,9 +44,11 @@ final class ReservedConnection implements RenewalConnections {
     private boolean isWanted;
     private Future<?> reservation = CompletableFuture.completedFuture(true);
     private Deadline nextReservation = Deadline.after(Duration.ofNanos(-1));
+    private Deadline reservationEnd = nextReservation;
     private Duration backoff = Duration.ofSeconds(5);
 
     private volatile boolean isPoolLargeEnough;
+    private volatile boolean isMeasuring;
 
     ReservedConnection(DataSource pool, ExecutorService workers) {
         this.pool = pool;
@@ -53,8 +56,8 @@ final class ReservedConnection implements RenewalConnections {
     }
 
     @Override
-    public void prepare(Duration patience) {
-        long nanos = Math.min(patience.toNanos(), MAX_RESERVATION_NANOS);
+    public void prepare() {
+        Deadline end;
         Future<?> pending;
         synchronized (this) {
             handlers++;
@@ -62,12 +65,16 @@ final class ReservedConnection implements RenewalConnections {
             if (isPoolLargeEnough && idle.size() + inUse > 0) {
                 return;
             }
-            if (reservation.isDone() && nextReservation.hasPassed()) {
-                reservation = workers.submit(() -> reserve(nanos));
+            boolean isStuck = reservationEnd.hasPassed() && !isMeasuring;
+            if ((reservation.isDone() || isStuck) && nextReservation.hasPassed()) {
+                reservation.cancel(true);
+                reservation = workers.submit(this::reserve);
+                reservationEnd = Deadline.after(RESERVATION_TIMEOUT);
             }
+            end = reservationEnd;
             pending = reservation;
         }
-        succeedsWithin(pending, nanos);
+        succeedsWithin(pending, end.remaining());
     }
 
     @Override
@@ -103,14 +110,17 @@ final class ReservedConnection implements RenewalConnections {
         }
     }
 
-    private boolean reserve(long nanos) throws SQLException {
+    private boolean reserve() throws SQLException {
         OwnConnection own = OwnConnection.withAutoCommit(pool);
+        isMeasuring = !isPoolLargeEnough;
         try {
-            if (!isPoolLargeEnough) {
-                measurePool(nanos);
+            offer(own); // renewals use it while the probe occupies the rest of a small pool
+            if (isMeasuring) {
+                measurePool();
             }
         } finally {
-            offer(own);
+            isMeasuring = false;
+            closeSurplus();
         }
         return isPoolLargeEnough;
     }
@@ -119,7 +129,7 @@ final class ReservedConnection implements RenewalConnections {
      * JDBC does not expose a pool's size. Two more connections must be available, one for a handler's transaction and
      * one for the arbiter, or the reservation itself would block the handler.
      */
-    private void measurePool(long nanos) {
+    private void measurePool() {
         Future<?> probe = workers.submit(() -> {
             Connection first = pool.getConnection();
             try (first) {
@@ -127,7 +137,7 @@ final class ReservedConnection implements RenewalConnections {
             }
             return true;
         });
-        isPoolLargeEnough = succeedsWithin(probe, nanos);
+        isPoolLargeEnough = succeedsWithin(probe, RESERVATION_TIMEOUT);
         if (!isPoolLargeEnough) {
             probe.cancel(true);
             synchronized (this) {
@@ -196,7 +206,7 @@ final class ReservedConnection implements RenewalConnections {
     private void closeSurplus() {
         List<OwnConnection> surplus = new ArrayList<>();
         synchronized (this) {
-            int needed = Math.max(waiting, isWanted && isPoolLargeEnough ? 1 : 0);
+            int needed = Math.max(waiting, isMeasuring || (isWanted && isPoolLargeEnough) ? 1 : 0);
             while (idle.size() > needed) {
                 surplus.add(idle.remove());
             }
@@ -212,11 +222,11 @@ final class ReservedConnection implements RenewalConnections {
         }
     }
 
-    private static boolean succeedsWithin(Future<?> task, long nanos) {
+    private static boolean succeedsWithin(Future<?> task, Duration timeout) {
         try {
-            task.get(nanos, TimeUnit.NANOSECONDS);
+            task.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
             return true;
-        } catch (ExecutionException | TimeoutException e) {
+        } catch (ExecutionException | CancellationException | TimeoutException e) {
             LOGGER.log(Level.DEBUG, "No connection was reserved for renewals.", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
