@@ -34,7 +34,10 @@ public final class MapperSql {
                 .toList();
         boolean onlyReads = element.name().startsWith("select") && PlainQuery.is(body);
         return new MapperTexts(
-                texts, MapperText.isDynamic(body) || !reader.locals().isEmpty(), onlyReads ? List.of() : gaps);
+                texts,
+                MapperText.isDynamic(body) || !reader.locals().isEmpty(),
+                onlyReads ? List.of() : gaps,
+                reader.tags());
     }
 
     /** Whether a string is dynamic SQL, written as an element of a mapper file is. */

@@ -1,6 +1,7 @@
 package dev.fencing.mapper;
 
 import dev.fencing.sql.SqlText;
+import dev.fencing.sql.StatementDigest;
 import dev.fencing.xml.XmlComments;
 import dev.fencing.xml.XmlNode;
 import dev.fencing.xml.XmlNode.Element;
@@ -26,6 +27,7 @@ final class MapperTextReader {
     private final Set<String> gaps = new LinkedHashSet<>();
     private final LocalParameters locals = new LocalParameters();
     private final Map<String, Integer> tests = new HashMap<>();
+    private final DynamicTags tags = new DynamicTags();
     private int choices;
     private int parts;
 
@@ -40,6 +42,10 @@ final class MapperTextReader {
 
     LocalParameters locals() {
         return locals;
+    }
+
+    StatementDigest tags() {
+        return tags.digest();
     }
 
     MapperText body(Element element) {
@@ -70,6 +76,7 @@ final class MapperTextReader {
                     element,
                     "it is nested more than " + DEEPEST + " levels deep or has more than " + MOST_PARTS + " elements");
         }
+        tags.add(element);
         return switch (element.name()) {
             case "if" -> either(element, element, sequence(element, properties, depth), nothing());
             case "choose" -> choose(element, properties, depth);
@@ -104,6 +111,7 @@ final class MapperTextReader {
         List<MapperText> alternatives = new ArrayList<>();
         boolean always = false;
         for (Element branch : element.elements()) {
+            tags.add(branch);
             alternatives.add(sequence(branch, properties, depth + 1));
             always |= branch.name().equals("otherwise");
         }

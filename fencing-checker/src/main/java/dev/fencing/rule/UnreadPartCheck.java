@@ -86,8 +86,9 @@ public final class UnreadPartCheck {
     /**
      * The syntax of the file is unknown, so a statement is taken to end at the quote that opened it, or with its line.
      */
-    private static boolean isSql(String content, Matcher write) {
-        String sample = content.substring(write.start(), Math.min(content.length(), write.start() + SAMPLE));
+    private static boolean isSql(CharSequence content, Matcher write) {
+        String sample = content.subSequence(write.start(), Math.min(content.length(), write.start() + SAMPLE))
+                .toString();
         char before = write.start() == 0 ? ' ' : content.charAt(write.start() - 1);
         int afterTable = write.end() - write.start();
         int line = sample.indexOf('\n', afterTable);

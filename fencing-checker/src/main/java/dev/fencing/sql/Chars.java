@@ -19,6 +19,9 @@ public final class Chars implements CharSequence {
     private final List<Piece> pieces;
     private final int length;
 
+    /** Formats other than SQL ask for the whole string many times. */
+    private volatile @Nullable String copied;
+
     /** The piece last accessed. A data race only costs a search, because pieces are immutable. */
     private Piece recent = Piece.EMPTY;
 
@@ -166,7 +169,26 @@ public final class Chars implements CharSequence {
 
     @Override
     public String toString() {
-        return substring(0, length);
+        String whole = string != null ? string : copied;
+        if (whole == null) {
+            whole = substring(0, length);
+            copied = whole;
+        }
+        return whole;
+    }
+
+    public boolean isBlank() {
+        return chars().allMatch(Character::isWhitespace);
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Chars text && length == text.length && CharSequence.compare(this, text) == 0;
+    }
+
+    @Override
+    public int hashCode() {
+        return chars().limit(SHORTEST_VIEW).reduce(length, (hash, c) -> 31 * hash + c);
     }
 
     /** Concatenates texts, copying strings and sharing buffers. */

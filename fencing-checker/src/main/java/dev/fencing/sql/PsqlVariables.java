@@ -83,7 +83,9 @@ public final class PsqlVariables {
             int size = Lexer.exceeded(tokens).isEmpty() ? tokens.size() : 0;
             for (int i = 0; i < size; i++) {
                 Token token = tokens.get(i);
-                valueAt(tokens, i).ifPresent(value -> found.put(token.start(), new Substitution(token, value)));
+                valueAt(tokens, i)
+                        .ifPresent(value -> found.put(
+                                token.start(), new Substitution(token, distinct.computeIfAbsent(value, same -> same))));
             }
         });
         found.values().forEach(each -> fill(each.token(), each.value()));
@@ -125,7 +127,7 @@ public final class PsqlVariables {
     private void fill(Token token, String value) {
         int length = value.length();
         if (filled + length > Limit.PSQL_SUBSTITUTION.value()) {
-            unfilled.put(sent.length() + token.start() - copied, distinct.computeIfAbsent(value, same -> same));
+            unfilled.put(sent.length() + token.start() - copied, value);
             return;
         }
         sent.append(script.slice(copied, token.start()));

@@ -199,6 +199,11 @@ public final class SqlText {
             if (piece.isEmpty()) {
                 return this;
             }
+            int last = segments - 1;
+            if (isLinear && last >= 0 && linear[last] && sources[last] + text.length() - starts[last] == source) {
+                text.append(Chars.of(piece));
+                return this;
+            }
             if (segments == starts.length) {
                 starts = Arrays.copyOf(starts, segments * 2);
                 sources = Arrays.copyOf(sources, segments * 2);

@@ -3,6 +3,7 @@ package dev.fencing.input;
 import dev.fencing.input.file.Region;
 import dev.fencing.input.format.TextFile;
 import dev.fencing.rule.UnreadPart;
+import dev.fencing.sql.Chars;
 import dev.fencing.sql.Dialects;
 import dev.fencing.sql.Lexer;
 import dev.fencing.sql.SqlText;
@@ -15,7 +16,7 @@ final class DamagedText {
 
     /** Checks the encoding of a file that holds SQL, since a name that cannot be decoded may be a table's. */
     static Optional<UnreadPart> encoding(TextFile file) {
-        int zero = file.text().indexOf('\0');
+        int zero = file.chars().indexOf('\0');
         if (zero >= 0) {
             return Optional.of(corrupt(
                     file,
@@ -35,12 +36,15 @@ final class DamagedText {
 
     /** Returns the text from the first conflict marker to the last. */
     static Optional<UnreadPart> conflict(TextFile file, UnreadPart.Kind kind) {
-        String text = file.text();
-        int start = text.startsWith("<<<<<<< ") ? 0 : text.indexOf("\n<<<<<<< ") + 1;
+        Chars text = file.chars();
+        int start = text.startsWith("<<<<<<< ", 0) ? 0 : text.indexOf("\n<<<<<<< ", 0) + 1;
         if (!text.startsWith("<<<<<<< ", start)) {
             return Optional.empty();
         }
-        int last = text.lastIndexOf("\n>>>>>>> ");
+        int last = -1;
+        for (int next = text.indexOf("\n>>>>>>> ", start); next >= 0; next = text.indexOf("\n>>>>>>> ", next + 1)) {
+            last = next;
+        }
         // The closing marker becomes part of the next statement.
         int end = last < start ? -1 : text.indexOf(';', last);
         return Optional.of(new Region(
@@ -52,17 +56,15 @@ final class DamagedText {
     }
 
     private static boolean isOutsideComments(TextFile file) {
-        String text = file.text();
+        Chars text = file.chars();
         return switch (file.extension()) {
-            case "xml" -> text.replaceAll("(?s)<!--.*?(?:-->|\\z)", "").indexOf('\uFFFD') >= 0;
+            case "xml" -> file.text().replaceAll("(?s)<!--.*?(?:-->|\\z)", "").indexOf('\uFFFD') >= 0;
             case "yaml", "yml", "json" ->
-                text.lines()
+                file.text()
+                        .lines()
                         .anyMatch(line ->
                                 line.indexOf('\uFFFD') >= 0 && !line.strip().startsWith("#"));
-            default ->
-                Lexer.tokens(SqlText.of(text), Dialects.named("auto")).list().stream()
-                        .anyMatch(token ->
-                                text.substring(token.start(), token.end()).indexOf('\uFFFD') >= 0);
+            default -> Lexer.occursInCode('\uFFFD', SqlText.of(text), Dialects.named("auto"));
         };
     }
 
@@ -70,7 +72,7 @@ final class DamagedText {
         return new Region(
                         file,
                         at,
-                        Math.min(at + 1, file.text().length()),
+                        Math.min(at + 1, file.chars().length()),
                         Region.of(file).comments())
                 .unread(UnreadPart.Kind.CORRUPT, reason, remedy);
     }

@@ -5,6 +5,7 @@ import static java.util.Map.entry;
 import dev.fencing.input.format.StatementText;
 import dev.fencing.input.format.TextFile;
 import dev.fencing.input.liquibase.FormattedSql;
+import dev.fencing.sql.Chars;
 import dev.fencing.sql.SqlFiles;
 import java.io.IOException;
 import java.io.InputStream;
@@ -115,16 +116,16 @@ enum FileKind {
             return code;
         }
         if (DATA.contains(extension)) {
-            return data(extension, file.text());
+            return data(extension, file.chars());
         }
-        Matcher shebang = SHEBANG.matcher(file.text());
+        Matcher shebang = SHEBANG.matcher(file.chars());
         if (shebang.lookingAt()) {
             return shebang.group(1) == null ? SCRIPT_CODE : SHELL;
         }
-        return FormattedSql.hasHeader(file.text()) ? CHANGELOG : SQL;
+        return FormattedSql.hasHeader(file.chars()) ? CHANGELOG : SQL;
     }
 
-    private static FileKind data(String extension, String text) {
+    private static FileKind data(String extension, Chars text) {
         FileKind other = StatementText.mayWrite(text) ? VALUES : OTHER;
         if (!extension.equals("xml")) {
             boolean runs = extension.startsWith("y")
@@ -143,7 +144,7 @@ enum FileKind {
     }
 
     /** The local name of the first element behind comments, instructions and the document type. */
-    private static Optional<String> rootElement(String text) {
+    private static Optional<String> rootElement(Chars text) {
         int at = 0;
         while (true) {
             int open = text.indexOf('<', at);
@@ -168,7 +169,7 @@ enum FileKind {
         }
     }
 
-    private static int after(String text, String mark, int from) {
+    private static int after(Chars text, String mark, int from) {
         int found = text.indexOf(mark, from);
         return found < 0 ? text.length() : found + mark.length();
     }

@@ -256,7 +256,7 @@ public final class InputReader {
     }
 
     private SqlSource source(TextFile file) {
-        SqlText text = ledger.project().filter(file.file(), SqlText.of(file.text()));
+        SqlText text = ledger.project().filter(file.file(), SqlText.of(file.chars()));
         return new SqlSource(file.path(), text, dialects.of(file.path(), text));
     }
 }

@@ -4,6 +4,7 @@ import dev.fencing.input.file.Step;
 import dev.fencing.input.format.TextFile;
 import dev.fencing.input.mybatis.MapperStatement;
 import dev.fencing.rule.UnreadPart;
+import dev.fencing.sql.Chars;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.table.MappedClass;
 import java.util.List;
@@ -37,7 +38,7 @@ public record Inputs(
         List<String> analysed,
         Map<String, String> excluded,
         List<UnreadPart> unread,
-        Map<String, String> texts) {
+        Map<String, Chars> texts) {
 
     public Inputs {
         histories = histories.stream().map(List::copyOf).toList();

@@ -60,8 +60,8 @@ final class UnsupportedFiles {
                 boolean runs = isScript(path)
                         && (inNamedLocation
                                 || namedAsMigration
-                                || CLIENT.matcher(file.text()).find());
-                if (runs || StatementText.mayWrite(file.text())) {
+                                || CLIENT.matcher(file.chars()).find());
+                if (runs || StatementText.mayWrite(file.chars())) {
                     ledger.unread(Region.of(file)
                             .unread(
                                     runs ? UnreadPart.Kind.EXECUTED : UnreadPart.Kind.UNKNOWN,
@@ -77,8 +77,8 @@ final class UnsupportedFiles {
 
     /** Records the code around the strings of a Kotlin, Groovy, Scala or Clojure file. */
     static void recordCode(TextFile file, InputLedger ledger) {
-        boolean writes = LIBRARY.matcher(file.text()).find()
-                && LIBRARY_WRITE.matcher(file.text()).find();
+        boolean writes = LIBRARY.matcher(file.chars()).find()
+                && LIBRARY_WRITE.matcher(file.chars()).find();
         ledger.unread(
                 Region.of(file)
                         .unread(

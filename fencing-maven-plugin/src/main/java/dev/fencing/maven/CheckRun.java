@@ -53,6 +53,15 @@ public final class CheckRun {
 
     /** The same, with nothing held back. */
     static Report withoutBaseline(CheckConfig config) {
+        try {
+            return readAndCheck(config);
+        } catch (OutOfMemoryError exhausted) {
+            // Everything that was read is unreachable here, so there is room to explain.
+            throw HeapLimit.exceeded(config);
+        }
+    }
+
+    private static Report readAndCheck(CheckConfig config) {
         Inputs inputs = inputs(config);
         JavaSources sources = sources(config, inputs);
         Declarations here = declaredHere(config, sources);

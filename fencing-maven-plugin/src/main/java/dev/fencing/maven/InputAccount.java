@@ -7,6 +7,7 @@ import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.UnreadPart;
+import dev.fencing.sql.Chars;
 import dev.fencing.sql.SqlSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +34,7 @@ final class InputAccount {
                     query.text().sourceOffset(0),
                     query.text().sourceOffset(query.text().length()),
                     "",
-                    LineComments.header(inputs.texts().getOrDefault(query.path(), "")),
+                    LineComments.header(inputs.texts().getOrDefault(query.path(), Chars.of(""))),
                     "This query writes an entity whose class was not found.",
                     "Add the folder of the entity's source to fencing.sources."));
         }

@@ -81,6 +81,6 @@ final class MapperCheck {
             CheckResult found = checker.mapper(variant, method, statement.notation());
             variants.add(statement.ofProvider() ? withoutPlace(found) : found);
         }
-        return statement.inItsWords(Variants.merged(variants));
+        return statement.inItsWords(statement.withTags(Variants.merged(variants)));
     }
 }

@@ -9,6 +9,7 @@ import dev.fencing.rule.Migration;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.schema.Schema;
+import dev.fencing.sql.Chars;
 import dev.fencing.table.TableName;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -93,8 +94,8 @@ final class MigrationCheck {
         }
         protectedIn
                 .keySet()
-                .removeIf(path ->
-                        LASTING.matcher(inputs.texts().getOrDefault(path, "")).find());
+                .removeIf(path -> LASTING.matcher(inputs.texts().getOrDefault(path, Chars.of("")))
+                        .find());
         return new CheckResult(
                 java.findings().stream()
                         .filter(finding -> !OF_WRITES.contains(finding.rule())

@@ -30,10 +30,13 @@ final class ScriptCheck {
         boolean binds =
                 SqlFiles.isOne(script.path()) || BINDING.matcher(script.path()).find();
         CheckResult found = binds ? checker.script(script) : checker.command(script);
+        if (SqlFiles.isOne(script.path())) {
+            return found;
+        }
         String text = script.text().text();
         int comment = text.lastIndexOf("*/");
         String statement = text.substring(comment < 0 ? 0 : comment + 2).strip();
-        if (SqlFiles.isOne(script.path()) || statement.contains("\n")) {
+        if (statement.contains("\n")) {
             return found;
         }
         return new CheckResult(

@@ -1,5 +1,7 @@
 package dev.fencing.maven;
 
+import dev.fencing.sql.Chars;
+import dev.fencing.sql.SqlText;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableName;
 import java.util.ArrayList;
@@ -32,11 +34,11 @@ final class UnseenTables {
                     + "[\"`\\[]?(?:\\w{1,100}+[\"`\\]]?\\.[\"`\\[]?)?(\\w{1,100}+)",
             Pattern.CASE_INSENSITIVE);
 
-    private final Collection<String> texts;
+    private final Collection<Chars> texts;
 
-    private UnseenTables(Collection<String> texts) {
+    private UnseenTables(Collection<Chars> texts) {
         this.texts = texts.stream()
-                .map(text -> ANNOTATION.matcher(text).replaceAll(""))
+                .map(text -> SqlText.of(text).replace(ANNOTATION, "").chars())
                 .toList();
     }
 
@@ -49,7 +51,7 @@ final class UnseenTables {
      * @param texts all that was read
      */
     static List<String> in(
-            Declarations declared, Declarations all, Set<TableName> fencedWrites, Collection<String> texts) {
+            Declarations declared, Declarations all, Set<TableName> fencedWrites, Collection<Chars> texts) {
         UnseenTables unseen = new UnseenTables(texts);
         List<String> said = new ArrayList<>();
         for (TableName table : unseen.unseen(names(declared))) {
@@ -85,7 +87,7 @@ final class UnseenTables {
         tables.stream().filter(table -> WORD.matcher(table.name()).matches()).forEach(unseen::add);
         Set<String> wanted = new HashSet<>();
         unseen.forEach(table -> wanted.add(joined(table.name())));
-        for (String text : texts) {
+        for (Chars text : texts) {
             Matcher word = WORD.matcher(text);
             while (!wanted.isEmpty() && word.find()) {
                 wanted.remove(joined(word.group()));
@@ -102,7 +104,7 @@ final class UnseenTables {
 
     private Set<String> tablesOfTexts() {
         Set<String> tables = new TreeSet<>();
-        for (String text : texts) {
+        for (Chars text : texts) {
             Matcher table = TABLE.matcher(text);
             while (table.find()) {
                 tables.add(table.group(1).toLowerCase(Locale.ROOT));

@@ -5,6 +5,7 @@ import dev.fencing.input.format.TextFile;
 import dev.fencing.input.format.XmlEntities;
 import dev.fencing.input.format.XmlFile;
 import dev.fencing.rule.UnreadPart;
+import dev.fencing.sql.Chars;
 import dev.fencing.sql.SqlText;
 import dev.fencing.xml.XmlComments;
 import dev.fencing.xml.XmlNode;
@@ -130,8 +131,8 @@ public final class InputLedger {
     public void unparsed(TextFile file, int from, SyntaxException error) {
         unread(new Region(
                         file,
-                        Math.min(from, file.text().length()),
-                        file.text().length(),
+                        Math.min(from, file.chars().length()),
+                        file.chars().length(),
                         Region.of(file).comments())
                 .unread(
                         UnreadPart.Kind.UNKNOWN,
@@ -150,7 +151,7 @@ public final class InputLedger {
                 "",
                 SqlText.of(""),
                 "This file cannot be read: " + why + ".",
-                "Make it readable, or move it out of the scanned folders."));
+                "Make it readable, split it if it is too large, or move it out of the scanned folders."));
     }
 
     /** Parses a changelog or mapper in XML, and records what of it cannot be read. */
@@ -198,7 +199,7 @@ public final class InputLedger {
     }
 
     /** Returns the text of each loaded file by its path. */
-    public Map<String, String> texts() {
-        return loaded.values().stream().collect(Collectors.toMap(TextFile::path, TextFile::text));
+    public Map<String, Chars> texts() {
+        return loaded.values().stream().collect(Collectors.toMap(TextFile::path, TextFile::chars));
     }
 }

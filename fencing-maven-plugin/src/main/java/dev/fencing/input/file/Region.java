@@ -14,30 +14,30 @@ public record Region(TextFile file, int start, int end, SqlText comments) {
 
     /** The whole file, with the allowances at its top. */
     public static Region of(TextFile file) {
-        return new Region(file, 0, file.text().length(), LineComments.header(file.text()));
+        return new Region(file, 0, file.chars().length(), LineComments.header(file.chars()));
     }
 
     /** From a position to the end of its line, with the comment lines above it and the allowances for the file. */
     public static Region line(TextFile file, int start, String commentMark) {
-        int end = file.text().indexOf('\n', start);
+        int end = file.chars().indexOf('\n', start);
         return new Region(
                 file,
                 start,
-                end < 0 ? file.text().length() : end,
+                end < 0 ? file.chars().length() : end,
                 SqlText.builder()
-                        .append(LineComments.header(file.text()))
-                        .append(LineComments.before(file.text(), start, commentMark))
+                        .append(LineComments.header(file.chars()))
+                        .append(LineComments.before(file.chars(), start, commentMark))
                         .build());
     }
 
     /** Describes this region as unread. */
     public UnreadPart unread(UnreadPart.Kind kind, String reason, String remedy) {
         return unread(
-                kind, file.text().substring(start, Math.min(end, file.text().length())), reason, remedy);
+                kind, file.chars().subSequence(start, Math.min(end, file.chars().length())), reason, remedy);
     }
 
     /** Describes as unread some content that this region refers to. */
-    public UnreadPart unread(UnreadPart.Kind kind, String content, String reason, String remedy) {
+    public UnreadPart unread(UnreadPart.Kind kind, CharSequence content, String reason, String remedy) {
         return new UnreadPart(kind, file.path(), start, end, content, comments, reason, remedy);
     }
 

@@ -29,18 +29,18 @@ public record Step(
 
     /** Drops the histories that run the same SQL as an earlier one, as those of most profiles do. */
     public static List<List<Step>> distinct(List<List<Step>> histories) {
-        Set<List<List<String>>> seen = new HashSet<>();
+        Set<List<List<Object>>> seen = new HashSet<>();
         return histories.stream()
                 .filter(history -> seen.add(history.stream().map(Step::key).toList()))
                 .toList();
     }
 
-    private List<String> key() {
-        return Stream.concat(
+    private List<Object> key() {
+        return Stream.<Object>concat(
                         Stream.of(name, timing.name()),
                         Stream.concat(texts.stream(), undoing.stream())
                                 .flatMap(source ->
-                                        Stream.of(source.path(), source.text().text())))
+                                        Stream.of(source.path(), source.text().chars())))
                 .toList();
     }
 }

@@ -11,6 +11,7 @@ import dev.fencing.input.format.PropertiesFile;
 import dev.fencing.input.format.TextFile;
 import dev.fencing.input.script.CodeStrings;
 import dev.fencing.rule.Migration;
+import dev.fencing.sql.Chars;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
 import java.nio.file.Files;
@@ -100,11 +101,11 @@ public final class FlywayReader {
 
     /** Returns the SQL of a callback under each configuration, or nothing if the file is not a callback. */
     public List<SqlSource> callback(TextFile file) {
-        Set<String> seen = new HashSet<>();
+        Set<Chars> seen = new HashSet<>();
         return CALLBACK.matcher(file.name()).matches()
                 ? locations.keySet().stream()
                         .map(config -> source(config, file))
-                        .filter(source -> seen.add(source.text().text()))
+                        .filter(source -> seen.add(source.text().chars()))
                         .toList()
                 : List.of();
     }
@@ -151,7 +152,7 @@ public final class FlywayReader {
         TextFile file =
                 ledger.load(discovered.file(), setting.apply("encoding")).orElse(discovered);
         ledger.analysed(file);
-        SqlText text = ledger.project().filter(file.file(), SqlText.of(file.text()));
+        SqlText text = ledger.project().filter(file.file(), SqlText.of(file.chars()));
         if (!setting.apply("placeholderReplacement").orElse("true").equalsIgnoreCase("false")) {
             text = config.replacePlaceholders(text);
         }

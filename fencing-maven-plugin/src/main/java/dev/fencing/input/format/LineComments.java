@@ -1,5 +1,6 @@
 package dev.fencing.input.format;
 
+import dev.fencing.sql.Chars;
 import dev.fencing.sql.SqlText;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,7 +23,7 @@ public final class LineComments {
     private LineComments() {}
 
     /** Returns the allowances for a whole file from its top, in any common comment syntax. */
-    public static SqlText header(String text) {
+    public static SqlText header(CharSequence text) {
         SqlText.Builder comments = SqlText.builder();
         Matcher line = FILE_ALLOWANCE.matcher(text).region(0, Math.min(text.length(), HEADER_CHARACTERS));
         while (line.find()) {
@@ -41,7 +42,8 @@ public final class LineComments {
      *
      * @param mark what a comment begins with
      */
-    public static SqlText before(String text, int at, String mark) {
+    public static SqlText before(CharSequence source, int at, String mark) {
+        Chars text = Chars.of(source);
         SqlText.Builder comments = SqlText.builder();
         int line = 0;
         for (int i = 0; i < LONGEST_HEADER && isComment(text, line, mark); i++) {
@@ -64,7 +66,7 @@ public final class LineComments {
         return comments.build();
     }
 
-    private static void add(SqlText.Builder comments, String text, int line, String mark) {
+    private static void add(SqlText.Builder comments, Chars text, int line, String mark) {
         int start = text.indexOf(mark, line);
         int end = next(text, line);
         String said = text.substring(start + mark.length(), end)
@@ -74,7 +76,7 @@ public final class LineComments {
         comments.appendAt("/* ", start).append(said, start + mark.length()).appendAt(" */\n", end - 1);
     }
 
-    private static boolean isComment(String text, int line, String mark) {
+    private static boolean isComment(Chars text, int line, String mark) {
         int at = line;
         while (at < text.length() && (text.charAt(at) == ' ' || text.charAt(at) == '\t')) {
             at++;
@@ -82,11 +84,11 @@ public final class LineComments {
         return text.startsWith(mark, at);
     }
 
-    private static int start(String text, int at) {
+    private static int start(Chars text, int at) {
         return at == 0 ? 0 : text.lastIndexOf('\n', at - 1) + 1;
     }
 
-    private static int next(String text, int line) {
+    private static int next(Chars text, int line) {
         int end = text.indexOf('\n', line);
         return end < 0 ? text.length() : end + 1;
     }

@@ -1,16 +1,17 @@
 package dev.fencing.input.format;
 
+import dev.fencing.sql.Chars;
 import java.io.IOException;
+import java.io.Reader;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.charset.Charset;
-import java.nio.charset.CharsetDecoder;
-import java.nio.charset.CoderResult;
-import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.nio.charset.UnsupportedCharsetException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -22,15 +23,36 @@ import java.util.regex.Pattern;
  *
  * @param file where it is
  * @param path the file as reports name it, relative to the project, with forward slashes
- * @param text what it says; bytes that are no text stand as U+FFFD
+ * @param chars its text; bytes that are no text stand as U+FFFD
  * @param malformed where the first such byte stands in the text
  */
-public record TextFile(Path file, String path, String text, OptionalInt malformed, Charset encoding) {
+public record TextFile(Path file, String path, Chars chars, OptionalInt malformed, Charset encoding) {
 
     private static final Pattern XML_ENCODING =
             Pattern.compile("<\\?xml[^>]*\\sencoding\\s*=\\s*[\"']([A-Za-z][A-Za-z0-9._-]*)");
 
     private static final long LARGEST = 256L * 1_048_576;
+
+    /** Returns the text as a string. This copies a large file to the heap: prefer {@link #chars()} for SQL. */
+    public String text() {
+        return chars.toString();
+    }
+
+    /** Returns a reader over the text, without copying it. */
+    public Reader reader() {
+        CharBuffer rest = CharBuffer.wrap(chars);
+        return new Reader() {
+            @Override
+            public int read(char[] into, int offset, int length) {
+                int count = Math.min(length, rest.remaining());
+                rest.get(into, offset, count);
+                return count == 0 && length > 0 ? -1 : count;
+            }
+
+            @Override
+            public void close() {}
+        };
+    }
 
     /** The file's own name, without its folders. */
     public String name() {
@@ -58,19 +80,23 @@ public record TextFile(Path file, String path, String text, OptionalInt malforme
      */
     public static TextFile read(Path file, String path, Charset encoding) throws IOException {
         if (Files.size(file) > LARGEST) {
-            throw new IOException("it is larger than " + LARGEST / 1_048_576 + " MB");
+            throw new IOException("it is larger than " + LARGEST / 1_048_576 + " MB, the limit for one file");
         }
-        byte[] bytes = Files.readAllBytes(file);
-        if (startsWith(bytes, 0xEF, 0xBB, 0xBF)) {
-            return decode(file, path, ByteBuffer.wrap(bytes, 3, bytes.length - 3), StandardCharsets.UTF_8);
+        try (FileChannel channel = FileChannel.open(file)) {
+            ByteBuffer head = ByteBuffer.allocate(200);
+            channel.read(head);
+            byte[] bytes = Arrays.copyOf(head.array(), head.position());
+            if (startsWith(bytes, 0xEF, 0xBB, 0xBF)) {
+                return decode(file, path, channel.position(3), StandardCharsets.UTF_8);
+            }
+            if (startsWith(bytes, 0xFF, 0xFE)) {
+                return decode(file, path, channel.position(2), StandardCharsets.UTF_16LE);
+            }
+            if (startsWith(bytes, 0xFE, 0xFF)) {
+                return decode(file, path, channel.position(2), StandardCharsets.UTF_16BE);
+            }
+            return decode(file, path, channel.position(0), declared(path, bytes).orElse(encoding));
         }
-        if (startsWith(bytes, 0xFF, 0xFE)) {
-            return decode(file, path, ByteBuffer.wrap(bytes, 2, bytes.length - 2), StandardCharsets.UTF_16LE);
-        }
-        if (startsWith(bytes, 0xFE, 0xFF)) {
-            return decode(file, path, ByteBuffer.wrap(bytes, 2, bytes.length - 2), StandardCharsets.UTF_16BE);
-        }
-        return decode(file, path, ByteBuffer.wrap(bytes), declared(path, bytes).orElse(encoding));
     }
 
     /** The encoding that an XML file says it has. */
@@ -78,7 +104,7 @@ public record TextFile(Path file, String path, String text, OptionalInt malforme
         if (!extension(path).equals("xml")) {
             return Optional.empty();
         }
-        String head = new String(bytes, 0, Math.min(bytes.length, 200), StandardCharsets.ISO_8859_1);
+        String head = new String(bytes, StandardCharsets.ISO_8859_1);
         Matcher encoding = XML_ENCODING.matcher(head);
         try {
             return encoding.lookingAt() ? Optional.of(Charset.forName(encoding.group(1))) : Optional.empty();
@@ -87,21 +113,9 @@ public record TextFile(Path file, String path, String text, OptionalInt malforme
         }
     }
 
-    private static TextFile decode(Path file, String path, ByteBuffer bytes, Charset encoding) throws IOException {
-        CharBuffer text = CharBuffer.allocate(
-                (int) (bytes.remaining() * (double) encoding.newDecoder().maxCharsPerByte()) + 1);
-        CharsetDecoder strict = encoding.newDecoder()
-                .onMalformedInput(CodingErrorAction.REPORT)
-                .onUnmappableCharacter(CodingErrorAction.REPORT);
-        CoderResult result = strict.decode(bytes.duplicate(), text, true);
-        if (!result.isError()) {
-            return new TextFile(file, path, text.flip().toString(), OptionalInt.empty(), encoding);
-        }
-        int malformed = text.position();
-        CharsetDecoder lenient = encoding.newDecoder()
-                .onMalformedInput(CodingErrorAction.REPLACE)
-                .onUnmappableCharacter(CodingErrorAction.REPLACE);
-        return new TextFile(file, path, lenient.decode(bytes).toString(), OptionalInt.of(malformed), encoding);
+    private static TextFile decode(Path file, String path, FileChannel bytes, Charset encoding) throws IOException {
+        Decoded decoded = Decoded.of(bytes, encoding);
+        return new TextFile(file, path, decoded.text(), decoded.malformed(), encoding);
     }
 
     private static boolean startsWith(byte[] bytes, int... mark) {

@@ -190,7 +190,7 @@ final class ChangeSetReader {
                             set,
                             change,
                             file,
-                            ledger.project().filter(file.file(), SqlText.of(file.text())),
+                            ledger.project().filter(file.file(), SqlText.of(file.chars())),
                             NOTHING,
                             NOTHING))
                     .orElse(List.of());
@@ -225,7 +225,7 @@ final class ChangeSetReader {
             ChangeSet set, DocumentNode change, TextFile file, SqlText body, SqlText fileComments, SqlText comments) {
         SqlText text = set.properties().expand(SqlChanges.statement(change, body));
         Dialect dialect = dialect(set, change, file, text);
-        SqlText header = LineComments.before(text.text(), 0, "--").within(text);
+        SqlText header = LineComments.before(text.chars(), 0, "--").within(text);
         List<SqlSource> sources = new ArrayList<>();
         for (SqlText part : Delimiters.split(text, change.value("endDelimiter").orElse(";"))) {
             sources.add(new SqlSource(

@@ -61,7 +61,7 @@ final class ChangelogProperties {
     }
 
     SqlText expand(SqlText text) {
-        return text.text().contains("${")
+        return text.chars().indexOf("${", 0) >= 0
                 ? text.replace(USE, use -> value(use.group(1).toLowerCase(Locale.ROOT)))
                 : text;
     }

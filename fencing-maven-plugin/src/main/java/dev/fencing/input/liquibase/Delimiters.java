@@ -23,12 +23,12 @@ final class Delimiters {
                 .replace("\\", "")
                 .strip();
         if (mark.isEmpty() || mark.equals(";")) {
-            return text.text().isBlank() ? List.of() : List.of(text);
+            return text.chars().isBlank() ? List.of() : List.of(text);
         }
         String end = mark.equals("/")
                 ? "^[ \\t]*+/(?=[ \\t]*+$)"
                 : mark.matches("\\w+") ? "\\b" + mark + "\\b" : Pattern.quote(mark);
-        Matcher token = Pattern.compile("(?ims)(" + end + ")|" + SKIPPED).matcher(text.text());
+        Matcher token = Pattern.compile("(?ims)(" + end + ")|" + SKIPPED).matcher(text.chars());
         List<SqlText> parts = new ArrayList<>();
         int from = 0;
         while (token.find()) {
@@ -38,6 +38,6 @@ final class Delimiters {
             }
         }
         parts.add(text.slice(from, text.length()));
-        return parts.stream().filter(part -> !part.text().isBlank()).toList();
+        return parts.stream().filter(part -> !part.chars().isBlank()).toList();
     }
 }

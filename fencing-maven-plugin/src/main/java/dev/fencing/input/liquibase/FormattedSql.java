@@ -3,6 +3,7 @@ package dev.fencing.input.liquibase;
 import dev.fencing.input.file.InputLedger;
 import dev.fencing.input.format.DocumentNode;
 import dev.fencing.input.format.TextFile;
+import dev.fencing.sql.Chars;
 import dev.fencing.sql.SqlText;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,18 +41,18 @@ public final class FormattedSql {
     /** Allowance lines, which belong to the next directive if one follows directly. */
     private SqlText.Builder pending = SqlText.builder();
 
-    private FormattedSql(String text) {
+    private FormattedSql(Chars text) {
         this.whole = SqlText.of(text);
     }
 
     /** Whether a file starts with the header of a formatted changelog. */
-    public static boolean hasHeader(String text) {
+    public static boolean hasHeader(Chars text) {
         return HEADER.matcher(text).lookingAt();
     }
 
     static DocumentNode read(TextFile file, InputLedger ledger) {
-        FormattedSql reader = new FormattedSql(file.text());
-        if (hasHeader(file.text())) {
+        FormattedSql reader = new FormattedSql(file.chars());
+        if (hasHeader(file.chars())) {
             reader.lines(file, ledger);
         } else {
             reader.entries.add(new DocumentNode(
@@ -76,10 +77,10 @@ public final class FormattedSql {
     private void lines(TextFile file, InputLedger ledger) {
         int ignored = 0;
         boolean inRollback = false;
-        Matcher lines = LINE.matcher(whole.text());
+        Matcher lines = LINE.matcher(whole.chars());
         while (lines.find()) {
             SqlText line = whole.slice(lines.start(), lines.end());
-            Matcher ignore = IGNORE_LINES.matcher(line.text());
+            Matcher ignore = IGNORE_LINES.matcher(line.chars());
             String count = ignore.matches() ? ignore.group(1).toLowerCase(Locale.ROOT) : "";
             if (ignored > 0 || count.equals("end")) {
                 ignored = count.equals("end") ? 0 : ignored - 1;
@@ -90,13 +91,13 @@ public final class FormattedSql {
                 inRollback = !line.text().stripTrailing().endsWith("*/");
                 current.rollback.append(
                         inRollback ? line : line.slice(0, line.text().lastIndexOf("*/")));
-            } else if (ROLLBACK_BLOCK.matcher(line.text()).matches()) {
+            } else if (ROLLBACK_BLOCK.matcher(line.chars()).matches()) {
                 inRollback = true;
                 current.undo(NOTHING);
-            } else if (ALLOWANCE.matcher(line.text()).lookingAt()) {
+            } else if (ALLOWANCE.matcher(line.chars()).lookingAt()) {
                 pending.append(line);
             } else if (current.isPreamble()
-                    && FILE_ALLOWANCE.matcher(line.text()).lookingAt()) {
+                    && FILE_ALLOWANCE.matcher(line.chars()).lookingAt()) {
                 fileComments.append(line);
             } else if (!directive(line)) {
                 current.body.append(takePending()).append(line);
@@ -113,7 +114,7 @@ public final class FormattedSql {
 
     /** Handles a line if it is a directive. A comment that only starts with the same word is not. */
     private boolean directive(SqlText line) {
-        Matcher directive = DIRECTIVE.matcher(line.text());
+        Matcher directive = DIRECTIVE.matcher(line.chars());
         if (!directive.matches()) {
             return false;
         }
@@ -186,7 +187,7 @@ public final class FormattedSql {
 
     private static Map<String, SqlText> attributes(SqlText line) {
         Map<String, SqlText> attributes = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-        Matcher attribute = ATTRIBUTE.matcher(line.text());
+        Matcher attribute = ATTRIBUTE.matcher(line.chars());
         while (attribute.find()) {
             attributes.put(attribute.group(1), unquoted(line, attribute, 2));
         }

@@ -10,6 +10,7 @@ import dev.fencing.input.format.TextFile;
 import dev.fencing.rule.UnreadPart;
 import dev.fencing.sql.SqlText;
 import java.io.IOException;
+import java.io.Reader;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,7 +35,7 @@ final class LoadData {
         Map<String, String> values = new LinkedHashMap<>();
         if (csv.isPresent()) {
             try {
-                values.putAll(columns(change, csv.get().text()));
+                values.putAll(columns(change, csv.get().reader()));
             } catch (IOException e) {
                 unread.accept(Region.of(csv.get())
                         .unread(
@@ -64,7 +65,7 @@ final class LoadData {
     }
 
     /** Returns each loaded column with 0 if all its values are 0, the only epoch that a migration may insert. */
-    private static Map<String, String> columns(DocumentNode change, String text) throws IOException {
+    private static Map<String, String> columns(DocumentNode change, Reader text) throws IOException {
         CsvSchema schema = CsvSchema.emptySchema()
                 .withColumnSeparator(character(change, "separator", ','))
                 .withQuoteChar(character(change, "quotchar", '"'))

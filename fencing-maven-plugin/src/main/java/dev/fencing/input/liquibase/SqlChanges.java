@@ -45,7 +45,7 @@ final class SqlChanges {
                         child.name().isEmpty() || BODY_KEY.matcher(child.name()).matches())
                 .forEach(child -> parts.add(body(child)));
         return parts.stream()
-                .filter(part -> !part.text().isBlank())
+                .filter(part -> !part.chars().isBlank())
                 .reduce((first, next) -> SqlText.builder()
                         .append(first)
                         .appendAt("\n;", next.sourceOffset(0))
@@ -58,7 +58,7 @@ final class SqlChanges {
     static SqlText statement(DocumentNode change, SqlText body) {
         if (!change.name().equals("createView")
                 || change.is("fullDefinition")
-                || CREATE.matcher(body.text()).lookingAt()) {
+                || CREATE.matcher(body.chars()).lookingAt()) {
             return body;
         }
         int start = change.value("path").isPresent() ? 0 : change.start();

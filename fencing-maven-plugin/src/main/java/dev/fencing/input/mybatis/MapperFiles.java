@@ -11,6 +11,7 @@ import dev.fencing.rule.Notation;
 import dev.fencing.rule.UnreadPart;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
+import dev.fencing.sql.StatementDigest;
 import dev.fencing.xml.XmlComments;
 import dev.fencing.xml.XmlNode;
 import dev.fencing.xml.XmlNode.Element;
@@ -117,9 +118,11 @@ public final class MapperFiles {
         Map<String, SqlSource> variants = new LinkedHashMap<>();
         Set<String> gaps = new LinkedHashSet<>();
         boolean dynamic = false;
+        Set<StatementDigest> tags = new LinkedHashSet<>();
         for (String database : runsOn) {
             MapperTexts texts = MapperSql.ofElement(element, refid -> fragments(mapper, refid, database, runsOn));
             dynamic |= texts.dynamic();
+            tags.add(texts.tags());
             gaps.addAll(texts.gaps());
             for (SqlText body : texts.texts()) {
                 SqlText text = SqlText.builder()
@@ -145,7 +148,14 @@ public final class MapperFiles {
         Notation notation = mapper.isIbatis()
                 ? Notation.SQL_MAP
                 : dynamic || variants.size() > 1 ? Notation.DYNAMIC_MAPPER : Notation.MAPPER;
-        statements.add(new MapperStatement(path, id, List.copyOf(variants.values()), notation, false, unread));
+        statements.add(new MapperStatement(
+                path,
+                id,
+                List.copyOf(variants.values()),
+                notation,
+                false,
+                unread,
+                tags.stream().reduce(StatementDigest::and)));
     }
 
     /** Returns the fragments that an include may mean. Projects with a mapper folder per database repeat their ids. */

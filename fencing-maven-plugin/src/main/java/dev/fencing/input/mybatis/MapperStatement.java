@@ -6,6 +6,7 @@ import dev.fencing.rule.Finding;
 import dev.fencing.rule.Notation;
 import dev.fencing.rule.UnreadPart;
 import dev.fencing.sql.SqlSource;
+import dev.fencing.sql.StatementDigest;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,6 +17,7 @@ import java.util.Optional;
  * @param variants the texts that it can come to, depending on what is passed to it; at least one
  * @param ofProvider whether a provider runs it by itself, in place of one that it would make up
  * @param unread set if a part of the statement could not be read
+ * @param tags identifies its dynamic tags, for fingerprints
  */
 public record MapperStatement(
         String path,
@@ -23,7 +25,8 @@ public record MapperStatement(
         List<SqlSource> variants,
         Notation notation,
         boolean ofProvider,
-        Optional<UnreadPart> unread) {
+        Optional<UnreadPart> unread,
+        Optional<StatementDigest> tags) {
 
     public MapperStatement {
         variants = List.copyOf(variants);
@@ -38,6 +41,18 @@ public record MapperStatement(
                                 .toList(),
                         found.sites())
                 : found;
+    }
+
+    /** Returns the result with the dynamic tags as part of each finding's statement. */
+    public CheckResult withTags(CheckResult found) {
+        return new CheckResult(
+                found.findings().stream()
+                        .map(finding -> finding.statement()
+                                .flatMap(sql -> tags.map(sql::and))
+                                .map(finding::about)
+                                .orElse(finding))
+                        .toList(),
+                found.sites());
     }
 
     private static Finding inWordsOfIbatis(Finding finding) {

@@ -101,6 +101,12 @@ public final class MappingFiles {
         SqlText whole = text.build();
         SqlSource source = new SqlSource(file.path(), whole, dialects.of(file.path(), whole));
         statements.add(new MapperStatement(
-                file.path(), "", List.of(source), Notation.SQL, OF_PROVIDER.contains(sql.name()), Optional.empty()));
+                file.path(),
+                "",
+                List.of(source),
+                Notation.SQL,
+                OF_PROVIDER.contains(sql.name()),
+                Optional.empty(),
+                Optional.empty()));
     }
 }

@@ -40,7 +40,7 @@ public final class ScriptIncludes {
     /** Returns the files that some SQL runs, and records the references that cannot be followed. */
     public List<Path> inSql(TextFile file, SqlText sql) {
         List<Path> found = new ArrayList<>();
-        Matcher command = COMMAND.matcher(sql.text());
+        Matcher command = COMMAND.matcher(sql.chars());
         while (command.find()) {
             String path = command.group("path").replaceAll("^['\"]|['\"]$", "");
             boolean sure = command.group("sure") != null;

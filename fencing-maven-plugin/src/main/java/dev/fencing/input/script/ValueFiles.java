@@ -1,6 +1,7 @@
 package dev.fencing.input.script;
 
 import dev.fencing.input.file.InputLedger;
+import dev.fencing.input.file.Region;
 import dev.fencing.input.format.DialectChoice;
 import dev.fencing.input.format.DocumentNode;
 import dev.fencing.input.format.LineComments;
@@ -12,10 +13,12 @@ import dev.fencing.input.format.TextFile;
 import dev.fencing.input.format.XmlEntities;
 import dev.fencing.input.format.XmlFile;
 import dev.fencing.input.format.YamlValues;
+import dev.fencing.rule.UnreadPart;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -27,10 +30,24 @@ import java.util.stream.Stream;
  */
 public final class ValueFiles {
 
+    /** A larger file is data. Parsing it would take many times its size in memory, so it is only searched. */
+    private static final int MAX_LENGTH = 16_000_000;
+
     private ValueFiles() {}
 
     /** The statements of a file that may write, each with what is said directly in front of it. */
     public static List<SqlSource> statements(TextFile file, InputLedger ledger, DialectChoice dialects) {
+        if (file.chars().length() > MAX_LENGTH) {
+            ledger.unread(Region.of(file)
+                    .unread(
+                            UnreadPart.Kind.UNKNOWN,
+                            String.format(
+                                    Locale.ROOT,
+                                    "This file exceeds the limit of %,d characters for a data file.",
+                                    MAX_LENGTH),
+                            "Move its SQL to a smaller file."));
+            return List.of();
+        }
         Predicate<SqlText> isStatement =
                 text -> StatementText.isOne(ledger.project().filter(file.file(), text), dialects, file.path());
 

@@ -1,0 +1,33 @@
+package dev.fencing.mapper;
+
+import dev.fencing.sql.Dialects;
+import dev.fencing.sql.SqlText;
+import dev.fencing.sql.StatementDigest;
+import dev.fencing.xml.XmlNode.Element;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/** Collects the dynamic tags of a statement and of the fragments that it includes, for its fingerprint. */
+final class DynamicTags {
+
+    private static final Pattern SPACE = Pattern.compile("\\s+");
+
+    private final List<String> tokens = new ArrayList<>();
+
+    /** Adds a tag with its attributes and its own text. */
+    void add(Element tag) {
+        tokens.add(tag.name());
+        new TreeMap<>(tag.attributes())
+                .forEach((name, value) ->
+                        tokens.add(name + "=" + SPACE.matcher(value.strip()).replaceAll(" ")));
+        SqlText text = tag.text();
+        tokens.add(StatementDigest.of(text, 0, text.length(), Dialects.named("auto"))
+                .hash());
+    }
+
+    StatementDigest digest() {
+        return StatementDigest.of(tokens.stream());
+    }
+}

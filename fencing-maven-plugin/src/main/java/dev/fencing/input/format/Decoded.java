@@ -1,0 +1,82 @@
+package dev.fencing.input.format;
+
+import dev.fencing.sql.Chars;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.CharBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.Charset;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.CoderResult;
+import java.nio.charset.CodingErrorAction;
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
+import java.util.OptionalInt;
+
+/**
+ * The characters of a file. Those of a large file are kept outside the heap, in a memory-mapped temporary file.
+ *
+ * @param malformed the position of the first undecodable byte; such bytes become U+FFFD
+ */
+record Decoded(Chars text, OptionalInt malformed) {
+
+    private static final int LARGEST_ON_HEAP = 256 * 1024;
+    private static final int BLOCK = 8 * 1024;
+
+    private interface Sink {
+        void write(CharBuffer block) throws IOException;
+    }
+
+    /** Decodes a file from the channel's position on. */
+    static Decoded of(FileChannel file, Charset encoding) throws IOException {
+        if (file.size() <= LARGEST_ON_HEAP) {
+            StringBuilder text = new StringBuilder((int) file.size());
+            OptionalInt malformed = decode(file, encoding, block -> text.append(block.array(), 0, block.limit()));
+            return new Decoded(Chars.of(text), malformed);
+        }
+        // The mapping outlives the channel; the space is freed when the text is garbage collected.
+        try (FileChannel spill = FileChannel.open(
+                Files.createTempFile("fencing", ".chars"),
+                StandardOpenOption.READ,
+                StandardOpenOption.WRITE,
+                StandardOpenOption.DELETE_ON_CLOSE)) {
+            ByteBuffer bytes = ByteBuffer.allocate(2 * BLOCK).order(ByteOrder.nativeOrder());
+            OptionalInt malformed = decode(file, encoding, block -> {
+                bytes.clear().limit(2 * block.length()).asCharBuffer().put(block);
+                while (bytes.hasRemaining()) {
+                    spill.write(bytes);
+                }
+            });
+            return new Decoded(
+                    Chars.of(spill.map(FileChannel.MapMode.READ_ONLY, 0, spill.size())
+                            .order(ByteOrder.nativeOrder())
+                            .asCharBuffer()),
+                    malformed);
+        } catch (IOException e) {
+            throw new IOException("decoding it into the folder java.io.tmpdir failed (" + e.getMessage() + ")", e);
+        }
+    }
+
+    private static OptionalInt decode(FileChannel file, Charset encoding, Sink sink) throws IOException {
+        CharsetDecoder decoder = encoding.newDecoder();
+        ByteBuffer bytes = ByteBuffer.allocate(BLOCK);
+        CharBuffer block = CharBuffer.allocate(BLOCK);
+        OptionalInt malformed = OptionalInt.empty();
+        int length = 0;
+        boolean finished = false;
+        while (!finished) {
+            boolean last = file.read(bytes) < 0;
+            CoderResult result = decoder.decode(bytes.flip(), block.clear(), last);
+            bytes.compact();
+            length += block.position();
+            if (result.isError()) {
+                malformed = OptionalInt.of(length);
+                decoder.onMalformedInput(CodingErrorAction.REPLACE).onUnmappableCharacter(CodingErrorAction.REPLACE);
+            }
+            sink.write(block.flip());
+            finished = last && result.isUnderflow();
+        }
+        return malformed;
+    }
+}
