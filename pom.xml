@@ -85,6 +85,9 @@
         <jdbi.version>3.49.6</jdbi.version>
         <jooq.version>3.19.39</jooq.version>
         <vertx.version>5.0.7</vertx.version>
+        <spring-batch.version>5.2.4</spring-batch.version>
+        <jakarta-data.version>1.0.1</jakarta-data.version>
+        <mybatis-dynamic-sql.version>1.5.2</mybatis-dynamic-sql.version>
         <spring-retry.version>2.0.13</spring-retry.version>
         <hikaricp.version>7.1.0</hikaricp.version>
         <db-scheduler.version>16.12.0</db-scheduler.version>
@@ -309,6 +312,21 @@
                 <version>${spring.version}</version>
                 <type>pom</type>
                 <scope>import</scope>
+            </dependency>
+            <dependency>
+                <groupId>org.springframework.batch</groupId>
+                <artifactId>spring-batch-infrastructure</artifactId>
+                <version>${spring-batch.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>jakarta.data</groupId>
+                <artifactId>jakarta.data-api</artifactId>
+                <version>${jakarta-data.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.mybatis.dynamic-sql</groupId>
+                <artifactId>mybatis-dynamic-sql</artifactId>
+                <version>${mybatis-dynamic-sql.version}</version>
             </dependency>
             <dependency>
                 <groupId>org.springframework.retry</groupId>

@@ -13,4 +13,12 @@ import java.lang.annotation.Target;
 @Documented
 @Retention(RetentionPolicy.CLASS)
 @Target(ElementType.METHOD)
-public @interface ClaimStatement {}
+public @interface ClaimStatement {
+
+    /**
+     * Names the arbiter if it is not a claim table, for example {@code "etcd lease revision"}. The result is then
+     * trusted as an epoch without a claiming statement, and the method is listed in the report. The arbiter must issue
+     * each epoch together with the lease, in increasing order.
+     */
+    String externalArbiter() default "";
+}

@@ -2,7 +2,6 @@ package dev.fencing.code;
 
 import dev.fencing.code.library.MyBatis;
 import dev.fencing.code.library.Operation.Language;
-import dev.fencing.code.library.Operation.Outcome;
 import dev.fencing.code.library.SqlAnnotations;
 import dev.fencing.code.library.SqlAnnotations.Holding;
 import dev.fencing.code.library.SqlAnnotations.Runner;
@@ -10,10 +9,8 @@ import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Facts;
 import dev.fencing.code.tree.Method;
-import dev.fencing.code.value.FencedCall;
 import dev.fencing.code.value.ProseNames;
 import dev.fencing.code.value.SqlUse;
-import dev.fencing.code.value.Taker;
 import dev.fencing.code.value.Value;
 import dev.fencing.rule.JavaPlace.Permission;
 import dev.fencing.text.TextExpression;
@@ -67,9 +64,8 @@ final class AnnotationTexts {
                             reader.body().place().in(),
                             reader.body().place().epochs(),
                             declared));
-                    if (holding.isPresent() && method.isPresent()) {
-                        Taker caller = method.get().isVoid() ? Taker.NOBODY : Taker.CODE;
-                        caller.take(use.execute(annotation.span(), Outcome.COUNT));
+                    if (holding.isPresent() && method.filter(Method::isVoid).isPresent()) {
+                        use.discardCount(annotation.span());
                     }
                 }
             }
@@ -87,9 +83,7 @@ final class AnnotationTexts {
     private void provided(String provider, Annotation annotation, Method method) {
         boolean writes = reader.body().place().permission() instanceof Permission.FencedWrite;
         if (writes && method.isVoid() && !MyBatis.givesNoCount(provider)) {
-            FencedCall given = new FencedCall(method.name(), annotation.span());
-            given.answer().drop();
-            reader.body().calls().add(given);
+            reader.body().problems().add(Problem.resultIgnored(annotation.span(), method.name()));
         }
     }
 
@@ -100,6 +94,7 @@ final class AnnotationTexts {
             if (holding.filter(each -> each.runner() != Runner.METHOD).isPresent()) {
                 for (Expression value : annotation.values().values()) {
                     List<SqlUse> uses = uses(value, holding);
+                    uses.forEach(SqlUse::delegateBindings);
                     if (holding.get().runner() == Runner.PROVIDER) {
                         uses.forEach(SqlUse::ofProvider);
                     }

@@ -5,9 +5,9 @@ import dev.fencing.code.library.QueryDsl;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.Callee;
+import dev.fencing.code.value.Sequences;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.StatementTexts;
-import dev.fencing.code.value.Taker;
 import dev.fencing.code.value.Value;
 import dev.fencing.rule.Bindings.Source;
 import java.util.List;
@@ -22,11 +22,9 @@ final class Arguments {
      *
      * @param run whether its text is run
      * @param named whether it is called as a statement, so that a verb put before it begins one
-     * @param results who takes what a lambda gives, as far as that can be told
      * @param told whether people read it, by what it is called
-     * @param repeated whether a lambda runs once for each element
      */
-    record Taking(boolean run, boolean named, Taker results, boolean told, boolean repeated) {}
+    record Taking(boolean run, boolean named, boolean told) {}
 
     private final Body body;
     private final ExpressionReader reader;
@@ -49,17 +47,17 @@ final class Arguments {
             Supplier<Purpose> made) {
         if (argument instanceof Expression.Lambda lambda) {
             LentCode lent = reader.code().lent();
-            Value given = taking.repeated()
-                    ? lent.repeated(lambda, first, taking.results(), made.get())
-                    : lent.lambda(lambda, first, taking.results(), made.get());
-            boolean kept = given instanceof Value.Row
+            Value given = first.orElse(null) instanceof Value.Prepared statement
+                    ? lent.bind(lambda, statement, made.get())
+                    : lent.lambda(lambda, first, made.get());
+            boolean kept = Sequences.isList(given)
                     || given instanceof Value.Named
                     || given instanceof Value.Made
                     || given.isClaim();
             return kept ? given : Value.unknown();
         }
         if (argument instanceof Expression.Reference reference) {
-            return references.read(reference, taking.results(), receiver);
+            return references.read(reference, receiver);
         }
         Value value = reader.read(argument);
         open(value, argument);
@@ -89,7 +87,7 @@ final class Arguments {
             body.variables()
                     .find(name.name())
                     .filter(variable -> variable.type().equals(QueryDsl.BUILDER))
-                    .ifPresent(variable -> body.variables().set(variable, Value.Fragment.unknown(argument.span())));
+                    .ifPresent(variable -> variable.set(Value.Fragment.unknown(argument.span())));
         }
     }
 
@@ -97,7 +95,8 @@ final class Arguments {
     void passed(Callee callee, String name, List<Expression> arguments, List<Value> values) {
         for (int epoch : callee.epochs()) {
             if (epoch < values.size()) {
-                Span at = arguments.get(epoch).span();
+                Span at = reader.bound(values.get(epoch), arguments.get(epoch).span())
+                        .at();
                 body.passed().add(new Body.Passed(name, at, values.get(epoch).origin(reader.written(at))));
             }
         }

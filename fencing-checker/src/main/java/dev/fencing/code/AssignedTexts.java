@@ -8,6 +8,7 @@ import dev.fencing.text.TextExpression;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -17,8 +18,7 @@ import java.util.Optional;
  */
 final class AssignedTexts {
 
-    /** @param depth in how many branches it stands */
-    private record Given(Expression.Assignment at, Value value, int depth) {
+    private record Given(Expression.Assignment at, Value value) {
 
         private boolean grows() {
             return at.operator().equals("+=");
@@ -45,44 +45,50 @@ final class AssignedTexts {
 
     void assign(Expression.Assignment assignment, KnownField field, Value value) {
         Held held = fields.computeIfAbsent(field.qualifiedName(), name -> begin(field, assignment));
-        int depth = body.variables().depth();
+
         Value now = value;
         if (assignment.operator().equals("+=")) {
             TextExpression before =
                     reader.text(held.now().value(), assignment.target().span());
             now = new Value.Text(
                     before.then(reader.text(value, assignment.value().span())));
-            forgetBeginnings(held, depth);
+            forgetBeginnings(held);
         }
-        body.variables().set(held.now(), now);
-        held.given().push(new Given(assignment, now, depth));
+        held.now().set(now);
+        held.given().push(new Given(assignment, now));
     }
 
     private Held begin(KnownField field, Expression.Assignment assignment) {
-        Value first = reader.fields().initial(field).<Value>map(Value.Text::new).orElseGet(Value::unknown);
-        Variable now = new Variable(field.field().name(), "", assignment.span(), first);
+        Value first = reader.fields()
+                .initial(field)
+                .<Value>map(Value.Text::new)
+                .orElse(assignment.operator().equals("=") ? Value.nothing() : Value.unknown());
+        Variable now = body.memory().preexisting(field.field().name(), first, assignment.span());
         return new Held(field, now, new ArrayDeque<>());
     }
 
     /** What a builder holds that is a field: what it was made with, to which other code may have put something. */
     Value built(KnownField field, Expression use) {
-        return builders.computeIfAbsent(field.qualifiedName(), name -> {
-                    TextExpression any = TextExpression.hole(use.span().start());
-                    TextExpression first = reader.fields().initial(field).orElse(any);
-                    Variable builder = new Variable(field.field().name(), "", use.span(), Value.unknown());
-                    builder.set(new Value.Text(new TextExpression.Choice(first, any), Optional.of(builder)));
-                    return builder;
-                })
-                .value();
+        Variable cell = builders.computeIfAbsent(field.qualifiedName(), name -> {
+            TextExpression any = TextExpression.hole(use.span().start());
+            TextExpression first = reader.fields().initial(field).orElse(any);
+            return body.memory()
+                    .preexisting(
+                            field.field().name(), new Value.Text(new TextExpression.Choice(first, any)), use.span());
+        });
+        return cell.value().in(List.of(cell));
     }
 
     /** Back to where the text was begun anew. */
-    private void forgetBeginnings(Held held, int depth) {
+    private void forgetBeginnings(Held held) {
         boolean begun = false;
         while (!begun && !held.given().isEmpty()) {
             Given before = held.given().pop();
             add(held, before, Value.nothing());
-            begun = !before.grows() && before.depth() <= depth;
+            begun = !before.grows()
+                    && before.value() instanceof Value.Text start
+                    && held.now().value() instanceof Value.Text now
+                    && TextExpression.growth(start.text(), now.text()).isPresent();
         }
     }
 

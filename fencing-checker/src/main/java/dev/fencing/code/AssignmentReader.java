@@ -2,15 +2,21 @@ package dev.fencing.code;
 
 import dev.fencing.code.Module.KnownField;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.value.Taker;
+import dev.fencing.code.value.Indexes;
+import dev.fencing.code.value.Lattice;
+import dev.fencing.code.value.Sequences;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Variable;
+import dev.fencing.rule.Bindings.Source;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
 /** Reads what variables, fields and elements of arrays are given. */
 final class AssignmentReader {
+
+    private static final int MAX_TRACKED_ELEMENTS = 256;
 
     private final Body body;
     private final ExpressionReader reader;
@@ -20,15 +26,17 @@ final class AssignmentReader {
         this.reader = reader;
     }
 
-    Value read(Expression.Assignment assignment, Taker taker) {
+    Value read(Expression.Assignment assignment) {
         Optional<Variable> assigned = assignment.target() instanceof Expression.Name target
                 ? body.variables().find(target.name())
                 : Optional.empty();
-        Value value = reader.read(
-                assignment.value(), assigned.<Taker>map(Variable::carried).orElse(Taker.CODE));
+        Value before = assigned.map(Variable::value).orElseGet(Value::unknown);
+        Value value = reader.read(assignment.value());
         if (assigned.isEmpty()) {
             if (assignment.target() instanceof Expression.Element element) {
-                changeRow(element, value);
+                store(
+                        element,
+                        assignment.operator().equals("=") ? value : Value.other(reader.written(assignment.span())));
             }
             Optional<KnownField> field = fieldOf(assignment.target());
             boolean plain = assignment.operator().equals("=");
@@ -47,21 +55,21 @@ final class AssignmentReader {
             return value;
         }
         Variable variable = assigned.get();
-        variable.carried().giveTo(taker);
+        reader.code().lent().remember(variable, assignment.value());
         body.assigned().add(new Body.Assigned(assignment, Optional.empty(), value));
         if (assignment.operator().equals("=")) {
-            body.variables().set(variable, reader.kept(value, variable));
-            body.answered().keep(assignment.value(), variable);
+            variable.set(reader.kept(value, variable));
+
             return variable.value();
         }
-        boolean isText = variable.value() instanceof Value.Text || value instanceof Value.Text;
+        boolean isText = Value.Kept.textOf(before).isPresent()
+                || Value.Kept.textOf(value).isPresent();
         Value result = assignment.operator().equals("+=") && isText
-                ? new Value.Text(
-                        reader.text(variable.value(), assignment.target().span())
-                                .then(reader.text(value, assignment.value().span())))
+                ? new Value.Text(reader.text(before, assignment.target().span())
+                        .then(reader.text(value, assignment.value().span())))
                 : Value.other(reader.written(assignment.span()));
-        body.variables().set(variable, result);
-        body.answered().keep(assignment.value(), variable);
+        variable.set(result);
+
         return result;
     }
 
@@ -80,7 +88,7 @@ final class AssignmentReader {
         Value before = Value.number(number.get());
         Value next = Value.number(number.get() + 1);
         variable.get().read();
-        body.variables().set(variable.get(), next);
+        variable.get().set(next);
         return Optional.of(after ? before : next);
     }
 
@@ -92,20 +100,34 @@ final class AssignmentReader {
         return target instanceof Expression.Name name ? reader.types().field(name.name()) : Optional.empty();
     }
 
-    /** Of an array whose elements are set one by one, nobody can say which holds what. */
-    private void changeRow(Expression.Element element, Value value) {
-        reader.read(element.index());
-        Value added = new Value.Plain(value.origin(reader.written(element.span())));
-        if (element.array() instanceof Expression.Name name) {
-            body.variables().find(name.name()).ifPresent(variable -> {
-                List<Value> all = new ArrayList<>(List.of(added));
-                if (variable.value() instanceof Value.Row row) {
-                    all.addAll(row.elements());
-                } else {
-                    all.add(variable.value());
+    /** Stores a value in a local variable or an array element. */
+    void store(Expression target, Value value) {
+        if (target instanceof Expression.Name name) {
+            body.variables().find(name.name()).ifPresent(variable -> variable.set(value));
+        } else if (target instanceof Expression.Element element) {
+            Value array = reader.read(element.array());
+            Optional<Integer> index = reader.read(element.index()).number().filter(at -> at < MAX_TRACKED_ELEMENTS);
+            Value stored =
+                    ListedValues.isRow(value) ? value : new Value.Plain(value.origin(reader.written(element.span())));
+            if (array instanceof Value.Row && ListedValues.isRow(value)) {
+                array.update(Sequences.concat(array, new Value.Row(List.of(value))));
+            } else if (array instanceof Value.Row row && index.isPresent()) {
+                List<Value> elements = new ArrayList<>(row.elements());
+                elements.addAll(Collections.nCopies(
+                        Math.max(0, index.get() + 1 - elements.size()), Value.other("an unassigned element")));
+                elements.set(index.get(), stored);
+                array.update(new Value.Row(elements));
+            } else {
+                Value.Sequence before = Sequences.of(array);
+                List<Source> untouched = before.front().stream()
+                        .limit(Indexes.lowest(element.index()))
+                        .toList();
+                Value changed = array.update(new Value.Sequence(
+                        untouched, List.of(), Lattice.blur(before.any(), stored.origin("")), List.of()));
+                if (array.cells().isEmpty()) {
+                    store(element.array(), changed);
                 }
-                body.variables().set(variable, Value.Row.mixed(all));
-            });
+            }
         }
     }
 }

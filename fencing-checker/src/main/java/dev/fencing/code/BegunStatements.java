@@ -114,6 +114,6 @@ final class BegunStatements {
 
     private BuiltStatement begun(
             Expression.Call call, Operation.Builds builds, Fragment table, Library library, Language language) {
-        return new BuiltStatement(call.span(), body.variables().way(), builds.verb(), table, library, language);
+        return new BuiltStatement(call.span(), body.memory(), builds.verb(), table, library, language);
     }
 }

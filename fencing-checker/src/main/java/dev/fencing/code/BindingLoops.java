@@ -5,6 +5,7 @@ import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Variable;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -39,7 +40,7 @@ final class BindingLoops {
                 .filter(elements ->
                         elements.size() <= MOST_ROUNDS && elements.stream().noneMatch(ListedValues::isRow))
                 .orElse(List.of());
-        if (values.isEmpty() || !binds(loop)) {
+        if (values.isEmpty() || !binds(loop) || !runsToEnd(loop)) {
             return List.of();
         }
         all.ifPresent(reader::read);
@@ -79,5 +80,13 @@ final class BindingLoops {
         return variable instanceof Expression.Name name
                 ? body.variables().find(name.name()).map(Variable::value)
                 : Optional.empty();
+    }
+
+    private static boolean runsToEnd(Statement.Loop loop) {
+        List<Statement> statements = new ArrayList<>();
+        Trees.forEachStatement(loop.body(), statements::add);
+        return loop.conditionFirst()
+                && statements.stream()
+                        .noneMatch(each -> each instanceof Statement.Leave || each instanceof Statement.Return);
     }
 }

@@ -1,21 +1,24 @@
 package dev.fencing.code;
 
 import dev.fencing.code.Module.KnownField;
+import dev.fencing.code.library.Operation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
-import dev.fencing.code.value.Answered;
+import dev.fencing.code.tree.Statement;
 import dev.fencing.code.value.Callee;
-import dev.fencing.code.value.FencedCall;
+import dev.fencing.code.value.Memory;
 import dev.fencing.code.value.SqlUse;
-import dev.fencing.code.value.Taker;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Variables;
 import dev.fencing.rule.Bindings.Source;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -44,39 +47,56 @@ final class Body {
         }
     }
 
-    private static final int DEEP = 3;
-    private static final int MANY = 500;
-    private static final int MANY_FOLLOWED = 50;
+    /** A call that executes SQL, and what it returns. */
+    record Execution(SqlUse use, Operation.Outcome outcome) {}
 
     private final Module module;
     private final Place place;
-    private final Variables variables = new Variables();
-    private final Answered answered = new Answered(variables);
+    private final Variables variables;
+
     private final List<SqlUse> uses = new ArrayList<>();
     private final IdentityHashMap<SqlUse, Helpers.Rights> implementing = new IdentityHashMap<>();
-    private final List<FencedCall> calls = new ArrayList<>();
+    private final IdentityHashMap<Expression, CallSite> calls = new IdentityHashMap<>();
+    private final IdentityHashMap<Expression, List<Execution>> executed = new IdentityHashMap<>();
+    private final IdentityHashMap<Expression, Body> inlined = new IdentityHashMap<>();
+    private final Map<Span, Callee> unfollowed = new LinkedHashMap<>();
+    private final Set<Span> claimLoops = new HashSet<>();
+    private final List<Statement> code = new ArrayList<>();
     private final List<Passed> passed = new ArrayList<>();
     private final List<Handed> handed = new ArrayList<>();
     private final List<Problem> problems = new ArrayList<>();
     private final List<Assigned> assigned = new ArrayList<>();
     private final Set<Span> effects = new LinkedHashSet<>();
-    private final Set<Span> writes = new LinkedHashSet<>();
+
     private final Set<Span> executions = new LinkedHashSet<>();
     private final int depth;
-    private final int[] inlined;
+    private final Budget budget;
+    private final Receiver receiver;
     private final Optional<Span> instead;
-    private int signals;
 
     Body(Module module, Place place) {
-        this(module, place, 0, new int[2], Optional.empty());
+        this(module, place, new Receiver(Optional.empty()));
     }
 
-    private Body(Module module, Place place, int depth, int[] inlined, Optional<Span> instead) {
+    Body(Module module, Place place, Receiver receiver) {
+        this(module, place, receiver, 0, new Budget(), new Memory(), Optional.empty());
+    }
+
+    private Body(
+            Module module,
+            Place place,
+            Receiver receiver,
+            int depth,
+            Budget budget,
+            Memory memory,
+            Optional<Span> instead) {
         this.instead = instead;
         this.module = module;
         this.place = place;
         this.depth = depth;
-        this.inlined = inlined;
+        this.budget = budget;
+        this.receiver = receiver;
+        this.variables = new Variables(memory);
         variables.open();
     }
 
@@ -85,8 +105,8 @@ final class Body {
      *
      * @param call where it is called, if it stands in another file: what it does is seen there
      */
-    Body inside(Place helper, Optional<Span> call) {
-        return new Body(module, helper, depth + 1, inlined, instead.or(() -> call));
+    Body inside(Place helper, Optional<Span> call, Receiver target) {
+        return new Body(module, helper, target, depth + 1, budget, memory(), instead.or(() -> call));
     }
 
     /** Where something is seen by those who look at the file whose code is being read. */
@@ -119,10 +139,6 @@ final class Body {
         return variables;
     }
 
-    Answered answered() {
-        return answered;
-    }
-
     List<SqlUse> uses() {
         return uses;
     }
@@ -141,14 +157,53 @@ final class Body {
         return implementing.getOrDefault(use, own).and(own);
     }
 
-    List<FencedCall> calls() {
+    IdentityHashMap<Expression, CallSite> calls() {
         return calls;
     }
 
-    /** A call says whether a write was fenced out, and gives that to {@code taker}. */
-    void answer(Expression call, FencedCall made, Taker taker) {
-        calls.add(made);
-        answered.give(call, made.answer(), taker);
+    /** Returns the bodies of the callees that were evaluated with this method's arguments. */
+    IdentityHashMap<Expression, Body> inlined() {
+        return inlined;
+    }
+
+    /** Returns the calls that were not evaluated because of a limit. */
+    Map<Span, Callee> unfollowed() {
+        return unfollowed;
+    }
+
+    /** Returns the loops and lambdas in which each iteration has its own claim. */
+    Set<Span> claimLoops() {
+        return claimLoops;
+    }
+
+    /** Returns the method body or initializer that was evaluated, if any. */
+    List<Statement> code() {
+        return code;
+    }
+
+    Memory memory() {
+        return variables.memory();
+    }
+
+    Receiver receiver() {
+        return receiver;
+    }
+
+    Budget budget() {
+        return budget;
+    }
+
+    /** Records that a call executes SQL. */
+    void execute(Expression call, SqlUse use, Operation.Outcome outcome) {
+        use.positions().complete();
+        executed.computeIfAbsent(call, key -> new ArrayList<>()).add(new Execution(use, outcome));
+        if (outcome == Operation.Outcome.NOTHING) {
+            use.discardCount(seen(call.span()));
+        }
+    }
+
+    List<Execution> executedBy(Expression call) {
+        return executed.getOrDefault(call, List.of());
     }
 
     List<Passed> passed() {
@@ -173,32 +228,19 @@ final class Body {
         return effects;
     }
 
-    /** The calls that write fenced tables, by what the method says of itself. */
-    Set<Span> writes() {
-        return writes;
-    }
-
-    /** A call that may throw the fenced-out exception. */
-    void signal() {
-        signals++;
-    }
-
     /** The calls that run an execution from its beginning to its end. */
     Set<Span> executions() {
         return executions;
     }
 
-    int signals() {
-        return signals;
-    }
-
-    /** Whether one more helper may be read in place of its call, for the text that it gives. */
+    /** Whether the budget allows evaluating one more callee. */
     boolean mayInline() {
-        return depth < DEEP && inlined[0]++ < MANY;
+        return budget.allowsCall(depth);
     }
 
-    /** Whether one more may be read for what it does with the values that it is given. */
-    boolean mayFollow() {
-        return depth < DEEP && inlined[1]++ < MANY_FOLLOWED;
+    /** Adds SQL that a callee executes, with the permissions that it has there. */
+    void adopt(SqlUse use, Body callee) {
+        uses.add(use);
+        implementing.put(use, callee.rights(use));
     }
 }

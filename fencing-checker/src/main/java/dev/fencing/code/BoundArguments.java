@@ -5,11 +5,16 @@ import dev.fencing.code.library.Libraries;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.library.Operation.Values;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.value.Indexes;
 import dev.fencing.code.value.NamedValues;
+import dev.fencing.code.value.PositionalBindings;
 import dev.fencing.code.value.SqlUse;
-import dev.fencing.code.value.Taker;
 import dev.fencing.code.value.Value;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -32,7 +37,7 @@ final class BoundArguments {
      *
      * @param rows whether the call gives rows, which one argument may make objects of
      */
-    void all(Expression.Call call, SqlUse use, Values values, boolean rows, Taker taker) {
+    void all(Expression.Call call, SqlUse use, Values values, boolean rows) {
         List<Expression> arguments = call.arguments();
         if (values instanceof Values.InOrder inOrder) {
             for (int i = inOrder.from(); i < arguments.size(); i++) {
@@ -43,16 +48,14 @@ final class BoundArguments {
                 List<String> row = Stream.concat(
                                 Stream.of(""), reader.elementTypes().of(arguments.get(inOrder.from())).stream())
                         .toList();
-                if (!binder(argument, use, row, taker)
-                        && !(rows && i == inOrder.from() && isMapper(argument))
-                        && !each) {
+                if (!binder(argument, use, row) && !(rows && i == inOrder.from() && isMapper(argument)) && !each) {
                     bindNext(use, argument, batch);
                 }
             }
         } else if (values instanceof Values.ByName byName) {
             for (int i = byName.map(); i < arguments.size(); i++) {
                 Expression argument = inside(arguments.get(i));
-                if (!binder(argument, use, List.of(), taker)) {
+                if (!binder(argument, use, List.of())) {
                     Value value = reader.read(argument);
                     if (i == byName.map()) {
                         use.bindAll(given.named(argument, value));
@@ -63,7 +66,7 @@ final class BoundArguments {
             arguments.stream()
                     .skip(1)
                     .map(this::inside)
-                    .filter(argument -> !binder(argument, use, List.of(), taker))
+                    .filter(argument -> !binder(argument, use, List.of()))
                     .forEach(reader::read);
         }
     }
@@ -74,8 +77,10 @@ final class BoundArguments {
             for (Value each : all.elements()) {
                 if (each instanceof Value.Row row) {
                     for (int i = 0; i < row.elements().size(); i++) {
-                        use.bind(i + 1, reader.bound(row.elements().get(i), at));
+                        use.positions().set(i + 1, reader.bound(row.elements().get(i), at));
                     }
+                } else {
+                    use.positions().setFrom(1, each, body.seen(at));
                 }
             }
         }
@@ -85,20 +90,21 @@ final class BoundArguments {
         Value value = reader.read(argument);
         if (batch) {
             reader.consume(value, argument.span(), true);
-            if (value instanceof Value.Plain && isMany(argument)) {
-                use.bindRest(reader.bound(value, argument.span()));
+            if (value instanceof Value.Sequence || (value instanceof Value.Plain && isMany(argument))) {
+                use.positions()
+                        .addAll(value, reader.bound(value, argument.span()).at());
             }
             bindRows(use, value, argument.span());
             return;
         }
         if (value instanceof Value.Row row) {
-            row.elements().forEach(each -> use.bindNext(reader.bound(each, argument.span())));
+            row.elements().forEach(each -> use.positions().add(reader.bound(each, argument.span())));
         } else if (value instanceof Value.Named named) {
             use.bindAll(named.values());
-        } else if (isMany(argument)) {
-            use.bindRest(reader.bound(value, argument.span()));
+        } else if (value instanceof Value.Sequence || isMany(argument)) {
+            use.positions().addAll(value, reader.bound(value, argument.span()).at());
         } else {
-            use.bindNext(reader.bound(value, argument.span()));
+            use.positions().add(reader.bound(value, argument.span()));
         }
     }
 
@@ -123,7 +129,9 @@ final class BoundArguments {
                 && !(made.arguments().get(0) instanceof Expression.New)
                 && Libraries.ALL.operations(body.qualified(made.type()), "<init>").stream()
                         .anyMatch(Operation.Hands.class::isInstance);
-        return hands ? ((Expression.New) argument).arguments().get(0) : argument;
+        return hands
+                ? ((Expression.New) argument).arguments().get(0)
+                : reader.code().lent().resolve(argument);
     }
 
     /**
@@ -131,17 +139,18 @@ final class BoundArguments {
      *
      * @param given the types of what it is given, as far as they are known
      */
-    private boolean binder(Expression argument, SqlUse use, List<String> given, Taker taker) {
+    private boolean binder(Expression argument, SqlUse use, List<String> given) {
         if (argument instanceof Expression.Lambda lambda) {
             Purpose made = new Purpose(given, Optional.empty());
-            reader.code().lent().lambda(lambda, Optional.of(new Value.Prepared(use)), taker, made);
+            reader.code().lent().bind(lambda, new Value.Prepared(use), made);
             return true;
         }
         if (argument instanceof Expression.New made && made.body().isPresent()) {
             reader.code().lent().inner(made.body().get(), Optional.of(new Value.Prepared(use)));
+            use.positions().complete();
             return true;
         }
-        return argument instanceof Expression.Reference;
+        return bindsInMethod(argument, use) || argument instanceof Expression.Reference;
     }
 
     private boolean isMapper(Expression argument) {
@@ -166,12 +175,8 @@ final class BoundArguments {
             SqlUse.Bound bound = reader.bound(call.name().endsWith("Null") ? Value.nothing() : value, whole(call));
             if (place instanceof Value.Text) {
                 GivenValues.name(place).ifPresent(name -> use.bind(name, bound));
-            } else if (place.number().isPresent()) {
-                int number = place.number().get() + (values instanceof Values.One ? 0 : 1);
-                boolean counted = !(arguments.get(0) instanceof Expression.Value);
-                use.bind(number, bound, counted && body.variables().depth() > 0);
             } else {
-                use.bindSomewhere(bound);
+                bindAt(arguments.get(0), place, values instanceof Values.One ? 0 : 1, use.positions(), bound);
             }
             return true;
         }
@@ -206,5 +211,61 @@ final class BoundArguments {
                 .of(argument)
                 .filter(type -> type.equals("java.util.Map") || GivenValues.isMap(type))
                 .isPresent();
+    }
+
+    private void bindAt(Expression index, Value value, int offset, PositionalBindings positions, SqlUse.Bound bound) {
+        Optional<Integer> position = value.number().map(number -> number + offset);
+        boolean counter = (index instanceof Expression.Operation operation
+                        && operation.operator().contains("++"))
+                || (index instanceof Expression.Name name && isIncremented(name.name()));
+        if (counter) {
+            positions.setNext(position, bound, body.memory());
+        } else if (position.isEmpty()) {
+            int lowest = offset + Indexes.lowest(index);
+            if (Indexes.followsList(index)) {
+                positions.setAfterList(lowest, bound);
+            } else {
+                positions.setAnywhere(lowest, bound);
+            }
+        } else if (index instanceof Expression.Concatenation) {
+            positions.setComputed(position.get(), bound);
+        } else {
+            positions.set(position.get(), bound);
+        }
+    }
+
+    private boolean isIncremented(String variable) {
+        List<Expression> all = new ArrayList<>();
+        body.place().method().ifPresent(method -> Trees.forEachExpression(method, all::add));
+        return all.stream()
+                .anyMatch(each -> each instanceof Expression.Operation operation
+                        && operation.operator().contains("++")
+                        && operation.operands().get(0) instanceof Expression.Name name
+                        && name.name().equals(variable));
+    }
+
+    /** Evaluates the method of a setter object, or a referenced method, that takes the statement. */
+    private boolean bindsInMethod(Expression argument, SqlUse use) {
+        Expression object = argument instanceof Expression.Reference reference ? reference.target() : argument;
+        Optional<Module.Known> type =
+                reader.types().named(object).or(() -> reader.types().of(object)).flatMap(body.module()::type);
+        List<Method> setters = type.stream()
+                .flatMap(known -> known.type().methods().stream())
+                .filter(method -> method.name()
+                        .equals(argument instanceof Expression.Reference reference ? reference.name() : "setValues"))
+                .filter(method -> !method.parameters().isEmpty()
+                        && method.parameters().get(0).type().endsWith("Statement"))
+                .toList();
+        if (setters.size() != 1 || !body.mayInline()) {
+            return false;
+        }
+        reader.read(object);
+        List<Value> arguments =
+                new ArrayList<>(Collections.nCopies(setters.get(0).parameters().size(), Value.unknown()));
+        arguments.set(0, new Value.Prepared(use));
+        new Invocations(body, reader)
+                .evaluate(type.orElseThrow(), setters.get(0), arguments, Optional.of(argument.span()));
+        use.positions().complete();
+        return true;
     }
 }

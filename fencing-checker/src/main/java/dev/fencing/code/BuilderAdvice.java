@@ -126,4 +126,14 @@ final class BuilderAdvice {
                         .findFirst())
                 .orElse("epoch");
     }
+
+    String forDynamicSql(String statement) {
+        String column = Entities.camelCase(table.epochColumn());
+        return added(
+                statement,
+                table.epochColumn(),
+                ".set(" + column + (statement.startsWith("INSERT") ? ").toValue(" : ").equalTo(") + token + ")",
+                (isRestricted(statement) ? ".and(" : ".where(") + column
+                        + (isStrict() ? ", isLessThan(" : ", isLessThanOrEqualTo(") + token + "))");
+    }
 }

@@ -7,10 +7,12 @@ import dev.fencing.code.value.Callee;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Which method a call reaches, what is known of that method, and of which type the call's result is. */
 final class Callees {
 
+    private static final Set<String> INTEGERS = Set.of("int", "long", "java.lang.Integer", "java.lang.Long");
     private static final int LONGEST_CHAIN = 20;
 
     private final Body body;
@@ -87,7 +89,18 @@ final class Callees {
             boolean token = call.arguments().stream().anyMatch(this::isToken);
             List<Callee> fitting =
                     all.stream().filter(each -> each.takesToken() == token).toList();
-            return Methods.first(fitting.isEmpty() ? all : fitting);
+            List<Callee> candidates = fitting.isEmpty() ? all : fitting;
+            List<String> arguments =
+                    call.arguments().stream().map(this::argumentType).toList();
+            int best = candidates.stream()
+                    .mapToInt(each -> fit(each, arguments))
+                    .max()
+                    .orElse(0);
+            return Methods.first(candidates.stream()
+                    .filter(each -> each.parameterTypes().isEmpty()
+                            || fit(each, arguments) == best
+                            || overrides(candidates.get(0), each))
+                    .toList());
         }
         return Methods.first(all);
     }
@@ -184,5 +197,35 @@ final class Callees {
             }
         }
         return Optional.empty();
+    }
+
+    private static boolean overrides(Callee nearest, Callee other) {
+        return other.isFencedWrite() && !nearest.owner().equals(other.owner());
+    }
+
+    private String argumentType(Expression argument) {
+        if (argument instanceof Expression.Value literal
+                && Character.isDigit(literal.asWritten().charAt(0))) {
+            return "int";
+        }
+        boolean nested =
+                argument instanceof Expression.Call call && !call.arguments().isEmpty();
+        return (nested ? argument.facts().type() : reader.types().of(argument)).orElse("");
+    }
+
+    /** Ranks an overload: an exact parameter type counts more than a supertype or a numeric conversion. */
+    private int fit(Callee overload, List<String> arguments) {
+        int score = 0;
+        for (int i = 0; i < Math.min(arguments.size(), overload.parameterTypes().size()); i++) {
+            String parameter = overload.parameterTypes().get(i);
+            String argument = arguments.get(i);
+            if (parameter.equals(argument)) {
+                score += 2;
+            } else if (body.module().withSupertypes(argument).contains(parameter)
+                    || (INTEGERS.contains(parameter) && INTEGERS.contains(argument))) {
+                score++;
+            }
+        }
+        return score;
     }
 }

@@ -4,7 +4,7 @@ import dev.fencing.code.LambdaParameters.Purpose;
 import dev.fencing.code.library.Effects;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
-import dev.fencing.code.value.Taker;
+import dev.fencing.code.value.Lattice;
 import dev.fencing.code.value.Value;
 import dev.fencing.rule.Bindings.Source;
 import dev.fencing.rule.Rule;
@@ -50,14 +50,14 @@ final class ClaimCalls {
     Value orElse(Value claim, Expression otherwise) {
         Value other;
         if (otherwise instanceof Expression.Lambda lambda) {
-            other = reader.code().lent().lambda(lambda, Optional.empty(), Taker.CODE, Purpose.UNKNOWN);
+            other = reader.code().lent().lambda(lambda, Optional.empty(), Purpose.UNKNOWN);
         } else if (otherwise instanceof Expression.Reference reference) {
             other = reader.read(new Expression.Call(
                     reference.span(), Optional.of(reference.target()), reference.name(), List.of(), reference.facts()));
         } else {
             other = reader.read(otherwise);
         }
-        return Value.either(claim, other, otherwise.span());
+        return Lattice.join(claim, other, otherwise.span());
     }
 
     /** What is asked of a token: its epoch is the claim's, its job is not. */

@@ -1,6 +1,5 @@
 package dev.fencing.code;
 
-import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Statement;
@@ -105,9 +104,6 @@ final class ClaimRounds {
     }
 
     private boolean holdsClaim(Optional<String> type) {
-        return type.filter(each -> ExpressionReader.isToken(each)
-                        || each.equals(FencingRuntime.CLAIM)
-                        || body.module().keptEpochs().areIn(each))
-                .isPresent();
+        return type.filter(body.module().keptEpochs()::holdsClaim).isPresent();
     }
 }

@@ -28,19 +28,16 @@ final class ClauseCalls {
     /** {@code new SQL()}, or {@code new SQL() {{ UPDATE("stock"); }}} with what its initializers add. */
     Value made(Expression.New made) {
         made.arguments().forEach(reader::read);
-        Value.Clauses begun = new Value.Clauses(new Clauses(made.span()), Optional.empty());
+        Value.Clauses begun = new Value.Clauses(new Clauses(made.span()), List.of());
         if (made.body().isEmpty()) {
             return begun;
         }
-        Variable itself = new Variable(THIS, body.qualified(made.type()), made.span(), begun);
-        itself.set(new Value.Clauses(begun.clauses(), Optional.of(itself)));
         body.variables().open();
-        body.variables().declare(itself);
+        Variable itself = reader.code().declare(THIS, body.qualified(made.type()), List.of(), made.span(), begun);
         reader.code().lent().inner(made.body().get(), Optional.empty());
-        body.variables().close();
-        return itself.value() instanceof Value.Clauses clauses
-                ? new Value.Clauses(clauses.clauses(), Optional.empty())
-                : itself.value();
+        Value built = itself.value().in(List.of());
+        body.variables().close(Variable::read);
+        return built;
     }
 
     /** A call without a receiver in such a class's own initializer. */
@@ -65,7 +62,10 @@ final class ClauseCalls {
         Optional<Variable> variable = call.receiver()
                 .filter(Expression.Name.class::isInstance)
                 .flatMap(name -> body.variables().find(((Expression.Name) name).name()));
-        return Optional.of(on(call, new Value.Clauses(new Clauses(call.span()), variable)));
+        Value begun = new Value.Clauses(new Clauses(call.span()), List.of());
+        variable.ifPresent(each -> each.set(reader.kept(begun, each)));
+        return Optional.of(
+                on(call, (Value.Clauses) variable.map(Variable::value).orElse(begun)));
     }
 
     Value on(Expression.Call call, Value.Clauses before) {
@@ -93,9 +93,7 @@ final class ClauseCalls {
     }
 
     private Value changed(Value.Clauses before, Clauses after) {
-        Value.Clauses changed = new Value.Clauses(after, before.builder());
-        before.builder().ifPresent(variable -> body.variables().set(variable, changed));
-        return changed;
+        return before.update(new Value.Clauses(after, List.of()));
     }
 
     private List<TextExpression> parts(List<Expression> arguments) {

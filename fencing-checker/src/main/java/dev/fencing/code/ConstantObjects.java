@@ -130,7 +130,7 @@ final class ConstantObjects {
                 .type(type)
                 .flatMap(known -> asked.apply(known.type()))
                 .flatMap(
-                        field -> argument(body.module().type(type).orElseThrow().type(), made, field))
+                        field -> argument(body.module().type(type).orElseThrow().type(), made.arguments(), field))
                 .flatMap(argument -> reader.fields().argument(constant, argument, use.start()));
     }
 
@@ -157,7 +157,7 @@ final class ConstantObjects {
     }
 
     /** The argument that a field keeps for ever. */
-    private static Optional<Expression> argument(TypeDeclaration type, Expression.New made, String field) {
+    static Optional<Expression> argument(TypeDeclaration type, List<Expression> arguments, String field) {
         List<Field> kept = type.fields().stream()
                 .filter(each -> each.initializer().isEmpty())
                 .toList();
@@ -167,18 +167,18 @@ final class ConstantObjects {
             boolean plain =
                     type.methods().stream().noneMatch(each -> each.name().equals(CONSTRUCTOR));
             int place = components.indexOf(field);
-            return plain && place >= 0 && components.size() == made.arguments().size()
-                    ? Optional.of(made.arguments().get(place))
+            return plain && place >= 0 && components.size() == arguments.size()
+                    ? Optional.of(arguments.get(place))
                     : Optional.empty();
         }
         List<Method> constructors = type.methods().stream()
-                .filter(each -> each.name().equals(CONSTRUCTOR)
-                        && each.parameters().size() == made.arguments().size())
+                .filter(each ->
+                        each.name().equals(CONSTRUCTOR) && each.parameters().size() == arguments.size())
                 .toList();
         if (!keeps || constructors.size() != 1) {
             return Optional.empty();
         }
-        return parameter(constructors.get(0), field).map(made.arguments()::get);
+        return parameter(constructors.get(0), field).map(arguments::get);
     }
 
     private static Optional<Integer> parameter(Method constructor, String field) {

@@ -3,8 +3,11 @@ package dev.fencing.code;
 import dev.fencing.code.Module.Known;
 import dev.fencing.code.Module.KnownField;
 import dev.fencing.code.Repositories.Rows;
+import dev.fencing.code.library.Callbacks;
+import dev.fencing.code.library.Libraries;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.Variable;
 import java.util.LinkedHashSet;
@@ -89,7 +92,9 @@ final class ElementTypes {
         List<String> held = ONE_OF_THEM.contains(asked) ? of(holder) : List.of();
         return held.stream()
                 .skip(Math.max(0, held.size() - 1))
-                .filter(type -> ExpressionReader.isToken(type) || Repositories.isWriter(type, body.module()))
+                .filter(type -> ExpressionReader.isToken(type)
+                        || ((body.module().type(type).isPresent() || Libraries.ALL.knows(type)) && !isMapped(holder))
+                        || Repositories.isWriter(type, body.module()))
                 .findFirst();
     }
 
@@ -183,5 +188,12 @@ final class ElementTypes {
                 .filter(Rows::sure)
                 .map(rows -> List.copyOf(rows.types()))
                 .orElse(List.of());
+    }
+
+    /** Whether a callback in the chain may have changed the element type. */
+    private static boolean isMapped(Expression holder) {
+        return Trees.expressionsIn(holder).stream()
+                .anyMatch(each ->
+                        each instanceof Expression.Call call && Callbacks.flow(call.name()) == Callbacks.Flow.MAP);
     }
 }

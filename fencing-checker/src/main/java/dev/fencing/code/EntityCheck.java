@@ -114,6 +114,17 @@ final class EntityCheck {
 
     /** A method of a repository that is only declared, and runs by its name. */
     void derived(ExpressionReader reader, Known known, Method method) {
+        if (method.annotations().stream()
+                .anyMatch(each -> SpringData.isLifecycleAnnotation(reader.body().qualified(each.type())))) {
+            List<String> entities = method.parameters().stream()
+                    .flatMap(each -> Stream.concat(Stream.of(each.type().replace("[]", "")), each.arguments().stream()))
+                    .map(reader.body()::qualified)
+                    .filter(type -> module.entities().of(type).isPresent())
+                    .toList();
+            (entities.isEmpty() ? List.of(known.type().qualifiedName()) : entities)
+                    .forEach(type -> new MadeUpWrites(reader.body(), reader).own(type, method.span(), method.name()));
+            return;
+        }
         boolean derived = known.type().kind() == TypeDeclaration.Kind.INTERFACE
                 && method.body().isEmpty()
                 && isRunByName(known, method.name())

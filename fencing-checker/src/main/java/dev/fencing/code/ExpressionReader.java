@@ -6,12 +6,13 @@ import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.library.Operation.Verb;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.WrittenType;
 import dev.fencing.code.value.BuiltStatement;
+import dev.fencing.code.value.Lattice;
 import dev.fencing.code.value.ProseNames;
+import dev.fencing.code.value.Sequences;
 import dev.fencing.code.value.SqlUse;
-import dev.fencing.code.value.Taker;
+import dev.fencing.code.value.Store;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Variable;
 import dev.fencing.rule.Bindings.Source;
@@ -78,57 +79,57 @@ final class ExpressionReader {
         return calls;
     }
 
-    Value read(Expression expression) {
-        return read(expression, Taker.CODE);
-    }
-
     /** Reads what is kept in a variable or field of a type, as written. */
-    Value readAs(WrittenType type, Expression expression, Taker taker) {
-        Taker results = Takers.givesNothing(type.name()) ? Taker.NOBODY : taker;
+    Value readAs(WrittenType type, Expression expression) {
+
         if (expression instanceof Expression.Lambda lambda) {
-            Value given = code.lent()
-                    .lambda(lambda, Optional.empty(), results, new LambdaParameters(body, this).ofType(type));
+            Value given = code.lent().lambda(lambda, Optional.empty(), new LambdaParameters(body, this).ofType(type));
             return supplied(lambda, given);
         }
-        return read(expression, expression instanceof Expression.Reference ? results : taker);
+        return read(expression);
     }
 
-    Value read(Expression expression, Taker taker) {
+    Value read(Expression expression) {
         if (expression instanceof Expression.Text text) {
-            return new Value.Text(new TextExpression.Literal(text.text()));
+            TextExpression literal = new TextExpression.Literal(text.text());
+            // Offsets in a callee's file mean nothing in the file being checked.
+            Span seen = body.seen(text.span());
+            return new Value.Text(
+                    seen.equals(text.span()) ? literal : new TextExpression.Applied(literal, List.of(), seen.start()));
         } else if (expression instanceof Expression.Value value) {
             return new Value.Plain(
                     new Source.Other(value.asWritten()), Optional.of(value.asWritten()), Optional.empty());
         } else if (expression instanceof Expression.Name name) {
-            return name(name, taker);
+            return name(name);
         } else if (expression instanceof Expression.Select select) {
             return select(select);
         } else if (expression instanceof Expression.Call call) {
-            return calls.read(call, taker);
+            return calls.read(call);
         } else if (expression instanceof Expression.New made) {
             return calls.made(made);
         } else if (expression instanceof Expression.Array array) {
-            return row(array.elements(), taker);
+            return row(array.elements());
         } else if (expression instanceof Expression.Concatenation concatenation) {
-            return concatenation(concatenation, taker);
+            return concatenation(concatenation);
         } else if (expression instanceof Expression.Conditional conditional) {
-            boolean words = isWords(conditional.whenTrue()) && isWords(conditional.whenFalse());
-            read(conditional.condition(), words ? taker : Taker.CODE);
-            return either(conditional.whenTrue(), conditional.whenFalse(), taker);
+            read(conditional.condition());
+            return either(conditional.whenTrue(), conditional.whenFalse());
         } else if (expression instanceof Expression.Switch chosen) {
             return code.switched(chosen);
         } else if (expression instanceof Expression.Lambda lambda) {
-            return supplied(lambda, code.lent().lambda(lambda, Optional.empty(), taker, Purpose.UNKNOWN));
+            return supplied(lambda, code.lent().lambda(lambda, Optional.empty(), Purpose.UNKNOWN));
         } else if (expression instanceof Expression.Reference reference) {
-            return calls.reference(reference, taker);
+            return calls.reference(reference);
         } else if (expression instanceof Expression.Assignment assignment) {
-            return assignments.read(assignment, taker);
+            return assignments.read(assignment);
         } else if (expression instanceof Expression.Element element) {
             return element(element);
         } else if (expression instanceof Expression.Cast cast) {
-            return readAs(new WrittenType(cast.type(), List.of()), cast.value(), taker);
+            return readAs(new WrittenType(cast.type(), List.of()), cast.value());
         } else if (expression instanceof Expression.Operation operation) {
-            return operation(operation, taker);
+            return operation(operation);
+        } else if (expression instanceof Expression.TypePattern pattern) {
+            code.declare(pattern, Value.other(pattern.name()));
         } else if (expression instanceof Expression.TooDeep) {
             tooDeep(expression.span());
         }
@@ -143,12 +144,6 @@ final class ExpressionReader {
         return lambda.parameters().isEmpty() && given instanceof Value.Text text
                 ? new Value.Row(List.of(new Value.Kept(text.text())))
                 : Value.unknown();
-    }
-
-    /** Whether nothing is done to get a value, so that a condition before it only chooses what is said. */
-    private static boolean isWords(Expression expression) {
-        return Trees.expressionsIn(expression).stream()
-                .noneMatch(each -> each instanceof Expression.Call || each instanceof Expression.Assignment);
     }
 
     private void tooDeep(Span at) {
@@ -182,7 +177,7 @@ final class ExpressionReader {
             return kept.text();
         }
         if (value instanceof Value.Listed list && !list.around().isEmpty()) {
-            return text(calls.listed().joined(list, list.around(), list.around().get(0), Taker.CODE), at);
+            return text(calls.listed().joined(list, list.around(), list.around().get(0)), at);
         }
         if (value instanceof Value.Clauses given) {
             return given.clauses().text();
@@ -198,7 +193,7 @@ final class ExpressionReader {
 
     /** The use of a statement that is put together, which is one however often it is run. */
     SqlUse use(BuiltStatement statement) {
-        return statement.use(body.variables().way(), body.uses()::add);
+        return statement.use(body.uses()::add);
     }
 
     /** Text leaves what can be followed: it is judged as it is now. */
@@ -208,7 +203,7 @@ final class ExpressionReader {
         } else if (value instanceof Value.Building building) {
             building.statements().forEach(this::use);
         } else if (value instanceof Value.Wrapped wrapped) {
-            wrapped.statements(Verb.UPDATE, at, body.variables().way()).forEach(this::use);
+            wrapped.statements(Verb.UPDATE, at).forEach(this::use);
         } else if (value instanceof Value.Clauses given) {
             body.uses().add(new SqlUse(given.clauses().text(), at, run, Optional.empty()));
         }
@@ -231,10 +226,10 @@ final class ExpressionReader {
         Neighbours.tell(value, body.uses());
     }
 
-    Value row(List<Expression> elements, Taker taker) {
+    Value row(List<Expression> elements) {
         List<Value> values = new ArrayList<>();
         for (Expression element : elements) {
-            Value value = read(element, taker);
+            Value value = read(element);
             int before = body.uses().size();
             consume(value, element.span(), false);
             calls.listed()
@@ -248,22 +243,28 @@ final class ExpressionReader {
         return row;
     }
 
-    private Value either(Expression one, Expression other, Taker taker) {
-        Value left = read(one, taker);
-        Value right = read(other, taker);
-        if (left instanceof Value.Text || right instanceof Value.Text) {
+    private Value either(Expression one, Expression other) {
+        Store before = body.memory().store();
+        Value left = read(one);
+        Store afterLeft = body.memory().store();
+        body.memory().restore(before);
+        Value right = read(other);
+        body.memory().restore(afterLeft.join(body.memory().store()));
+        if ((left instanceof Value.Text || right instanceof Value.Text)
+                && left.cells().isEmpty()
+                && right.cells().isEmpty()) {
             return new Value.Text(TextExpression.either(text(left, one.span()), text(right, other.span())));
         }
-        return Value.either(left, right, other.span());
+        return Lattice.join(left, right, other.span());
     }
 
-    private Value concatenation(Expression.Concatenation concatenation, Taker taker) {
+    private Value concatenation(Expression.Concatenation concatenation) {
         TextExpression joined = new TextExpression.Nothing();
         boolean isText = false;
         Optional<Integer> sum = Optional.of(0);
         ConstantObjects constants = new ConstantObjects(body, this);
         for (Expression part : concatenation.parts()) {
-            Value value = constants.inText(part).orElseGet(() -> read(part, taker));
+            Value value = constants.inText(part).orElseGet(() -> read(part));
             sum = sum.flatMap(before -> value.number().map(next -> before + next));
             isText |= value instanceof Value.Text
                     || value instanceof Value.Kept
@@ -276,7 +277,7 @@ final class ExpressionReader {
                         new Source.Other(written(concatenation.span())), sum.map(String::valueOf), Optional.empty());
     }
 
-    private Value operation(Expression.Operation operation, Taker taker) {
+    private Value operation(Expression.Operation operation) {
         Optional<Value> counted = assignments.counted(operation);
         if (counted.isPresent()) {
             return counted.get();
@@ -284,19 +285,21 @@ final class ExpressionReader {
         // Whether the second condition is looked at is for the first to decide.
         boolean decides =
                 operation.operator().equals("&&") || operation.operator().equals("||");
-        Taker given = ZeroCounts.isSameForAny(operation) ? Taker.NOBODY : taker;
-        for (int i = 0; i < operation.operands().size(); i++) {
-            boolean last = i == operation.operands().size() - 1;
-            read(operation.operands().get(i), decides && !last ? Taker.CODE : given);
+        List<Expression> operands = operation.operands();
+        Value first = operands.isEmpty() ? Value.unknown() : read(operands.get(0));
+        for (Expression operand : operands.subList(Math.min(1, operands.size()), operands.size())) {
+            if (operand instanceof Expression.TypePattern pattern) {
+                code.declare(pattern, first);
+            } else if (decides) {
+                body.memory().optionally(() -> read(operand));
+            } else {
+                read(operand);
+            }
         }
         if (operation.operator().startsWith("++")
                 || operation.operator().endsWith("++")
                 || operation.operator().contains("--")) {
-            operation.operands().stream()
-                    .filter(Expression.Name.class::isInstance)
-                    .map(operand -> body.variables().find(((Expression.Name) operand).name()))
-                    .flatMap(Optional::stream)
-                    .forEach(variable -> body.variables().set(variable, Value.other(variable.name() + "++")));
+            assignments.store(operands.get(0), Value.other(written(operation.span())));
         }
         return Value.other(written(operation.span()));
     }
@@ -308,31 +311,28 @@ final class ExpressionReader {
                 && index.number().filter(at -> at < row.elements().size()).isPresent()) {
             return row.elements().get(index.number().get());
         }
-        if (array instanceof Value.Row row
-                && !row.elements().isEmpty()
-                && row.elements().stream().allMatch(Value.Plain.class::isInstance)) {
-            return Value.Row.mixed(row.elements());
+        if (array instanceof Value.Row row && Value.Kept.anyOf(row.elements()).isPresent()) {
+            return Value.Kept.anyOf(row.elements()).orElseThrow();
         }
-        boolean any = array instanceof Value.Plain plain && plain.origin() instanceof Source.Unknown;
+        boolean any = !(Sequences.of(array).any() instanceof Source.Other);
         return any ? Value.unknown() : Value.other(written(element.span()));
     }
 
-    /** A value as a variable keeps it: a builder changes with its variable. */
+    /** Returns a value as a variable holds it: a mutable object gets a heap cell when it is first stored. */
     Value kept(Value value, Variable variable) {
-        if (value instanceof Value.Clauses given) {
-            return new Value.Clauses(given.clauses(), Optional.of(variable));
-        }
-        if (!(value instanceof Value.Text text)) {
-            return value;
-        }
-        return new Value.Text(
-                text.text(), BUILDERS.contains(variable.type()) ? Optional.of(variable) : Optional.empty());
+        boolean mutable = value instanceof Value.Text
+                ? BUILDERS.contains(variable.type())
+                : value instanceof Value.Clauses || value instanceof Value.Listed || Sequences.isList(value);
+        return mutable && value.cells().isEmpty()
+                ? value.in(List.of(body.memory().allocate(value, variable.declared())))
+                : value;
     }
 
-    private Value name(Expression.Name name, Taker taker) {
+    private Value name(Expression.Name name) {
         Optional<Variable> variable = body.variables().find(name.name());
         if (variable.isPresent()) {
-            variable.get().read(taker);
+            variable.get().read();
+            code.lent().used(variable.get());
             return variable.get().value();
         }
         Optional<KnownField> field = types.field(name.name());
@@ -380,12 +380,15 @@ final class ExpressionReader {
 
     /** The value of a field of the object itself. */
     private Value own(KnownField field, Expression use) {
-        return BUILDERS.contains(types.of(field)) ? assignedTexts.built(field, use) : value(field, use);
+        return BUILDERS.contains(types.of(field))
+                ? assignedTexts.built(field, use)
+                : new Overrides(body, this).ofReceiver(field, use.span()).orElseGet(() -> value(field, use));
     }
 
     private Value value(KnownField field, Expression use) {
         return fields.text(field, use.span().start(), body.file().path())
                 .<Value>map(Value.Text::new)
+                .or(() -> fields.number(field))
                 .or(() -> fields.part(field, use.span().start()))
                 .or(() -> fields.texts(field, use.span().start()))
                 .or(() -> Optional.of(field)
@@ -420,5 +423,10 @@ final class ExpressionReader {
     static boolean isItself(Expression expression) {
         return isThis(expression)
                 || (expression instanceof Expression.Name name && name.name().equals("super"));
+    }
+
+    /** Returns an evaluator for the field initializers of another class. */
+    ExpressionReader in(Module.Known type) {
+        return fields.reader(type);
     }
 }

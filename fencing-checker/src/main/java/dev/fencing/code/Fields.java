@@ -6,6 +6,7 @@ import dev.fencing.code.tree.Field;
 import dev.fencing.code.value.StatementTexts;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Value.Fragment;
+import dev.fencing.rule.Bindings.Source;
 import dev.fencing.sql.SqlText;
 import dev.fencing.text.Alternative;
 import dev.fencing.text.Expansion;
@@ -203,8 +204,23 @@ final class Fields {
         return List.of();
     }
 
-    private ExpressionReader reader(Module.Known in) {
+    ExpressionReader reader(Module.Known in) {
         Place nowhere = Place.toRead(in, Optional.empty(), Set.of());
         return new ExpressionReader(new Body(module, nowhere), new Fields(module, open));
+    }
+
+    /** Returns the value of an {@code int} constant, which may be a parameter index. */
+    Optional<Value> number(KnownField field) {
+        if (!field.field().isFinal()
+                || !field.field().type().equals("int")
+                || open.size() > DEEP
+                || !open.add(field.qualifiedName())) {
+            return Optional.empty();
+        }
+        Optional<Integer> number =
+                field.field().initializer().map(reader(field.in())::read).flatMap(Value::number);
+        open.remove(field.qualifiedName());
+        return number.map(value -> new Value.Plain(
+                new Source.Other(field.field().name()), Optional.of(value.toString()), Optional.empty()));
     }
 }

@@ -39,9 +39,11 @@ final class GeneratedMethods {
 
     /** The type of what {@code Stock.builder().quantity(1).build()} gives, or {@code stock.toBuilder().build()}. */
     private Optional<String> built(Expression.Call call) {
-        if (!call.name().equals("build")) {
-            return Optional.empty();
-        }
+        return call.name().equals("build") ? builtBy(call) : Optional.empty();
+    }
+
+    /** Returns the type that is being built if the call is a step of a builder. */
+    Optional<String> builtBy(Expression.Call call) {
         Optional<Expression> at = call.receiver();
         for (int i = 0; i < LONGEST_CHAIN && at.isPresent() && at.get() instanceof Expression.Call step; i++) {
             if (step.name().equals("toBuilder")) {
@@ -50,10 +52,13 @@ final class GeneratedMethods {
             if (BEGINNINGS.contains(step.name())) {
                 return step.receiver()
                         .flatMap(reader.types()::named)
-                        .filter(type -> module.type(type).isPresent());
+                        .filter(type -> module.signature(type).isPresent());
             }
             at = step.receiver();
         }
-        return Optional.empty();
+        return at.flatMap(reader.types()::of)
+                .filter(type -> type.endsWith("Builder") && type.contains("."))
+                .map(type -> type.substring(0, type.lastIndexOf('.')))
+                .filter(type -> module.signature(type).isPresent());
     }
 }

@@ -62,7 +62,7 @@ final class GivenValues {
         if (value instanceof Value.Made made) {
             return made.values();
         }
-        NamedValues values = new NamedValues(body.variables().depth());
+        NamedValues values = new NamedValues(body.memory());
         if (value instanceof Value.Row rows) {
             rows.elements().stream()
                     .filter(row -> !(row instanceof Value.Row))
@@ -127,9 +127,7 @@ final class GivenValues {
         Expression given = call.receiver().get();
         Value.Named named = new Value.Named(named(given, receiver));
         if (given instanceof Expression.Name name) {
-            body.variables()
-                    .find(name.name())
-                    .ifPresent(variable -> body.variables().set(variable, named));
+            body.variables().find(name.name()).ifPresent(variable -> variable.set(named));
         }
         return Optional.of(named);
     }
@@ -185,7 +183,7 @@ final class GivenValues {
         if (what instanceof Value.Text text) {
             name.ifPresent(each -> values.keep(each, text.text()));
         }
-        name.ifPresentOrElse(each -> values.put(each, bound, body.variables().depth()), () -> values.put(bound));
+        name.ifPresentOrElse(each -> values.put(each, bound), () -> values.put(bound));
     }
 
     /** Calls that make a map or a list of values, or that add a row to one. */
@@ -193,7 +191,7 @@ final class GivenValues {
         List<Expression> arguments = call.arguments();
         if ((owner.equals("java.util.Map") && call.name().equals("of"))
                 || (owner.equals("java.util.Collections") && call.name().equals("singletonMap"))) {
-            NamedValues values = new NamedValues(body.variables().depth());
+            NamedValues values = new NamedValues(body.memory());
             for (int i = 0; i + 1 < arguments.size(); i += 2) {
                 put(values, arguments.get(i), arguments.get(i + 1));
             }
@@ -201,7 +199,7 @@ final class GivenValues {
         }
         if (owner.equals("java.util.Map")
                 && (call.name().equals("entry") || call.name().equals("ofEntries"))) {
-            NamedValues values = new NamedValues(body.variables().depth());
+            NamedValues values = new NamedValues(body.memory());
             if (call.name().equals("entry") && arguments.size() == 2) {
                 put(values, arguments.get(0), arguments.get(1));
             } else {
@@ -248,7 +246,7 @@ final class GivenValues {
         if (!isMap(type)) {
             return body.module().type(type).flatMap(known -> components(known, arguments));
         }
-        NamedValues values = new NamedValues(body.variables().depth());
+        NamedValues values = new NamedValues(body.memory());
         if (arguments.size() == 2) {
             put(values, arguments.get(0), arguments.get(1));
         } else if (arguments.size() == 1) {
@@ -278,7 +276,7 @@ final class GivenValues {
                 .method(type.qualifiedName(), "<init>", arguments.size())
                 .map(Callee::epochs)
                 .orElse(Set.of());
-        NamedValues values = new NamedValues(body.variables().depth());
+        NamedValues values = new NamedValues(body.memory());
         PassedValues passed = new PassedValues(body, reader, arguments);
         for (int i = 0; i < arguments.size(); i++) {
             Expression argument = arguments.get(i);

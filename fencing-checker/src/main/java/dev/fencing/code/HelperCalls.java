@@ -5,6 +5,9 @@ import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.Callee;
+import dev.fencing.code.value.Sequences;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.code.value.StatementTexts;
 import dev.fencing.code.value.Value;
 import dev.fencing.rule.JavaPlace.Permission;
 import dev.fencing.text.Alternative;
@@ -39,35 +42,69 @@ final class HelperCalls {
             return Optional.of(Value.claim());
         }
         boolean text = TEXTS.contains(callee.result());
-        boolean judgedItself = callee.isFencedWrite() || callee.claims();
-        if (!text && (judgedItself || !matters(values))) {
+        Optional<Module.Known> in = body.module().type(callee.owner());
+        Optional<Method> method = body.module()
+                .methods()
+                .declaration(callee)
+                .filter(each -> each.body().isPresent());
+        boolean checkedHere =
+                method.isPresent() && body.module().helpers(in.orElseThrow()).isCheckedAtCallers(method.get());
+        boolean mutates = values.stream()
+                .anyMatch(value -> value instanceof Value.Prepared
+                        || (value instanceof Value.Text && !value.cells().isEmpty()));
+        if (!text && !checkedHere && !mutates && (callee.isFencedWrite() || callee.claims() || !matters(values))) {
             return Optional.empty();
         }
-        Optional<Module.Known> in = body.module().type(callee.owner());
         boolean here = in.filter(known -> known.file().path().equals(body.file().path()))
                 .isPresent();
         if (in.isEmpty()) {
             return Optional.empty();
         }
-        Optional<Method> method = body.module().methods().of(in.get(), callee.name()).stream()
-                .filter(each -> each.body().isPresent()
-                        && Methods.takes(each, values.size())
-                        && body.module().methods().callee(in.get(), each).equals(callee))
-                .findFirst();
+
+        Optional<Value> ofReceiver = text ? overrides.ofReceiver(call, callee, values) : Optional.empty();
+        if (ofReceiver.isPresent()) {
+            return ofReceiver;
+        }
         if (method.isEmpty()) {
             return text ? overrides.read(callee, call.span()) : Optional.empty();
         }
-        if (text ? !body.mayInline() : !body.mayFollow()) {
-            // Handed on through more methods than anybody reads, an epoch may well be the same.
-            return values.stream().anyMatch(Value::isClaim) ? Optional.of(Value.unknown()) : Optional.empty();
+        if (!body.mayInline()) {
+            if (checkedHere) {
+                body.unfollowed().put(body.seen(call.span()), callee);
+            }
+            SqlUse.Bound unknown = reader.bound(Value.unknown(), call.span());
+            for (Value value : values) {
+                if (value instanceof Value.Prepared prepared) {
+                    prepared.uses().forEach(use -> use.positions().setAnywhere(1, unknown));
+                } else if (value instanceof Value.Named named) {
+                    List.copyOf(named.values().all().keySet())
+                            .forEach(name -> named.values().put(name, unknown));
+                }
+            }
+            return Optional.of(Value.unknown());
         }
         List<Value> given = packed(call, method.get(), text ? values : passed(call, callee, values));
         if (given.size() != method.get().parameters().size()) {
             return Optional.empty();
         }
         Optional<Span> instead = here ? Optional.empty() : Optional.of(call.span());
-        Optional<Value> result = reader.code().result(in.get(), method.get(), given, instead);
-        return text && !here ? result.flatMap(value -> kept(callee, value, call.span())) : result;
+        Invocations.Invocation invocation = new Invocations(
+                        body, reader, Overrides.isOnThis(call) ? body.receiver() : new Receiver(Optional.empty()))
+                .evaluate(in.get(), method.get(), given, instead);
+        body.inlined().put(call, invocation.body());
+        Value result = method.get().isPrivate()
+                ? invocation.result()
+                : overrides.join(call, callee, given, invocation.result());
+        if (result instanceof Value.Kept) {
+            return Optional.of(result);
+        }
+        if (result instanceof Value.Text) {
+            // SQL that depends on the arguments cannot have been checked in the callee's file.
+            boolean passedThrough = values.stream().anyMatch(StatementTexts::isWrite)
+                    || !result.cells().isEmpty();
+            return here || passedThrough ? Optional.of(result) : kept(callee, result, call.span());
+        }
+        return callee.isVoid() ? Optional.empty() : result.handedBack(callee.name(), instead);
     }
 
     /** The text that a method of another file gives is judged there. */
@@ -86,7 +123,7 @@ final class HelperCalls {
         return body.place().permission() instanceof Permission.FencedWrite
                 || values.stream()
                         .anyMatch(value -> value.isClaim()
-                                || value instanceof Value.Prepared
+                                || Sequences.isList(value)
                                 || value instanceof Value.Named
                                 || value instanceof Value.Made);
     }
@@ -120,7 +157,7 @@ final class HelperCalls {
     }
 
     private boolean isArray(Expression argument, Value value) {
-        return value instanceof Value.Row
+        return Sequences.isList(value)
                 || reader.types()
                         .of(argument)
                         .filter(type -> type.endsWith("[]"))

@@ -76,6 +76,7 @@ final class Helpers {
     private final IdentityHashMap<Method, Optional<Summary>> summaries = new IdentityHashMap<>();
     private final IdentityHashMap<Method, Optional<Rights>> rights = new IdentityHashMap<>();
     private final IdentityHashMap<Method, Optional<Rights>> ofCallers = new IdentityHashMap<>();
+    private final IdentityHashMap<Method, Boolean> checkedAtCallers = new IdentityHashMap<>();
     private final IdentityHashMap<Method, Boolean> seenByCallers = new IdentityHashMap<>();
     private final IdentityHashMap<Field, Optional<Rights>> ofFields = new IdentityHashMap<>();
 
@@ -130,9 +131,7 @@ final class Helpers {
 
     /** The method itself; empty if it is declared in another class. */
     Optional<Method> method(Callee callee) {
-        return module.methods().of(known, callee.name()).stream()
-                .filter(each -> each.parameters().size() == callee.parameters())
-                .findFirst();
+        return module.methods().declaration(callee);
     }
 
     /** What a parameter is to the code of its method. */
@@ -145,7 +144,9 @@ final class Helpers {
                     names.qualified(parameter.type(), in.type().qualifiedName()));
             Source source = token || place.epochs().contains(i)
                     ? new Source.Claim()
-                    : place.helper() ? new Source.Unknown() : new Source.Other(parameter.name());
+                    : place.helper() || (isLong(parameter) && module.helpers(in).isCheckedAtCallers(method))
+                            ? new Source.Unknown()
+                            : new Source.Other(parameter.name());
             values.add(new Value.Plain(source, Optional.empty(), Optional.of(i)));
         }
         return values;
@@ -164,9 +165,12 @@ final class Helpers {
                 known, Optional.of(method), new Permission.None(), false, Set.of(), Set.of(), true, List.of());
         Body body = new Body(module, place);
         CodeReader code = new ExpressionReader(body, new Fields(module)).code();
-        code.method(method, parameters(module, known, method, place));
+        List<Value> results = code.method(method, parameters(module, known, method, place));
         Set<Integer> given = new HashSet<>();
-        code.given().forEach(text -> Expansion.of(text).forEach(each -> given.add(beginning(each))));
+        results.stream()
+                .filter(Value.Text.class::isInstance)
+                .map(each -> ((Value.Text) each).text())
+                .forEach(text -> Expansion.of(text).forEach(each -> given.add(beginning(each))));
         Set<Integer> runs = new HashSet<>();
         Set<Integer> parts = new HashSet<>();
         List<Template> templates = new ArrayList<>();
@@ -355,5 +359,20 @@ final class Helpers {
             permission = nothing ? permission : new Permission.FencedWrite(tables, left.className());
         }
         return new Rights(permission, one.claims() && other.claims(), false);
+    }
+
+    /** Whether every call of a method is visible, so that its bindings can be checked with each caller's arguments. */
+    boolean isCheckedAtCallers(Method method) {
+        return method.isPrivate()
+                && checkedAtCallers.computeIfAbsent(
+                        method,
+                        key -> !method.name().equals("<init>")
+                                && users().isOnlyCalled(known, method)
+                                && (rights(method).lent()
+                                        || method.parameters().stream().anyMatch(Helpers::isLong)));
+    }
+
+    private static boolean isLong(Parameter parameter) {
+        return parameter.type().equals("long") || parameter.type().equals("Long");
     }
 }

@@ -97,4 +97,9 @@ final class Implementations {
         all.forEach(
                 each -> heirs.computeIfAbsent(each, any -> new ArrayList<>()).add(new Known(file, type)));
     }
+
+    /** Returns the named and anonymous classes that extend a type. */
+    List<Known> subclasses(String type) {
+        return heirs.getOrDefault(type, List.of());
+    }
 }

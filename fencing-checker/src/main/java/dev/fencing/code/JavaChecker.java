@@ -3,6 +3,8 @@ package dev.fencing.code;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.FenceChecker;
+import dev.fencing.rule.Outcomes;
+import dev.fencing.rule.Rule;
 import dev.fencing.table.Declarations;
 import java.time.LocalDate;
 import java.util.List;
@@ -15,6 +17,7 @@ public final class JavaChecker {
     private final Declarations declarations;
     private final FenceChecker checker;
     private final EntityQueries queries;
+    private final MethodSummaries summaries;
     private final LocalDate today;
     private final boolean suppressions;
     private final Set<String> answering;
@@ -48,18 +51,32 @@ public final class JavaChecker {
         this.declarations = declarations;
         this.checker = checker;
         this.queries = EntityQueries.of(module.entities(), declarations, today);
+        this.summaries = new MethodSummaries(
+                module, new Answers(new Outcomes(declarations), new Outcomes(queries.declarations())));
         this.today = today;
         this.suppressions = suppressions;
     }
 
     /** All findings in a file, in the order in which they stand. */
     public CheckResult check(SourceFile file) {
-        if (declarations.isEmpty()) {
+        if (!declarations.isEmpty()) {
+            return analyse(file);
+        }
+        // UnmediatedEffect is the only rule that needs no table, and it applies only to handlers.
+        if (!file.text().contains("FencedHandler")) {
             return CheckResult.empty();
         }
+        return new CheckResult(
+                analyse(file).findings().stream()
+                        .filter(each -> each.rule() == Rule.UnmediatedEffect)
+                        .toList(),
+                List.of());
+    }
+
+    private CheckResult analyse(SourceFile file) {
         SourceReader reader = new SourceReader(module, file, declarations, today, answering);
         List<Body> bodies = reader.read();
-        Judge judge = new Judge(module, file, declarations, checker, queries, today);
+        Judge judge = new Judge(module, file, declarations, checker, queries, summaries, today);
         bodies.forEach(judge::judge);
         judge.checkFile(bodies);
         CheckResult result = judge.found().result(reader.allowances());

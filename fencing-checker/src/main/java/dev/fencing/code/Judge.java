@@ -1,11 +1,9 @@
 package dev.fencing.code;
 
 import dev.fencing.code.library.FencingRuntime;
-import dev.fencing.code.library.Operation.Outcome;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.Callee;
-import dev.fencing.code.value.FencedCall;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.StatementTexts;
 import dev.fencing.code.value.Value;
@@ -14,7 +12,6 @@ import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.FenceChecker;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Notation;
-import dev.fencing.rule.Outcomes;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.Sentences;
 import dev.fencing.rule.WriteContext;
@@ -27,6 +24,7 @@ import dev.fencing.text.TextExpression;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -41,6 +39,9 @@ final class Judge {
     private final Declarations declarations;
     private final TextFindings findings;
     private final Answers answers;
+    private final MethodSummaries summaries;
+    private final ClaimMethodCheck claimMethods;
+    private final UnlockedReadCheck unlockedReads;
     private final Completions completions;
     private final FileFindings inFile;
     private final ToldTexts told;
@@ -54,6 +55,7 @@ final class Judge {
             Declarations declarations,
             FenceChecker checker,
             EntityQueries queries,
+            MethodSummaries summaries,
             LocalDate today) {
         this.module = module;
         this.file = file;
@@ -65,7 +67,10 @@ final class Judge {
         this.findings = new TextFindings(module, file, declarations, checker, queries, transactions);
         this.told = new ToldTexts(module);
         this.completions = new Completions(module, checker);
-        this.answers = new Answers(module, new Outcomes(declarations), new Outcomes(queries.declarations()));
+        this.summaries = summaries;
+        this.claimMethods = new ClaimMethodCheck(module, declarations, summaries);
+        this.unlockedReads = new UnlockedReadCheck(declarations, summaries);
+        this.answers = summaries.sql();
     }
 
     FileFindings found() {
@@ -82,8 +87,8 @@ final class Judge {
     }
 
     /** A fenced transaction throws when the claim is lost, so only an epoch predicate makes a result significant. */
-    private boolean isFencedByTransaction(FencedCall call) {
-        return transactions.covers(call.at())
+    private boolean isFencedByTransaction(CallSite call, Span at) {
+        return transactions.covers(at)
                 && call.callee()
                         .filter(Callee::isFencedWrite)
                         .filter(callee -> {
@@ -94,51 +99,29 @@ final class Judge {
                                             .flatMap(name -> declarations.fenced(Helpers.table(name)).stream())
                                             .toList();
                             return tables.stream().noneMatch(FencedTable::hasEpochColumn)
-                                    || (!FencingRuntime.ANSWERS.contains(callee.result()) && !answers.mayWrite(callee));
+                                    || (!FencingRuntime.ANSWERS.contains(callee.result())
+                                            && !summaries.mayWrite(callee));
                         })
                         .isPresent();
     }
 
     void judge(Body body) {
         body.problems()
-                .addAll(nonJobWriters.callsFromJobs(body, callee -> answers.acts(callee) || answers.mayWrite(callee)));
-        Aftermath aftermath = new Aftermath(body, answers);
-        body.uses().forEach(use -> use(body, use, aftermath));
+                .addAll(nonJobWriters.callsFromJobs(
+                        body, callee -> summaries.hasEffect(callee) || summaries.mayWrite(callee)));
+        Set<SqlUse> counted = new HashSet<>();
+        for (SqlUse use : body.uses()) {
+            if (use(body, use)) {
+                counted.add(use);
+            }
+        }
         body.handed().forEach(handed -> handed(body, handed));
-        for (Body.Passed passed : body.passed()) {
-            if (passed.source() instanceof Bindings.Source.Other other) {
-                inFile.add(
-                        body.place(),
-                        Set.of(),
-                        Optional.empty(),
-                        inFile.finding(
-                                Rule.EpochNotFromClaim,
-                                passed.at(),
-                                "The epoch passed to " + passed.to() + " is " + other.what()
-                                        + ", which does not come from the claim.",
-                                "Pass the epoch of the FencingToken, of a parameter marked @FencingEpoch, or that a"
-                                        + " @ClaimStatement method gives."));
-            }
-        }
-        for (FencedCall call : body.calls()) {
-            if (isFencedByTransaction(call)) {
-                continue;
-            }
-            if (call.answer().isDropped() && answers.isOf(call)) {
-                dropped(
-                        body,
-                        call.at(),
-                        "The result of " + call.method()
-                                + " says whether the write was fenced out, and no code looks at it.");
-            }
-            if (call.answer().isRepeated() && answers.isOf(call)) {
-                repeated(body, call.at());
-            }
-            if (call.answer().sequel().isPresent() && answers.isOf(call)) {
-                aftermath.add(call.at(), call.answer());
-            }
-        }
-        aftermath.ignored().forEach(write -> ignored(body, write));
+        claimMethods.check(body, inFile);
+        body.problems().addAll(unlockedReads.check(body));
+        body.problems().addAll(EpochCheck.check(body, summaries));
+        body.problems()
+                .addAll(ResultCheck.check(
+                        body, new BodyCalls(body, summaries, counted::contains, this::isFencedByTransaction)));
         for (Problem problem : body.problems()) {
             boolean elsewhere = problem.query().filter(this::readsOtherTables).isPresent();
             boolean unconcerned = problem.rule() == Rule.UnparsableSql && !mentionsTable(file.written(problem.at()));
@@ -175,11 +158,16 @@ final class Judge {
                         .anyMatch(each -> lower.contains(each.name().name()));
     }
 
-    private void use(Body body, SqlUse use, Aftermath aftermath) {
+    /** Checks one use of SQL, and returns whether its update count must be tested. */
+    private boolean use(Body body, SqlUse use) {
         boolean right = true;
         boolean counts = false;
         boolean leftToCallers = completions.isLeftToCallers(body.place(), use.text(), use.isRun());
-        List<Alternative> texts = Expansion.of(use.text()).stream()
+        Expansion.Values values = Expansion.all(use.text());
+        if (!values.complete() || body.budget().isExhausted()) {
+            use.markIncomplete();
+        }
+        List<Alternative> texts = values.alternatives().stream()
                 .flatMap(each -> new EntityNames(module).filledIn(each, body.place()).stream())
                 .toList();
         if (use.isRun() && use.isJudgedElsewhere() && texts.stream().anyMatch(each -> told.has(each, body))) {
@@ -209,20 +197,9 @@ final class Judge {
             counts |= answers.matters(use, each, context, queries.inEntities(context));
         }
         if (right && counts) {
-            for (SqlUse.Execution execution : use.executions()) {
-                boolean asked = execution.outcome() == Outcome.FLAG && use.isAsked();
-                if (execution.answer().isDropped() && !asked) {
-                    dropped(
-                            body,
-                            execution.at(),
-                            "The number of rows says whether the write was fenced out, and no code looks at it.");
-                }
-                if (execution.answer().isRepeated()) {
-                    repeated(body, execution.at());
-                }
-                aftermath.add(execution.at(), execution.answer());
-            }
+            use.discardedCounts().forEach(at -> body.problems().add(Problem.resultIgnored(at, "")));
         }
+        return right && counts;
     }
 
     /** What is said of a text where it is written is not said again, and yet tells whether its outcome matters. */
@@ -231,42 +208,6 @@ final class Judge {
                 || findings.check(
                                 body, use, text.atUse(), ScriptTexts.notation(text, use.language()), Bindings.unknown())
                         .isAccepted();
-    }
-
-    private void dropped(Body body, Span at, String message) {
-        inFile.add(
-                body.place(),
-                Set.of(),
-                Optional.empty(),
-                inFile.finding(
-                        Rule.FencedResultIgnored,
-                        at,
-                        message + " A superseded execution would go on as if it had written.",
-                        "Return it, or end the execution when no row was written."));
-    }
-
-    private void repeated(Body body, Span at) {
-        inFile.add(
-                body.place(),
-                Set.of(),
-                Optional.empty(),
-                inFile.finding(
-                        Rule.FencedOutSwallowed,
-                        at,
-                        "A write that changed no row is taken for a reason to write again, although it may have been fenced out: then the claim is lost, and every further attempt is refused like this one.",
-                        "End the execution when no row was written."));
-    }
-
-    private void ignored(Body body, Span at) {
-        inFile.add(
-                body.place(),
-                Set.of(),
-                Optional.empty(),
-                inFile.finding(
-                        Rule.FencedOutSwallowed,
-                        at,
-                        "Only people are told when this write changes no row, and the execution goes on, although it may have been fenced out: then the claim is lost, and a newer execution does the same work.",
-                        "End the execution when no row was written."));
     }
 
     private void unknown(Body body, SqlUse use, Alternative text) {
@@ -312,6 +253,7 @@ final class Judge {
                     handed.call(),
                     template.run(),
                     Optional.empty());
+            use.delegateBindings();
             for (Alternative each : Expansion.of(use.text())) {
                 boolean tellsMore = helpers.isPrivate(handed.callee()) || !each.isUnknown();
                 if (tellsMore) {
@@ -349,7 +291,12 @@ final class Judge {
                     .orElse(each);
             inFile.add(site);
         }
-        return found.isAccepted();
+        return new CheckResult(
+                        found.findings().stream()
+                                .filter(each -> each.rule() != Rule.UnverifiableEpoch)
+                                .toList(),
+                        List.of())
+                .isAccepted();
     }
 
     /** A script that nobody can read. */

@@ -2,14 +2,17 @@ package dev.fencing.code;
 
 import dev.fencing.code.Module.Known;
 import dev.fencing.code.Module.KnownField;
+import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.value.Callee;
+import dev.fencing.code.value.Lattice;
 import dev.fencing.code.value.Value;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,6 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 
 /**
  * Where objects keep the epoch of a claim until it is bound, and which of their methods hand it out.
@@ -53,8 +57,8 @@ final class KeptEpochs {
         return known(
                 callee.owner() + "#" + callee.name(),
                 () -> module.type(callee.owner())
-                        .filter(in -> gives(in, callee.name()))
-                        .isPresent());
+                        .map(in -> gives(in, callee.name()))
+                        .orElseGet(() -> isKept(callee.owner(), MadeObjects.property(callee.name()))));
     }
 
     /** The answer to a question, asked once; while it is being answered, and too far from the first one, it is no. */
@@ -80,16 +84,15 @@ final class KeptEpochs {
                     .filter(field -> field.name().equals(name))
                     .anyMatch(field -> isKept(new KnownField(in, field)));
         }
-        return reader(in, method)
-                .code()
-                .result(in, method.get(), List.of(), Optional.empty())
-                .filter(Value::isClaim)
-                .isPresent();
+        return Lattice.joinAll(
+                        reader(in, method).code().method(method.get(), List.of()),
+                        method.get().span())
+                .isClaim();
     }
 
     /** Whether an object of a type holds its claim's epoch or token, as a job does that was claimed. */
     boolean areIn(String type) {
-        return module.type(type)
+        return module.signature(type)
                 .filter(in -> in.type().fields().stream()
                         .anyMatch(field -> isToken(in, field) || isKept(new KnownField(in, field))))
                 .isPresent();
@@ -120,6 +123,9 @@ final class KeptEpochs {
                 in.type().fields().stream().filter(field -> isNumber(in, field)).toList();
         if (numbers.isEmpty()) {
             return Set.of();
+        }
+        if (module.type(in.type().qualifiedName()).isEmpty()) {
+            return keptInCompiled(in, numbers);
         }
         Map<String, Integer> anywhere = changes.computeIfAbsent(in.file().path(), path -> changesIn(in.file()));
         Map<String, Integer> inConstructors = new HashMap<>();
@@ -243,5 +249,47 @@ final class KeptEpochs {
         Set<Integer> epochs =
                 method.map(each -> module.methods().callee(in, each).epochs()).orElse(Set.of());
         return new ExpressionReader(new Body(module, Place.toRead(in, method, epochs)), new Fields(module));
+    }
+
+    boolean holdsClaim(String type) {
+        return ExpressionReader.isToken(type)
+                || Set.of(FencingRuntime.CLAIM, FencingRuntime.EXECUTION, FencingRuntime.TRANSACTION)
+                        .contains(type)
+                || areIn(type);
+    }
+
+    boolean isKept(String type, String property) {
+        return module.fieldSignature(type, property).filter(this::isKept).isPresent();
+    }
+
+    /**
+     * A class file shows no code, so a marked constructor parameter is matched to a final field by name, or else by
+     * position.
+     */
+    private Set<String> keptInCompiled(Known in, List<Field> numbers) {
+        Set<String> marked = new HashSet<>();
+        List<Field> fields = in.type().fields();
+        for (Method constructor : constructors(in)) {
+            List<Parameter> parameters = constructor.parameters();
+            boolean canonical = parameters.stream()
+                    .map(Parameter::type)
+                    .toList()
+                    .equals(fields.stream().map(Field::type).toList());
+            for (int i = 0; i < parameters.size(); i++) {
+                if (module.names(in.file())
+                        .ours(parameters.get(i).annotations(), "FencingEpoch")
+                        .isPresent()) {
+                    marked.add(
+                            canonical && parameters.get(i).name().equals("arg" + i)
+                                    ? fields.get(i).name()
+                                    : parameters.get(i).name());
+                }
+            }
+        }
+        return numbers.stream()
+                .filter(Field::isFinal)
+                .map(Field::name)
+                .filter(marked::contains)
+                .collect(Collectors.toSet());
     }
 }

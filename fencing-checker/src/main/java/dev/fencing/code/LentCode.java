@@ -1,23 +1,25 @@
 package dev.fencing.code;
 
 import dev.fencing.code.LambdaParameters.Purpose;
+import dev.fencing.code.cfg.ControlFlowGraph;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.Statement;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeDeclaration;
+import dev.fencing.code.tree.WrittenType;
 import dev.fencing.code.value.Callee;
-import dev.fencing.code.value.Carried;
-import dev.fencing.code.value.Taker;
+import dev.fencing.code.value.Lattice;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Variable;
-import dev.fencing.code.value.Variables.Changes;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 
 /** Reads code inside a method that somebody else runs: lambdas, and classes that are declared there. */
 final class LentCode {
@@ -27,6 +29,8 @@ final class LentCode {
     private final Body body;
     private final ExpressionReader reader;
     private final CodeReader code;
+    private final Set<Variable> reassigned = new HashSet<>();
+    private final Map<Variable, Expression> closures = new HashMap<>();
 
     LentCode(Body body, ExpressionReader reader, CodeReader code) {
         this.body = body;
@@ -35,55 +39,73 @@ final class LentCode {
     }
 
     /**
-     * The body of a lambda, which may run or not.
-     *
-     * @param first what its first parameter is, where that is known
-     * @param taker who takes what it gives, as far as that can be told
-     * @param made what the lambda is made for: the types of parameters that name none, and the method it implements
-     * @return what it gives if it is an expression
+     * Evaluates a lambda that runs any number of times, with {@code first} as its first argument, and returns its
+     * result.
      */
-    Value lambda(Expression.Lambda lambda, Optional<Value> first, Taker taker, Purpose made) {
-        return lambda(lambda, first, taker, made, () -> code.apart(() -> code.run(lambda.body())));
+    Value lambda(Expression.Lambda lambda, Optional<Value> first, Purpose purpose) {
+        return evaluate(lambda, first, purpose, ControlFlowGraph.repeating(lambda.body()));
     }
 
-    /** The body of a lambda that runs for one element after the other, as that of a loop does. */
-    Value repeated(Expression.Lambda lambda, Optional<Value> first, Taker taker, Purpose made) {
-        return lambda(lambda, first, taker, made, () -> code.repeated(lambda));
+    /** Evaluates a lambda that a library runs exactly once for its argument. */
+    Value once(Expression.Lambda lambda, Optional<Value> first, Purpose purpose) {
+        return evaluate(lambda, first, purpose, ControlFlowGraph.of(lambda.body()));
     }
 
-    private Value lambda(
-            Expression.Lambda lambda, Optional<Value> first, Taker taker, Purpose made, Runnable statements) {
-        Taker given = lambda.givesNothing().orElse(false) ? Taker.NOBODY : taker;
-        List<Value> values = new ArrayList<>();
-        int before = body.uses().size();
-        Changes changes = body.variables().branch(() -> {
-            body.variables().open();
-            for (int i = 0; i < lambda.parameters().size(); i++) {
-                Parameter parameter = lambda.parameters().get(i);
-                List<String> types = made.types();
-                String type = code.type(parameter).isEmpty() && i < types.size() ? types.get(i) : code.type(parameter);
-                boolean epoch = isEpoch(made.method(), i);
-                Supplier<Value> otherwise = () -> epoch ? Value.claim() : passed(parameter, type);
-                Value value = i == 0 ? first.orElseGet(otherwise) : otherwise.get();
-                Carried content = i == 0 ? reader.calls().takers().content(lambda) : new Carried();
-                Variable variable = new Variable(parameter.name(), type, List.of(), parameter.span(), value, content);
-                variable.read(Taker.NOBODY);
-                body.variables().declare(variable);
-            }
-            if (lambda.expression() && lambda.body() instanceof Statement.Return returned) {
-                returned.value().ifPresent(expression -> {
-                    Value value = reader.read(expression, given);
-                    reader.consume(value, expression.span(), false);
-                    values.add(value);
-                });
-            } else {
-                code.givingTo(given, statements);
-            }
-            code.close();
-        });
-        body.variables().take(body.variables().either(changes, Changes.NONE));
-        made.method().ifPresent(method -> body.permit(before, method));
-        return values.stream().findFirst().orElseGet(Value::unknown);
+    /** Notes that a variable holds a closure. */
+    void remember(Variable variable, Expression value) {
+        if (closures.containsKey(variable)) {
+            reassigned.add(variable);
+        }
+        if (value instanceof Expression.Lambda
+                || (value instanceof Expression.New created && created.body().isPresent())) {
+            closures.put(variable, value);
+        }
+    }
+
+    /** A closure may run wherever its variable is used, and sees the builders it has captured as they are then. */
+    void used(Variable variable) {
+        Expression closure = closures.remove(variable);
+        if (closure == null) {
+            return;
+        }
+        boolean capturesMutable = Trees.expressionsIn(closure).stream()
+                .anyMatch(each -> each instanceof Expression.Name name
+                        && body.variables()
+                                .find(name.name())
+                                .filter(captured -> !captured.value().cells().isEmpty()
+                                        || captured.value() instanceof Value.Named
+                                        || closures.containsKey(captured))
+                                .isPresent());
+        if (capturesMutable && body.budget().allowsPass()) {
+            reader.readAs(new WrittenType(variable.type(), variable.arguments()), closure);
+        }
+        closures.put(variable, closure);
+    }
+
+    private Value evaluate(Expression.Lambda lambda, Optional<Value> first, Purpose purpose, ControlFlowGraph graph) {
+        int firstUse = body.uses().size();
+        body.variables().open();
+        for (int i = 0; i < lambda.parameters().size(); i++) {
+            Parameter parameter = lambda.parameters().get(i);
+            String type = code.type(parameter).isEmpty() && i < purpose.types().size()
+                    ? purpose.types().get(i)
+                    : code.type(parameter);
+            Value declared = isEpoch(purpose.method(), i) ? Value.claim() : passed(parameter, type);
+            code.declare(
+                            parameter.name(),
+                            type,
+                            List.of(),
+                            parameter.span(),
+                            i == 0 ? first.orElse(declared) : declared)
+                    .read();
+        }
+        if (new ClaimRounds(body, reader).areIn(lambda)) {
+            body.claimLoops().add(lambda.span());
+        }
+        Value result = Lattice.joinAll(code.solve(graph, false), lambda.span());
+        code.close();
+        purpose.method().ifPresent(method -> body.permit(firstUse, method));
+        return result;
     }
 
     /** A class inside a method: it belongs to the method. */
@@ -91,11 +113,10 @@ final class LentCode {
         body.variables().open();
         for (Field field : type.fields()) {
             Value value = field.initializer().map(reader::read).orElse(Value.other(field.name()));
-            Variable variable = new Variable(
+            code.declare(
                     field.name(), body.qualified(field.type()), code.arguments(field.arguments()), field.span(), value);
-            body.variables().declare(variable);
         }
-        type.initializers().forEach(code::run);
+        type.initializers().forEach(block -> code.solve(ControlFlowGraph.of(block), false));
         for (Method method : type.methods()) {
             Optional<Callee> declared = declared(type, method);
             int before = body.uses().size();
@@ -105,7 +126,11 @@ final class LentCode {
                 boolean epoch = isEpoch(declared, values.size());
                 values.add(statement ? first.get() : epoch ? Value.claim() : passed(parameter, code.type(parameter)));
             }
-            code.apart(() -> code.givingTo(Taker.CODE, () -> code.inside(method, values)));
+            if (first.isPresent()) {
+                code.invoke(method, values, false);
+            } else {
+                body.memory().optionally(() -> code.invoke(method, values, false));
+            }
             body.permit(before, body.module().methods().callee(new Module.Known(body.file(), type), method));
             declared.ifPresent(each -> body.permit(before, each));
         }
@@ -141,5 +166,23 @@ final class LentCode {
 
     private boolean isEpoch(Parameter parameter) {
         return body.names().ours(parameter.annotations(), "FencingEpoch").isPresent();
+    }
+
+    /** Evaluates a callback that binds the parameters of a statement. */
+    Value bind(Expression.Lambda lambda, Value.Prepared statement, Purpose purpose) {
+        Value result = once(lambda, Optional.of(statement), purpose);
+        statement.uses().forEach(use -> use.positions().complete());
+        return result;
+    }
+
+    /** Returns the closure that a variable holds, or else the expression itself. */
+    Expression resolve(Expression expression) {
+        return expression instanceof Expression.Name name
+                ? body.variables()
+                        .find(name.name())
+                        .filter(each -> !reassigned.contains(each))
+                        .map(closures::get)
+                        .orElse(expression)
+                : expression;
     }
 }

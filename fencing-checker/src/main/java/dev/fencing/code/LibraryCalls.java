@@ -9,7 +9,6 @@ import dev.fencing.code.library.Persistence;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.SqlUse;
-import dev.fencing.code.value.Taker;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Variable;
 import dev.fencing.rule.Bindings.Source;
@@ -46,17 +45,17 @@ final class LibraryCalls {
         this.bound = new BoundArguments(body, reader, given);
     }
 
-    Optional<Value> call(Expression.Call call, String owner, List<Operation> operations, Taker taker) {
+    Optional<Value> call(Expression.Call call, String owner, List<Operation> operations) {
         for (Operation operation : operations) {
             if (operation instanceof Operation.Runs runs
                     && prepared(call, runs.text()).isPresent()) {
                 SqlUse use = prepared(call, runs.text()).get();
                 others(call, -1);
-                body.answered().give(call, use.execute(body.seen(call.span()), runs.outcome()), taker);
+                body.execute(call, use, runs.outcome());
                 return Optional.of(outcome(call, use));
             }
             if (operation instanceof Operation.Runs runs && takesText(call, runs.text(), runs.overloaded())) {
-                return Optional.of(run(call, owner, runs, taker));
+                return Optional.of(run(call, owner, runs));
             }
             if (operation instanceof Operation.Prepares prepares
                     && (takesText(call, prepares.text(), false) || takesBuilt(call, prepares.text()))) {
@@ -64,13 +63,13 @@ final class LibraryCalls {
                 if (prepares.values() instanceof Values.None) {
                     others(call, prepares.text());
                 } else {
-                    bound.all(call, use, prepares.values(), false, taker);
+                    bound.all(call, use, prepares.values(), false);
                 }
                 return Optional.of(new Value.Prepared(use));
             }
             if (operation instanceof Operation.RunsPart part && parts < MOST_PARTS) {
                 parts++;
-                Optional<Value> run = part(call, part, taker);
+                Optional<Value> run = part(call, part);
                 parts--;
                 if (run.isPresent()) {
                     return run;
@@ -87,7 +86,7 @@ final class LibraryCalls {
             return Optional.of(given.handed(call.arguments().get(0)));
         }
         if (operations.stream().anyMatch(Operation.Lists.class::isInstance)) {
-            return Optional.of(reader.row(call.arguments(), Taker.CODE));
+            return Optional.of(reader.row(call.arguments()));
         }
         if (writes(call, operations)) {
             return Optional.of(Value.other(reader.written(call.span())));
@@ -95,10 +94,10 @@ final class LibraryCalls {
         return given.call(call, owner);
     }
 
-    private Optional<Value> part(Expression.Call call, Operation.RunsPart part, Taker taker) {
+    private Optional<Value> part(Expression.Call call, Operation.RunsPart part) {
         Optional<TextExpression> query =
                 takesText(call, 0, true) ? new QueryParts(body, reader).whole(call, part.verb()) : Optional.empty();
-        return query.map(text -> part(call, text, taker)).or(() -> wrappers.run(call, part.verb(), taker));
+        return query.map(text -> part(call, text)).or(() -> wrappers.run(call, part.verb()));
     }
 
     /** Whether a call, or a method reference as the call that it becomes, writes rows without any text. */
@@ -114,6 +113,11 @@ final class LibraryCalls {
                 if (!isHandedThrough(call)) {
                     madeUp.row(call);
                 }
+                return true;
+            }
+            if (operation instanceof Operation.WritesTypeArgument) {
+                others(call, -1);
+                madeUp.typeArgument(call.span());
                 return true;
             }
             if (operation instanceof Operation.WritesOwn) {
@@ -137,7 +141,7 @@ final class LibraryCalls {
                 .flatMap(name -> body.variables().find(((Expression.Name) name).name()))
                 .map(Variable::value)
                 .filter(Value.Prepared.class::isInstance)
-                .map(value -> ((Value.Prepared) value).use());
+                .map(value -> ((Value.Prepared) value).uses().get(0));
     }
 
     /** Whether a class that stands in for the library's hands a call through: its own callers are looked at. */
@@ -238,15 +242,17 @@ final class LibraryCalls {
         }
     }
 
-    private Value run(Expression.Call call, String owner, Operation.Runs runs, Taker taker) {
+    private Value run(Expression.Call call, String owner, Operation.Runs runs) {
         SqlUse use = use(call, call.arguments().get(runs.text()), owner, Operation.Language.SQL);
         boolean rows = runs.outcome() == Outcome.ROWS;
         if (rows) {
             madeOfRows(call);
         }
-        bound.all(call, use, runs.values(), rows, taker);
-        if (runs.outcome() != Outcome.LATER) {
-            body.answered().give(call, use.execute(body.seen(call.span()), runs.outcome()), taker);
+        bound.all(call, use, runs.values(), rows);
+        boolean runByCallback =
+                runs.outcome() == Outcome.NOTHING && call.arguments().size() > runs.text() + 1;
+        if (runs.outcome() != Outcome.LATER && !runByCallback) {
+            body.execute(call, use, runs.outcome());
         }
         // What a claim's own statement gives holds the epoch that it draws.
         return rows && body.place().claims() && !call.name().equals("executeQuery")
@@ -269,11 +275,11 @@ final class LibraryCalls {
                         .add(new Body.Passed(made.type(), made.span(), new Source.Other("read from a row"))));
     }
 
-    private Value part(Expression.Call call, TextExpression query, Taker taker) {
+    private Value part(Expression.Call call, TextExpression query) {
         SqlUse use = new SqlUse(query, call.span(), true, Optional.empty(), Operation.Language.ENTITIES);
         body.uses().add(use);
-        bound.all(call, use, new Values.InOrder(1), false, taker);
-        body.answered().give(call, use.execute(call.span(), Outcome.COUNT), taker);
+        bound.all(call, use, new Values.InOrder(1), false);
+        body.execute(call, use, Outcome.COUNT);
         return Value.other(reader.written(call.span()));
     }
 
@@ -285,7 +291,7 @@ final class LibraryCalls {
     }
 
     /** A call on a prepared statement. */
-    Value onPrepared(Expression.Call call, SqlUse use, Taker taker) {
+    Value onPrepared(Expression.Call call, SqlUse use) {
         madeOfRows(call);
         List<Operation> operations = onStatement(call, use);
         for (Operation operation : operations) {
@@ -296,11 +302,14 @@ final class LibraryCalls {
                 if (executes.values() instanceof Values.None) {
                     others(call, -1);
                 } else {
-                    bound.all(call, use, executes.values(), false, taker);
+                    bound.all(call, use, executes.values(), false);
                 }
-                Taker results = executes.outcome() == Outcome.NOTHING ? Taker.NOBODY : taker;
-                body.answered().give(call, use.execute(body.seen(call.span()), executes.outcome()), results);
+
+                body.execute(call, use, executes.outcome());
                 return outcome(call, use);
+            }
+            if (operation instanceof Operation.Batches) {
+                use.positions().complete();
             }
             if (operation instanceof Operation.Asks) {
                 use.ask();
@@ -317,10 +326,6 @@ final class LibraryCalls {
     private static List<Operation> onStatement(Expression.Call call, SqlUse use) {
         List<Operation> own =
                 use.library().map(library -> library.ofStatements(call.name())).orElse(List.of());
-        return own.isEmpty()
-                ? Libraries.ALL.named("JDBC").ofStatements(call.name()).stream()
-                        .filter(Operation.Binds.class::isInstance)
-                        .toList()
-                : own;
+        return own.isEmpty() ? Libraries.ALL.named("JDBC").ofStatements(call.name()) : own;
     }
 }

@@ -2,7 +2,6 @@ package dev.fencing.code;
 
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.value.SqlUse;
-import dev.fencing.code.value.Taker;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Variable;
 import dev.fencing.sql.SqlText;
@@ -11,8 +10,10 @@ import dev.fencing.text.Expansion;
 import dev.fencing.text.Formats;
 import dev.fencing.text.TextExpression;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -28,7 +29,7 @@ final class ListedTexts {
 
     private final Body body;
     private final ExpressionReader reader;
-    private final IdentityHashMap<Variable, List<SqlUse>> pieces = new IdentityHashMap<>();
+    private final Map<List<Variable>, List<SqlUse>> pieces = new HashMap<>();
     private final IdentityHashMap<TextExpression, List<SqlUse>> elements = new IdentityHashMap<>();
 
     ListedTexts(Body body, ExpressionReader reader) {
@@ -46,12 +47,12 @@ final class ListedTexts {
                 && variable.type().startsWith("java.util.")
                 && variable.arguments().equals(List.of("java.lang.String"));
         return joiner || list
-                ? Optional.of(new Value.Listed(literal("", made), variable, made.arguments()))
+                ? Optional.of(new Value.Listed(literal("", made), List.of(), made.arguments()))
                 : Optional.empty();
     }
 
     /** A call on such a list; nothing if it is none that says more than any other call. */
-    Optional<Value> on(Expression.Call call, Value.Listed listed, Taker taker) {
+    Optional<Value> on(Expression.Call call, Value.Listed listed) {
         List<Expression> arguments = call.arguments();
         if (ASKING.contains(call.name())) {
             arguments.forEach(reader::read);
@@ -62,13 +63,13 @@ final class ListedTexts {
             Value value = reader.read(argument);
             int first = body.uses().size();
             reader.consume(value, argument.span(), false);
-            pieces.computeIfAbsent(listed.variable(), key -> new ArrayList<>())
+            pieces.computeIfAbsent(listed.cells(), key -> new ArrayList<>())
                     .addAll(body.uses().subList(first, body.uses().size()));
             grow(listed, reader.text(value, argument.span()), call);
             return Optional.of(Value.other(reader.written(call.span())));
         }
         if (call.name().equals("toString") && !listed.around().isEmpty()) {
-            return Optional.of(joined(listed, listed.around(), call, Taker.CODE));
+            return Optional.of(joined(listed, listed.around(), call));
         }
         Optional<Value> element = element(listed);
         if (call.name().startsWith("forEach") && element.isPresent()) {
@@ -79,7 +80,7 @@ final class ListedTexts {
         }
         Optional<Expression.Call> joining = joining(call);
         if (joining.isPresent()) {
-            return Optional.of(joined(listed, joining.get().arguments(), call, taker));
+            return Optional.of(joined(listed, joining.get().arguments(), call));
         }
         open(listed, call);
         return Optional.empty();
@@ -117,14 +118,14 @@ final class ListedTexts {
 
     private void grow(Value.Listed listed, TextExpression text, Expression at) {
         TextExpression grown = listed.text().then(text).then(literal(MARK, at));
-        body.variables().set(listed.variable(), new Value.Listed(grown, listed.variable(), listed.around()));
+        listed.update(new Value.Listed(grown, listed.cells(), listed.around()));
     }
 
     /** @param around what stands between the texts, then perhaps what stands before and behind them all */
-    Value joined(Value.Listed listed, List<Expression> around, Expression at, Taker taker) {
-        if (taker != Taker.NOBODY) {
+    Value joined(Value.Listed listed, List<Expression> around, Expression at) {
+        if (!reader.calls().isLogging()) {
             // A part of a text is judged with the rest of it, but for what is only joined to be logged.
-            pieces.getOrDefault(listed.variable(), List.of()).forEach(SqlUse::judgeElsewhere);
+            pieces.getOrDefault(listed.cells(), List.of()).forEach(SqlUse::judgeElsewhere);
         }
         List<TextExpression> given = texts(around);
         TextExpression between = given.isEmpty() ? literal("", at) : given.get(0);
@@ -136,12 +137,12 @@ final class ListedTexts {
     }
 
     /** The same for a list or an array whose elements are known. */
-    Value joined(Value.Row row, List<Expression> around, Expression at, Taker taker) {
+    Value joined(Value.Row row, List<Expression> around, Expression at) {
         List<TextExpression> given = texts(around);
         TextExpression joined = new TextExpression.Nothing();
         for (int i = 0; i < row.elements().size(); i++) {
             TextExpression text = reader.text(row.elements().get(i), at.span());
-            if (taker != Taker.NOBODY) {
+            if (!reader.calls().isLogging()) {
                 elements.getOrDefault(text, List.of()).forEach(SqlUse::judgeElsewhere);
             }
             joined = i == 0 || given.isEmpty()

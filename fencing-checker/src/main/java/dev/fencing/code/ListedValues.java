@@ -2,7 +2,7 @@ package dev.fencing.code;
 
 import dev.fencing.code.LambdaParameters.Purpose;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.value.Taker;
+import dev.fencing.code.value.Sequences;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Variable;
 import java.util.List;
@@ -25,6 +25,8 @@ final class ListedValues {
     private static final Pattern SAME = Pattern.compile(
             "java\\.util\\.(Collections\\.(unmodifiable|synchronized).*|(Map|List|Set)\\.copyOf|Arrays\\.stream)");
 
+    private static final Pattern MUTATING =
+            Pattern.compile("add|addAll|addFirst|set|clear|sort|replaceAll|retainAll|remove.*");
     private static final Pattern TUPLE_ADDING = Pattern.compile("add(?!All)\\p{Lu}.*");
 
     private final Body body;
@@ -44,8 +46,13 @@ final class ListedValues {
     Value made(List<Expression> arguments) {
         Value others = arguments.isEmpty() ? Value.unknown() : reader.read(arguments.get(0));
         boolean sized = arguments.isEmpty()
-                || (others instanceof Value.Plain given && given.literal().isPresent());
-        return sized ? new Value.Row(List.of()) : others;
+                || others.number().isPresent()
+                || arguments.get(0) instanceof Expression.Concatenation
+                || arguments.get(0) instanceof Expression.Operation
+                || (arguments.get(0) instanceof Expression.Call size
+                        && size.name().equals("size"))
+                || reader.types().of(arguments.get(0)).equals(Optional.of("int"));
+        return sized ? new Value.Row(List.of()) : others.in(List.of());
     }
 
     /** Calls that make a list of values, or that add to one. */
@@ -54,7 +61,23 @@ final class ListedValues {
         if (call.arguments().size() == 1 && SAME.matcher(method).matches()) {
             return Optional.of(reader.read(call.arguments().get(0)));
         }
-        return MAKING.contains(method) ? Optional.of(reader.row(call.arguments(), Taker.CODE)) : added(call, owner);
+        if (method.equals("java.util.Collections.addAll") && call.arguments().size() > 1) {
+            Value list = reader.read(call.arguments().get(0));
+            Value.Row added = (Value.Row)
+                    reader.row(call.arguments().subList(1, call.arguments().size()));
+            boolean array = Sequences.isList(added.elements().get(0))
+                    || reader.types()
+                            .of(call.arguments().get(1))
+                            .filter(type -> type.endsWith("[]"))
+                            .isPresent();
+            if (list instanceof Value.Listed texts) {
+                reader.calls().listed().open(texts, call);
+            } else {
+                list.update(Sequences.concat(list, array ? added.elements().get(0) : added));
+            }
+            return Optional.of(Value.unknown());
+        }
+        return MAKING.contains(method) ? Optional.of(reader.row(call.arguments())) : added(call, owner);
     }
 
     /** {@code rows.add(new Object[] {…})}, {@code arguments.add(sku)}: what is added comes behind what is there. */
@@ -70,13 +93,14 @@ final class ListedValues {
         Value value = reader.read(argument);
         reader.consume(value, argument.span(), false);
         Value element = isRow(value) ? value : new Value.Plain(value.origin(reader.written(argument.span())));
-        body.variables().set(list.get(), Value.Row.with(list.get().value(), element));
+        Value before = list.get().value();
+        list.get().set(before.update(Sequences.concat(before, new Value.Row(List.of(element)))));
         return Optional.of(Value.other(reader.written(call.span())));
     }
 
     /** Whether a value is what one run of a statement is given. */
     static boolean isRow(Value value) {
-        return value instanceof Value.Row || value instanceof Value.Named || value instanceof Value.Made;
+        return Sequences.isList(value) || value instanceof Value.Named || value instanceof Value.Made;
     }
 
     /** {@code skus.stream().map(sku -> new Object[] {…}).toList()}: what a stream makes of each element. */
@@ -96,18 +120,21 @@ final class ListedValues {
         if (any.isPresent()) {
             return onTexts(call, row, any.get());
         }
+        if (call.name().equals("flatMap")
+                && call.arguments().get(0) instanceof Expression.Reference flatten
+                && flatten.name().equals("stream")) {
+            return row.elements().stream().reduce(Sequences::concat);
+        }
         if (isTupleAdding(call)) {
             Expression argument = call.arguments().get(0);
-            Value more =
-                    Value.Row.with(row, new Value.Plain(reader.read(argument).origin(reader.written(argument.span()))));
-            variable(call).ifPresent(tuple -> body.variables().set(tuple, more));
-            return Optional.of(more);
+            Value added = new Value.Plain(reader.read(argument).origin(reader.written(argument.span())));
+            return Optional.of(row.update(Sequences.concat(row, new Value.Row(List.of(added)))));
         }
         if (!HANDING_ON.contains(call.name())) {
             return Optional.empty();
         }
         call.arguments().forEach(reader::read);
-        return Optional.of(row);
+        return Optional.of(row.in(List.of()));
     }
 
     /** {@code tuple.addLong(epoch)}: a tuple adds by the type of what it is given. */
@@ -122,10 +149,10 @@ final class ListedValues {
     Optional<Value> handedOn(Expression.Call call, Value receiver, Optional<String> owner) {
         boolean same = HANDING_ON.contains(call.name())
                 && call.arguments().isEmpty()
-                && receiver instanceof Value.Plain
+                && (receiver instanceof Value.Plain || receiver instanceof Value.Sequence)
                 && owner.filter(type -> !isList(type) && !type.equals("java.util.stream.Stream"))
                         .isEmpty();
-        return same ? Optional.of(receiver) : Optional.empty();
+        return same ? Optional.of(receiver.in(List.of())) : Optional.empty();
     }
 
     private Optional<Variable> variable(Expression.Call call) {
@@ -139,11 +166,11 @@ final class ListedValues {
         Optional<Expression.Call> joining = ListedTexts.joining(call);
         if (joining.isPresent()) {
             return joining.map(Expression.Call::arguments)
-                    .map(around -> reader.calls().listed().joined(row, around, call, Taker.CODE));
+                    .map(around -> reader.calls().listed().joined(row, around, call));
         }
         if (arguments.size() == 1 && arguments.get(0) instanceof Expression.Lambda lambda) {
-            Taker taker = call.name().startsWith("forEach") ? Taker.NOBODY : Taker.CODE;
-            reader.code().lent().lambda(lambda, Optional.of(any), taker, Purpose.UNKNOWN);
+
+            reader.code().lent().lambda(lambda, Optional.of(any), Purpose.UNKNOWN);
             return Optional.of(Value.unknown());
         }
         arguments.forEach(reader::read);
@@ -151,8 +178,26 @@ final class ListedValues {
             return Optional.of(Value.unknown());
         }
         if (HANDING_ON.contains(call.name())) {
-            return Optional.of(row);
+            return Optional.of(row.in(List.of()));
         }
         return ONE.contains(call.name()) ? Optional.of(any) : Optional.empty();
+    }
+
+    /** Applies a change to a tracked list, other than appending one element. */
+    Optional<Value> mutate(Expression.Call call, Value list) {
+        if (!Sequences.isList(list)
+                || !MUTATING.matcher(call.name()).matches()
+                || (call.name().equals("add") && call.arguments().size() == 1)) {
+            return Optional.empty();
+        }
+        Value.Row arguments = (Value.Row) reader.row(call.arguments());
+        if (call.name().equals("clear")) {
+            list.update(arguments);
+        } else if (call.name().equals("addAll") && arguments.elements().size() == 1) {
+            list.update(Sequences.concat(list, arguments.elements().get(0)));
+        } else {
+            list.update(Sequences.shuffled(Sequences.concat(list, arguments)));
+        }
+        return Optional.of(Value.unknown());
     }
 }

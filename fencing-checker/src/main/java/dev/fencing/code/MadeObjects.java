@@ -48,7 +48,7 @@ final class MadeObjects {
         if ((elsewhere && made.body().isEmpty()) || ExpressionReader.isToken(type)) {
             return Optional.empty();
         }
-        NamedValues properties = new NamedValues(body.variables().depth());
+        NamedValues properties = new NamedValues(body.memory());
         for (int i = 0; i < values.size(); i++) {
             int at = i;
             SqlUse.Bound bound =
@@ -71,7 +71,7 @@ final class MadeObjects {
         if (type.isEmpty() || Libraries.ALL.knows(type.get()) || type.get().startsWith("java")) {
             return Optional.empty();
         }
-        NamedValues properties = new NamedValues(body.variables().depth());
+        NamedValues properties = new NamedValues(body.memory());
         others(properties, call, type.get(), false);
         return Optional.of(new Value.Made(properties));
     }
@@ -127,15 +127,14 @@ final class MadeObjects {
                     reader.bound(values.get(1), call.arguments().get(1).span());
             GivenValues.name(values.get(0))
                     .ifPresentOrElse(
-                            name -> object.values()
-                                    .put(name, bound, body.variables().depth()),
+                            name -> object.values().put(name, bound),
                             () -> object.values().put(bound));
             return Optional.of(object);
         }
         if (values.size() == 1 && sets) {
             SqlUse.Bound bound =
                     reader.bound(values.get(0), call.arguments().get(0).span());
-            object.values().put(property, bound, body.variables().depth());
+            object.values().put(property, bound);
             return Optional.of(object);
         }
         if (!values.isEmpty()) {
@@ -165,5 +164,26 @@ final class MadeObjects {
         }
         String name = accessor.group(1);
         return Character.toLowerCase(name.charAt(0)) + name.substring(1);
+    }
+
+    /**
+     * A builder method or wither that Lombok generates for a component marked {@code @FencingEpoch} takes the epoch
+     * too.
+     */
+    void checkGeneratedSetter(Expression.Call call, Optional<Callee> callee, List<Value> values) {
+        if (values.size() != 1
+                || callee.filter(known -> !known.epochs().isEmpty()).isPresent()) {
+            return;
+        }
+        Optional<String> type = new GeneratedMethods(body.module(), reader)
+                .builtBy(call)
+                .or(() -> call.receiver()
+                        .filter(any -> call.name().startsWith("with"))
+                        .flatMap(reader.types()::of));
+        if (type.filter(each -> body.module().keptEpochs().isKept(each, property(call.name())))
+                .isPresent()) {
+            Span at = call.arguments().get(0).span();
+            body.passed().add(new Body.Passed(call.name(), at, values.get(0).origin(reader.written(at))));
+        }
     }
 }

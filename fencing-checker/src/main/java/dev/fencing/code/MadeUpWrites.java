@@ -5,6 +5,9 @@ import dev.fencing.code.Repositories.Rows;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Statement;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.tree.WrittenType;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Variable;
@@ -12,13 +15,18 @@ import dev.fencing.rule.Rule;
 import dev.fencing.sql.SqlText;
 import dev.fencing.table.TableName;
 import dev.fencing.text.TextExpression;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Calls that write rows without any text: the library makes the statement up from an entity or a table's name. */
 final class MadeUpWrites {
+
+    private static final Pattern TYPE_ARGUMENT = Pattern.compile("new\\s+[\\w.]+\\s*<\\s*([\\w.]+)");
 
     private final Body body;
     private final ExpressionReader reader;
@@ -212,7 +220,7 @@ final class MadeUpWrites {
     }
 
     /** A table is written by a statement that carries no epoch, whatever it is. */
-    private static SqlUse add(Body body, TextExpression table, Span at, String method) {
+    static SqlUse add(Body body, TextExpression table, Span at, String method) {
         SqlUse use = new SqlUse(
                 literal("TRUNCATE TABLE ", at).then(table), at, true, Optional.empty(), Operation.Language.SQL);
         use.madeUp(method + "(), whose statement the library makes up");
@@ -248,5 +256,27 @@ final class MadeUpWrites {
         return Stream.concat(
                 declared.or(() -> reader.types().of(expression)).stream(),
                 reader.elementTypes().of(expression).stream());
+    }
+
+    /**
+     * Records a writer for the entity in {@code new Writer<Entity>()}. A diamond takes it from the variable or return
+     * type.
+     */
+    void typeArgument(Span created) {
+        List<String> candidates = new ArrayList<>();
+        Matcher explicit = TYPE_ARGUMENT.matcher(body.file().written(created));
+        if (explicit.lookingAt()) {
+            candidates.add(explicit.group(1));
+        }
+        body.place().method().ifPresent(method -> {
+            Trees.forEachStatement(method, each -> {
+                if (each instanceof Statement.Local local && local.span().contains(created)) {
+                    candidates.addAll(local.arguments());
+                }
+            });
+            candidates.addAll(method.resultArguments());
+        });
+        String type = candidates.stream().findFirst().map(body::qualified).orElse(WrittenType.ANY);
+        rows(new Rows(standsFor(type), !isVariable(type)), created, "write");
     }
 }

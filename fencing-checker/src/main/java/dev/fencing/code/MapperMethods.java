@@ -69,8 +69,9 @@ public final class MapperMethods {
                 rights.claims(),
                 module.hasClaims(),
                 true,
-                (name, ordinal) ->
-                        use.bound(name, ordinal).map(SqlUse.Bound::source).orElseGet(Source.Unknown::new),
+                (name, ordinal) -> use.bound(name, ordinal, method.parameters().size())
+                        .map(SqlUse.Bound::source)
+                        .orElseGet(Source.Unknown::new),
                 Optional.of(named(known, method, epochs)),
                 new WriteContext(false, false, new NonJobWriters(module).of(known, Optional.of(method))));
     }

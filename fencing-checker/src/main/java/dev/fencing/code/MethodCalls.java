@@ -1,25 +1,27 @@
 package dev.fencing.code;
 
 import dev.fencing.code.LambdaParameters.Purpose;
+import dev.fencing.code.library.Libraries;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Callee;
-import dev.fencing.code.value.FencedCall;
 import dev.fencing.code.value.ProseNames;
+import dev.fencing.code.value.Sequences;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.StatementTexts;
-import dev.fencing.code.value.Taker;
 import dev.fencing.code.value.Value;
 import dev.fencing.rule.Bindings.Source;
+import dev.fencing.rule.JavaPlace.Permission;
 import dev.fencing.text.TextExpression;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
 /**
  * Calls of methods that no library describes: text passed to them is judged here, those among the sources are looked
@@ -34,19 +36,19 @@ final class MethodCalls {
     private final ExpressionReader reader;
     private final Callees callees;
     private final Arguments arguments;
-    private final CallTakers takers;
+
     private final ClaimCalls claims;
     private final LambdaParameters lambdas;
     private final ListedValues lists;
     private final MadeObjects objects;
     private final HelperCalls helpers;
 
-    MethodCalls(Body body, ExpressionReader reader, Callees callees, Arguments arguments, CallTakers takers) {
+    MethodCalls(Body body, ExpressionReader reader, Callees callees, Arguments arguments) {
         this.body = body;
         this.reader = reader;
         this.callees = callees;
         this.arguments = arguments;
-        this.takers = takers;
+
         this.claims = new ClaimCalls(body, reader);
         this.lambdas = new LambdaParameters(body, reader);
         this.lists = new ListedValues(body, reader);
@@ -60,19 +62,14 @@ final class MethodCalls {
      * @param receiver what it is made on, as far as that is known
      * @param owner the type that declares the method
      * @param operations what libraries say of the method
-     * @param taker who takes what the call gives
      */
-    Value read(
-            Expression.Call call,
-            Optional<Value> receiver,
-            Optional<String> owner,
-            List<Operation> operations,
-            Taker taker) {
+    Value read(Expression.Call call, Optional<Value> receiver, Optional<String> owner, List<Operation> operations) {
         Optional<Callee> callee = callees.callee(call, owner);
         PassedValues passed = new PassedValues(body, reader, call.arguments());
         List<Value> values = passed.values();
         List<SqlUse> texts = new ArrayList<>();
         List<SqlUse> parts = new ArrayList<>();
+        boolean boundByCallback = false;
         for (int i = 0; i < call.arguments().size(); i++) {
             int at = i;
             Optional<Parameter> parameter =
@@ -83,20 +80,24 @@ final class MethodCalls {
                             .map(Parameter::name)
                             .filter(StatementTexts::isNamedSo)
                             .isPresent(),
-                    takers.ofResult(call, owner, parameter, taker),
                     callee.filter(known -> body.module().runs(known, at)).isEmpty()
                             && (isTold(call)
                                     || (at == 1 && isKeyed(call))
                                     || parameter
                                             .map(Parameter::name)
                                             .filter(ProseNames::isOne)
-                                            .isPresent()),
-                    Takers.repeats(call.name()));
+                                            .isPresent()));
             int before = body.uses().size();
             Expression argument = call.arguments().get(i);
             Supplier<Purpose> made = () -> lambdas.ofArgument(call, lambdas.ofParameter(parameter, callee), operations);
             Optional<Value> first = receiver.filter(Value::isClaim).or(() -> bound(argument, made, texts));
+            boundByCallback |= first.filter(Value.Prepared.class::isInstance).isPresent();
             Value value = arguments.read(argument, how, call.receiver(), first, made);
+            if (value instanceof Value.Building built
+                    && (counts(call, callee)
+                            || (callee.isEmpty() && Set.of("update", "delete").contains(call.name())))) {
+                built.statements().forEach(each -> body.execute(call, reader.use(each), Operation.Outcome.COUNT));
+            }
             Optional<SqlUse> statement = passed.add(value, before);
             if (statement.isPresent()) {
                 SqlUse use = statement.get();
@@ -106,7 +107,7 @@ final class MethodCalls {
                     use.judgeElsewhere();
                 }
                 if (counts(call, callee)) {
-                    body.answered().give(call, use.execute(body.seen(call.span()), Operation.Outcome.COUNT), taker);
+                    body.execute(call, use, Operation.Outcome.COUNT);
                 } else if (!how.run()) {
                     parts.add(use);
                 }
@@ -115,27 +116,50 @@ final class MethodCalls {
         passed.bind(at -> callee.flatMap(known -> body.module().parameter(known, at))
                 .map(Parameter::many)
                 .orElse(true));
-        callee.ifPresent(known -> known(call, known, values, taker));
+        callee.ifPresent(known -> arguments.passed(known, known.name(), call.arguments(), values));
+        body.calls()
+                .compute(
+                        call,
+                        (key, site) -> new CallSite(
+                                owner.orElse(""),
+                                callee,
+                                operations,
+                                site != null && site.logs(),
+                                values.stream().anyMatch(Value::isClaim)));
         callees.constructor(call)
                 .ifPresent(known -> arguments.passed(known, Names.simple(known.owner()), call.arguments(), values));
+        objects.checkGeneratedSetter(call, callee, values);
         Optional<Value> inside = receiver.filter(Value.Made.class::isInstance)
                 .flatMap(object -> objects.on(call, (Value.Made) object, callee, values))
                 .or(() -> objects.builder(call))
                 .or(() -> lists.mapped(call, values))
                 .or(() -> callee.flatMap(known -> helpers.read(call, known, values)));
-        callee.ifPresent(known -> handed(call, known, values, inside));
+        boolean followed = isFollowed(call, texts)
+                && (inside.filter(StatementTexts::isWrite).isPresent()
+                        || texts.stream().allMatch(use -> isUsedAgain(use.at())));
+        if (followed) {
+            body.uses().removeAll(texts);
+        }
+        callee.ifPresent(known -> handed(call, known, followed ? List.of() : values, inside));
+        if (boundByCallback) {
+            texts.forEach(SqlUse::escape);
+            Optional.ofNullable(body.inlined().get(call))
+                    .ifPresent(wrapper -> wrapper.uses().forEach(SqlUse::delegateBindings));
+        }
+        afterCall(call, owner, values, texts);
         if (inside.filter(value -> !StatementTexts.isUnknown(value)).isPresent()) {
             inside.flatMap(Value.Kept::textOf).ifPresent(whole -> judgeWith(whole, parts));
             return inside.get();
         }
-        if (inside.isEmpty() && values.stream().anyMatch(Value::isClaim)) {
+        if (inside.isEmpty()
+                && !body.inlined().containsKey(call)
+                && values.stream().anyMatch(Value::isClaim)) {
             values.forEach(value -> Arguments.mayHoldClaim(value, call.span()));
         }
         Value result = result(call, callees.typeOf(call, owner), callee, values, inside);
         // Whatever is made of a list that holds the epoch may hold it too.
-        boolean mayHoldClaim = receiver.filter(Value.Row.class::isInstance)
-                .map(row -> Value.Row.mixed(((Value.Row) row).elements()))
-                .filter(any -> !(any.origin("") instanceof Source.Other))
+        boolean mayHoldClaim = receiver.filter(Sequences::isList)
+                .filter(list -> !(Sequences.of(list).any() instanceof Source.Other))
                 .isPresent();
         return mayHoldClaim && result.origin("") instanceof Source.Other ? Value.unknown() : result;
     }
@@ -196,37 +220,16 @@ final class MethodCalls {
         if (given.isPresent()) {
             return given.get();
         }
-        if (type.filter(ExpressionReader::isToken).isPresent()) {
+        boolean generatedGetter = callee.isEmpty()
+                && new GeneratedMethods(body.module(), reader)
+                        .field(call)
+                        .filter(body.module().keptEpochs()::isKept)
+                        .isPresent();
+        if (generatedGetter || type.filter(ExpressionReader::isToken).isPresent()) {
             return Value.claim();
         }
         boolean maybeToken = type.isEmpty() && callee.isEmpty() && ClaimCalls.isCalledToken(call);
         return maybeToken || claims.isReadByClaim(call) ? Value.unknown() : Value.other(reader.written(call.span()));
-    }
-
-    private void known(Expression.Call call, Callee callee, List<Value> values, Taker taker) {
-        arguments.passed(callee, callee.name(), call.arguments(), values);
-        if (callee.isFencedWrite()) {
-            body.writes().add(call.span());
-        }
-        if (callee.isFencedWrite() || callee.signals()) {
-            body.signal();
-        }
-        if (callee.answers() || isGivenClaimed(callee)) {
-            body.answer(call, new FencedCall(callee, call.span()), taker);
-        }
-    }
-
-    /** Whether a method that counts is given an object that holds the epoch, as a job does that was claimed. */
-    private boolean isGivenClaimed(Callee callee) {
-        Optional<Module.Known> in = body.module().type(callee.owner());
-        return Callee.COUNTS.contains(callee.result())
-                && in.isPresent()
-                && IntStream.range(0, callee.parameters())
-                        .mapToObj(at -> body.module().parameter(callee, at))
-                        .flatMap(Optional::stream)
-                        .map(parameter ->
-                                body.module().names(in.get().file()).qualified(parameter.type(), callee.owner()))
-                        .anyMatch(body.module().keptEpochs()::areIn);
     }
 
     private void handed(Expression.Call call, Callee callee, List<Value> values, Optional<Value> given) {
@@ -253,5 +256,66 @@ final class MethodCalls {
     private boolean runs(Callee callee, int argument) {
         int at = Math.min(argument, callee.parameters() - 1);
         return callee.texts().contains(at) || body.module().runs(callee).contains(at);
+    }
+
+    /** Accounts for the SQL and the mutable objects that were passed. */
+    private void afterCall(Expression.Call call, Optional<String> owner, List<Value> values, List<SqlUse> texts) {
+        Body callee = body.inlined().get(call);
+        if (callee != null) {
+            boolean runs = callee.uses().stream().anyMatch(SqlUse::needsBindings);
+            for (SqlUse use : texts) {
+                if (runs) {
+                    use.delegateBindings();
+                }
+                // The callee continues the builder, which is checked where it is executed.
+                if (values.stream()
+                        .anyMatch(value -> !value.cells().isEmpty()
+                                && value instanceof Value.Text text
+                                && TextExpression.growth(text.text(), use.text())
+                                        .isPresent())) {
+                    body.uses().remove(use);
+                }
+            }
+            return;
+        }
+        if (owner.filter(type -> Libraries.ALL.knows(type) || type.startsWith("java."))
+                .isEmpty()) {
+            texts.forEach(SqlUse::escape);
+        }
+        for (Value value : values) {
+            if (value instanceof Value.Text text) {
+                text.update(new Value.Text(text.text().then(new TextExpression.Incomplete())));
+            } else if (Sequences.isList(value)
+                    && texts.isEmpty()
+                    && !(Sequences.of(value).any() instanceof Source.Other)) {
+                value.update(Value.unknown());
+            }
+        }
+    }
+
+    /** Whether the callee at most returns the strings passed to it, so that they are checked later, when complete. */
+    private boolean isFollowed(Expression.Call call, List<SqlUse> texts) {
+        Body callee = body.inlined().get(call);
+        return callee != null
+                && !texts.isEmpty()
+                && body.place().permission() instanceof Permission.FencedWrite
+                && texts.stream().allMatch(use -> !use.isRun() && StatementTexts.isWrite(new Value.Text(use.text())))
+                && callee.uses().stream().allMatch(SqlUse::isGivenBack);
+    }
+
+    /** Whether an argument is a parameter, or a local variable that is used after the call. */
+    private boolean isUsedAgain(Span argument) {
+        String name = body.file().written(argument);
+        List<Expression> all = new ArrayList<>();
+        body.code().forEach(code -> Trees.forEachExpression(code, all::add));
+        return body.variables()
+                .find(name)
+                .filter(variable ->
+                        body.code().stream().noneMatch(code -> code.span().contains(variable.declared()))
+                                || all.stream()
+                                        .anyMatch(each -> each instanceof Expression.Name use
+                                                && use.name().equals(name)
+                                                && use.span().start() > argument.end()))
+                .isPresent();
     }
 }

@@ -5,16 +5,18 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Facts;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.Callee;
-import dev.fencing.code.value.FencedCall;
+import dev.fencing.code.value.Sequences;
 import dev.fencing.code.value.SqlUse;
-import dev.fencing.code.value.Taker;
 import dev.fencing.code.value.Value;
 import dev.fencing.text.TextExpression;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Reads {@code stock::clear}: a call that somebody else makes, for each element of what it is given to. */
 final class MethodReferences {
+
+    private static final int MAX_PARAMETERS = 8;
 
     private final Body body;
     private final ExpressionReader reader;
@@ -30,28 +32,31 @@ final class MethodReferences {
         this.helpers = new HelperCalls(body, reader);
     }
 
-    Value read(Expression.Reference reference, Taker taker, Optional<Expression> receiver) {
+    Value read(Expression.Reference reference, Optional<Expression> receiver) {
         Value target = reader.read(reference.target());
         Optional<String> owner =
                 reader.types().named(reference.target()).or(() -> reader.types().of(reference.target()));
-        Taker results = reference.givesNothing().orElse(false) ? Taker.NOBODY : taker;
-        for (int arguments = 0; arguments <= 8 && owner.isPresent(); arguments++) {
-            Optional<Callee> callee = body.module().methods().method(owner.get(), reference.name(), arguments);
-            if (callee.isPresent()
-                    && (callee.get().isFencedWrite() || callee.get().answers())) {
-                if (callee.get().isFencedWrite()) {
-                    body.writes().add(reference.span());
-                    body.signal();
-                }
-                if (callee.get().answers()) {
-                    FencedCall made = new FencedCall(callee.get(), reference.span());
-                    body.calls().add(made);
-                    results.take(made.answer());
-                }
-                break;
-            }
+        Optional<Callee> referenced = owner.flatMap(type -> Methods.first(IntStream.rangeClosed(0, MAX_PARAMETERS)
+                .mapToObj(count -> body.module().methods().method(type, reference.name(), count))
+                .flatMap(Optional::stream)
+                .toList()));
+        List<Operation> operations = callees.operations(owner, reference.name());
+        body.calls()
+                .put(
+                        reference,
+                        new CallSite(
+                                owner.orElse(""),
+                                referenced,
+                                operations,
+                                operations.stream().anyMatch(Operation.Tells.class::isInstance),
+                                false));
+        if (target instanceof Value.Text text) {
+            text.update(new Value.Text(
+                    text.text().then(TextExpression.hole(reference.span().start()))));
+        } else if (Sequences.isList(target) && reference.name().startsWith("add")) {
+            target.update(Sequences.concat(target, Value.unknown()));
         }
-        if (target instanceof Value.Text) {
+        if (target instanceof Value.Text && target.cells().isEmpty()) {
             reader.consume(target, reference.target().span(), false);
         }
         if (owner.isPresent()) {
@@ -69,7 +74,6 @@ final class MethodReferences {
                     reference.name(),
                     List.of(element),
                     reference.facts());
-            List<Operation> operations = callees.operations(owner, reference.name());
             libraries.writes(call, operations);
             boolean texts = passed.isEmpty() || passed.get().endsWith("String");
             boolean bound = reader.types().named(reference.target()).isEmpty();
@@ -96,7 +100,7 @@ final class MethodReferences {
                             call,
                             callee,
                             arguments.stream().map(each -> Value.unknown()).toList()))
-                    .filter(ListedValues::isRow);
+                    .filter(value -> ListedValues.isRow(value) || value.isClaim());
             if (made.isPresent()) {
                 return made;
             }

@@ -120,7 +120,8 @@ final class Methods {
                 method.parameters().stream()
                         .anyMatch(parameter -> ExpressionReader.isToken(known.qualified(parameter.type(), within))),
                 texts,
-                signals);
+                signals,
+                parameterTypes(in, method));
     }
 
     static boolean takes(Method method, int arguments) {
@@ -212,5 +213,21 @@ final class Methods {
                         false,
                         Set.of(),
                         false));
+    }
+
+    private List<String> parameterTypes(Known in, Method method) {
+        return method.parameters().stream()
+                .map(each ->
+                        module.names(in.file()).qualified(each.type(), in.type().qualifiedName()))
+                .toList();
+    }
+
+    /** Returns the source of exactly this overload. */
+    Optional<Method> declaration(Callee callee) {
+        return module.type(callee.owner())
+                .flatMap(in -> of(in, callee.name()).stream()
+                        .filter(each -> each.parameters().size() == callee.parameters()
+                                && parameterTypes(in, each).equals(callee.parameterTypes()))
+                        .findFirst());
     }
 }

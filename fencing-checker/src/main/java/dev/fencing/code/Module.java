@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** All source files that are compiled together, and what lies outside them: who is who. */
 public final class Module {
@@ -28,7 +29,11 @@ public final class Module {
     static final String FENCED_OUT = "dev.fencing.runtime.FencedOutException";
 
     /** A type and the file that it stands in. */
-    record Known(SourceFile file, TypeDeclaration type) {}
+    record Known(SourceFile file, TypeDeclaration type) {
+        boolean isSame(Known other) {
+            return file.path().equals(other.file.path()) && type.span().equals(other.type.span());
+        }
+    }
 
     /** A field and where it stands. */
     record KnownField(Known in, Field field) {
@@ -69,7 +74,7 @@ public final class Module {
             file.types().forEach(type -> add(file, type));
         }
         for (SourceFile file : files) {
-            names.put(file.path(), new Names(file, types.keySet()));
+            names.put(file.path(), new Names(file, types.keySet(), outside));
             mention(file);
         }
         entities = Entities.of(this);
@@ -226,7 +231,7 @@ public final class Module {
 
     Names names(SourceFile file) {
         Names known = names.get(file.path());
-        return known != null ? known : new Names(file, types.keySet());
+        return known != null ? known : new Names(file, types.keySet(), outside);
     }
 
     Optional<Known> type(String qualified) {
@@ -329,5 +334,20 @@ public final class Module {
             }
         }
         return Optional.empty();
+    }
+
+    /** Returns a named or anonymous class and its supertypes among the sources, nearest first. */
+    List<Known> hierarchy(Known type) {
+        return Stream.concat(
+                        Stream.of(type),
+                        type.type().supertypes().stream()
+                                .flatMap(
+                                        parent -> withSupertypes(names(type.file())
+                                                        .qualified(
+                                                                parent.name(),
+                                                                type.type().qualifiedName()))
+                                                .stream())
+                                .flatMap(name -> type(name).stream()))
+                .toList();
     }
 }

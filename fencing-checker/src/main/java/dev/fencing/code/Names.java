@@ -44,10 +44,12 @@ final class Names {
 
     private final SourceFile file;
     private final Set<String> known;
+    private final Outside outside;
     private final Map<String, Optional<String>> found = new HashMap<>();
 
     /** @param known the qualified names of all types among the sources */
-    Names(SourceFile file, Set<String> known) {
+    Names(SourceFile file, Set<String> known, Outside outside) {
+        this.outside = outside;
         this.file = file;
         this.known = known;
     }
@@ -93,16 +95,20 @@ final class Names {
             }
         }
         String here = file.packageName().isEmpty() ? name : file.packageName() + "." + name;
-        if (known.contains(here)) {
+        if (exists(here)) {
             return Optional.of(here);
         }
         for (SourceFile.Import each : file.imports()) {
             String there = each.name() + "." + name;
-            if (each.onDemand() && (known.contains(there) || Libraries.ALL.knows(there) || isOurs(there))) {
+            if (each.onDemand() && (exists(there) || Libraries.ALL.knows(there) || isOurs(there))) {
                 return Optional.of(there);
             }
         }
         return JAVA_LANG.contains(name) ? Optional.of("java.lang." + name) : Optional.empty();
+    }
+
+    private boolean exists(String qualified) {
+        return known.contains(qualified) || outside.exists(qualified);
     }
 
     private static boolean isOurs(String qualified) {

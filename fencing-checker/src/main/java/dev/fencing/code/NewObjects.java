@@ -7,7 +7,6 @@ import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.ProseNames;
-import dev.fencing.code.value.Taker;
 import dev.fencing.code.value.Value;
 import java.util.List;
 import java.util.Optional;
@@ -87,9 +86,7 @@ final class NewObjects {
         }
         if (operations.stream()
                 .anyMatch(each -> each instanceof Operation.Prepares || each instanceof Operation.WritesTable)) {
-            return libraries
-                    .call(as, body.qualified(made.type()), operations, Taker.CODE)
-                    .orElseGet(Value::unknown);
+            return libraries.call(as, body.qualified(made.type()), operations).orElseGet(Value::unknown);
         }
         if (operations.stream().anyMatch(each -> SentRequests.isOne(each, made.arguments()))) {
             body.effects().add(made.span());
@@ -108,9 +105,7 @@ final class NewObjects {
             } else {
                 Optional<Parameter> parameter =
                         constructor.flatMap(taker -> body.module().parameter(taker, at));
-                boolean nothing = Takers.isOne(made.type())
-                        || parameter.filter(CallTakers::givesNothing).isPresent();
-                Taker results = nothing ? Taker.NOBODY : Taker.CODE;
+
                 boolean told = ProseNames.isOne(made.type())
                         || parameter
                                 .map(Parameter::name)
@@ -118,7 +113,7 @@ final class NewObjects {
                                 .isPresent();
                 Value value = arguments.read(
                         argument,
-                        new Arguments.Taking(false, false, results, told, false),
+                        new Arguments.Taking(false, false, told),
                         Optional.empty(),
                         Optional.empty(),
                         () -> lambdas.ofParameter(parameter, constructor));

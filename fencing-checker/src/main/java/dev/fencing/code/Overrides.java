@@ -1,8 +1,13 @@
 package dev.fencing.code;
 
 import dev.fencing.code.Implementations.Implementation;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Callee;
+import dev.fencing.code.value.Lattice;
+import dev.fencing.code.value.StatementTexts;
 import dev.fencing.code.value.Value;
 import dev.fencing.text.Alternative;
 import dev.fencing.text.Expansion;
@@ -43,10 +48,101 @@ final class Overrides {
                 .map(parameter -> Value.unknown())
                 .toList();
         String name = each.in().type().qualifiedName() + "." + each.method().name();
-        return reader.code()
-                .result(each.in(), each.method(), parameters, Optional.of(call))
+        return Optional.of(new Invocations(body, reader)
+                        .evaluate(each.in(), each.method(), parameters, Optional.of(call))
+                        .result())
                 .flatMap(value -> Value.Kept.textOf(value).stream().findFirst())
                 .filter(text -> Expansion.of(text).stream().noneMatch(Alternative::isUnknown))
                 .map(text -> new Value.Kept(new TextExpression.Constant(name, call.start(), text, false)));
+    }
+
+    static boolean isOnThis(Expression.Call call) {
+        return call.receiver().map(ExpressionReader::isItself).orElse(true);
+    }
+
+    private List<Implementation> overriding(Expression.Call call, Callee callee) {
+        boolean bound = call.receiver()
+                .filter(each ->
+                        (each instanceof Expression.Name name && name.name().equals("super"))
+                                || reader.types().named(each).isPresent())
+                .isPresent();
+        return bound ? List.of() : body.module().implementations().of(callee);
+    }
+
+    /** Adds what the overrides of a method return and do to their arguments. */
+    Value join(Expression.Call call, Callee callee, List<Value> arguments, Value result) {
+        List<Value> results = new ArrayList<>(List.of(result));
+        for (Implementation each : overriding(call, callee)) {
+            body.memory().optionally(() -> results.add(evaluate(each, call, arguments)));
+        }
+        return Lattice.joinAll(results, call.span());
+    }
+
+    /** Returns the part of a statement, such as a table name, that the class of {@code this} supplies. */
+    Optional<Value> ofReceiver(Expression.Call call, Callee callee, List<Value> arguments) {
+        List<Implementation> candidates = new ArrayList<>(
+                isOnThis(call) && arguments.size() == callee.parameters() ? overriding(call, callee) : List.of());
+        if (candidates.isEmpty()) {
+            return Optional.empty();
+        }
+        body.module()
+                .methods()
+                .declaration(callee)
+                .filter(method -> method.body().isPresent())
+                .ifPresent(method -> candidates.add(
+                        new Implementation(body.module().type(callee.owner()).orElseThrow(), method)));
+        return body.receiver()
+                .require()
+                .flatMap(type -> body.module().hierarchy(type).stream()
+                        .flatMap(each -> candidates.stream()
+                                .filter(candidate -> candidate.in().isSame(each)))
+                        .findFirst())
+                .map(each -> evaluate(each, call, arguments))
+                // A whole statement is checked in the method that returns it.
+                .filter(value -> !StatementTexts.isWhole(value));
+    }
+
+    private Value evaluate(Implementation target, Expression.Call call, List<Value> arguments) {
+        return body.mayInline()
+                ? new Invocations(body, reader, isOnThis(call) ? body.receiver() : new Receiver(Optional.empty()))
+                        .evaluate(target.in(), target.method(), arguments, Optional.of(call.span()))
+                        .result()
+                : Value.unknown();
+    }
+
+    /** Returns the string that the class of {@code this} passes to {@code super(...)} for a final field. */
+    Optional<Value> ofReceiver(Module.KnownField field, Span use) {
+        String owner = field.in().type().qualifiedName();
+        if (!Fields.isText(field)
+                || field.field().initializer().isPresent()
+                || body.module().implementations().subclasses(owner).isEmpty()) {
+            return Optional.empty();
+        }
+        List<Module.Known> hierarchy =
+                body.receiver().require().map(body.module()::hierarchy).orElse(List.of());
+        List<Value> values = new ArrayList<>();
+        hierarchy.stream()
+                .filter(each -> each.type().supertypes().stream()
+                        .anyMatch(parent -> Names.simple(parent.name()).equals(Names.simple(owner))))
+                .forEach(subclass -> {
+                    for (Method constructor : body.module().methods().of(subclass, "<init>")) {
+                        Trees.forEachExpression(constructor, each -> {
+                            if (each instanceof Expression.Call call
+                                    && call.name().equals("super")) {
+                                values.add(ConstantObjects.argument(
+                                                field.in().type(),
+                                                call.arguments(),
+                                                field.field().name())
+                                        .flatMap(argument -> reader.fields()
+                                                .argument(
+                                                        new Module.KnownField(subclass, field.field()),
+                                                        argument,
+                                                        use.start()))
+                                        .orElseGet(Value::unknown));
+                            }
+                        });
+                    }
+                });
+        return Optional.of(Lattice.joinAll(values, use)).filter(Value.Text.class::isInstance);
     }
 }

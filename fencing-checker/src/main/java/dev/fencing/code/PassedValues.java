@@ -70,13 +70,15 @@ final class PassedValues {
         Value next = values.get(first);
         if (next instanceof Value.Named named) {
             use.bindAll(named.values());
+        } else if (next instanceof Value.Sequence) {
+            use.positions().addAll(next, body.seen(arguments.get(first).span()));
         } else if (next instanceof Value.Row row && takes(use, row.elements().size())) {
             row.elements()
-                    .forEach(each ->
-                            use.bindNext(reader.bound(each, arguments.get(first).span())));
+                    .forEach(each -> use.positions()
+                            .add(reader.bound(each, arguments.get(first).span())));
         } else if (many && takes(use, values.size() - first)) {
             for (int i = first; i < values.size(); i++) {
-                use.bindNext(reader.bound(values.get(i), arguments.get(i).span()));
+                use.positions().add(reader.bound(values.get(i), arguments.get(i).span()));
             }
         }
     }
@@ -86,12 +88,15 @@ final class PassedValues {
     }
 
     /** How many values a statement takes: one for each {@code ?}, and one for each name or number. */
-    private static long parameters(SqlText statement) {
+    static int parameters(SqlText statement) {
         List<String> names = Lexer.tokens(statement, Dialects.detect(statement)).list().stream()
                 .filter(token -> token.kind() == TokenKind.PARAMETER)
                 .map(Token::value)
                 .toList();
-        return names.stream().filter(String::isEmpty).count()
-                + names.stream().filter(name -> !name.isEmpty()).distinct().count();
+        return (int) names.stream().filter(String::isEmpty).count()
+                + (int) names.stream()
+                        .filter(name -> !name.isEmpty())
+                        .distinct()
+                        .count();
     }
 }

@@ -21,4 +21,14 @@ record Problem(
     Problem(Rule rule, Span at, Optional<String> table, String message, Optional<String> remedy) {
         this(rule, at, table, message, remedy, Optional.empty());
     }
+
+    static Problem resultIgnored(Span at, String method) {
+        return new Problem(
+                Rule.FencedResultIgnored,
+                at,
+                Optional.empty(),
+                (method.isEmpty() ? "The number of rows" : "The result of " + method)
+                        + " says whether the write was fenced out, but is never tested.",
+                Optional.of("Return it, or end the execution when no row was written."));
+    }
 }

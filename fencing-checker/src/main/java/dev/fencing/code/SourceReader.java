@@ -3,19 +3,20 @@ package dev.fencing.code;
 import dev.fencing.code.Helpers.Rights;
 import dev.fencing.code.Module.Known;
 import dev.fencing.code.Module.KnownField;
+import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.tree.WrittenType;
 import dev.fencing.code.value.Callee;
-import dev.fencing.code.value.FencedCall;
 import dev.fencing.code.value.SqlUse;
-import dev.fencing.code.value.Taker;
+import dev.fencing.code.value.StatementTexts;
 import dev.fencing.code.value.Value;
 import dev.fencing.rule.Bindings;
 import dev.fencing.rule.CheckResult;
@@ -35,9 +36,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Reads a file: all of its fields, initializers, methods and annotations, each as a place of its own. */
 final class SourceReader {
+
+    private static final Pattern CLASS_MODIFIER =
+            Pattern.compile("(\\babstract\\s+(?:[\\w-]+\\s+){0,3})?(?<![.\\w])class\\s");
 
     private final Module module;
     private final SourceFile file;
@@ -103,11 +110,9 @@ final class SourceReader {
                 annotations(reader, method.annotations(), Optional.of(method));
                 method.parameters().forEach(each -> annotations(reader, each.annotations(), Optional.empty()));
                 if (method.isVoid() && answering.contains(type.qualifiedName() + "." + method.name())) {
-                    FencedCall given = new FencedCall(method.name(), method.span());
-                    given.answer().drop();
-                    reader.body().calls().add(given);
+                    reader.body().problems().add(Problem.resultIgnored(method.span(), method.name()));
                 }
-                int before = reader.body().signals();
+
                 reader.code().method(method, Helpers.parameters(module, known, method, place));
                 module.providers()
                         .usersOf(known, method)
@@ -115,7 +120,6 @@ final class SourceReader {
                 if (module.helpers(known).handles(method)) {
                     EffectCheck.check(reader.body(), method);
                 }
-                Retries.check(reader.body(), method, reader.body().signals() > before);
             });
         }
         type.types().forEach(inner -> type(inner, here));
@@ -128,11 +132,55 @@ final class SourceReader {
     }
 
     private void body(Place place, Consumer<ExpressionReader> code) {
-        Body body = new Body(module, place);
+        Body general = evaluate(place, Optional.empty(), code);
+        boolean perSubclass = general.receiver().isNeeded()
+                && general.uses().stream()
+                        .anyMatch(use -> use.isRun() || StatementTexts.isWrite(new Value.Text(use.text())));
+        List<Known> receivers = perSubclass
+                ? Stream.concat(Stream.of(place.in()), module.implementations().subclasses(place.className()).stream())
+                        .filter(SourceReader::isConcrete)
+                        .toList()
+                : List.of();
+        if (receivers.isEmpty()) {
+            bodies.add(general);
+        }
+        receivers.stream()
+                .filter(type -> inherits(type, place))
+                .forEach(type -> bodies.add(evaluate(place, Optional.of(type), code)));
+    }
+
+    private static boolean isConcrete(Known type) {
+        Matcher modifier =
+                CLASS_MODIFIER.matcher(type.file().written(type.type().span()));
+        return type.type().kind() != TypeDeclaration.Kind.INTERFACE && !(modifier.find() && modifier.group(1) != null);
+    }
+
+    /**
+     * Whether the code can run for a subclass: it is not overridden, or the subclass calls it through {@code super}.
+     */
+    private static boolean inherits(Known type, Place place) {
+        return type.isSame(place.in())
+                || place.method()
+                        .filter(method -> !method.isPrivate()
+                                && !method.name().equals("<init>")
+                                && !type.file().text().contains("super." + method.name())
+                                && type.type().methods().stream()
+                                        .anyMatch(each -> each.name().equals(method.name())
+                                                && each.parameters().stream()
+                                                        .map(Parameter::type)
+                                                        .toList()
+                                                        .equals(method.parameters().stream()
+                                                                .map(Parameter::type)
+                                                                .toList())))
+                        .isEmpty();
+    }
+
+    private Body evaluate(Place place, Optional<Known> receiver, Consumer<ExpressionReader> code) {
+        Body body = new Body(module, place, new Receiver(receiver));
         ExpressionReader reader = new ExpressionReader(body, new Fields(module));
         code.accept(reader);
         reader.assignedTexts().end();
-        bodies.add(body);
+        return body;
     }
 
     private Place place(Known in, Optional<Method> method, Rights rights, List<Allowance> here) {
@@ -166,8 +214,14 @@ final class SourceReader {
             return;
         }
         Expression initializer = field.field().initializer().get();
+        reader.body()
+                .code()
+                .add(
+                        Callbacks.returnsNothing(field.field().type())
+                                ? new Statement.Run(initializer.span(), initializer)
+                                : new Statement.Return(initializer.span(), Optional.of(initializer)));
         Value value = reader.readAs(
-                new WrittenType(field.field().type(), field.field().arguments()), initializer, Taker.CODE);
+                new WrittenType(field.field().type(), field.field().arguments()), initializer);
         boolean usedElsewhere = field.field().isPrivate() || field.field().isPublic() || module.mentions(field);
         boolean allowed = module.names(file)
                 .ours(field.field().annotations(), "UnfencedWriteAllowed")

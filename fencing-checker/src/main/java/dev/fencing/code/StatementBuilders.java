@@ -8,7 +8,6 @@ import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.NamedValues;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Value.Fragment;
-import dev.fencing.code.value.Way;
 import dev.fencing.text.Formats;
 import dev.fencing.text.TextExpression;
 import java.util.ArrayList;
@@ -68,7 +67,7 @@ final class StatementBuilders {
         if (statement.isPresent() && statement.get() instanceof Value.Building building) {
             List<Fragment> columns = fragments(call.arguments()
                     .subList(builds.table() + 1, call.arguments().size()));
-            building.statements().forEach(each -> each.columns(body.variables().way(), columns));
+            building.statements().forEach(each -> each.columns(columns));
         }
         return statement;
     }
@@ -76,29 +75,28 @@ final class StatementBuilders {
     /** A call on a statement that is being put together. */
     Value onBuilding(Expression.Call call, Value.Building building, List<Operation> steps) {
         List<Expression> arguments = call.arguments();
-        Way way = body.variables().way();
         for (Operation step : steps) {
             if (step instanceof Operation.Assigns) {
                 assigned(arguments, building, call.span());
             } else if (step instanceof Operation.AddsColumns) {
                 List<Fragment> columns = fragments(arguments);
-                building.statements().forEach(each -> each.columns(way, columns));
+                building.statements().forEach(each -> each.columns(columns));
             } else if (step instanceof Operation.AddsValues) {
                 List<Fragment> row = arguments.stream().map(this::value).toList();
-                building.statements().forEach(each -> each.row(way, row));
+                building.statements().forEach(each -> each.row(row));
             } else if (step instanceof Operation.BeginsRow) {
-                building.statements().forEach(each -> each.nextRow(way));
+                building.statements().forEach(each -> each.nextRow());
             } else if (step instanceof Operation.Batches) {
-                building.statements().forEach(each -> each.batch(way, body.uses()::add));
+                building.statements().forEach(each -> each.batch(body.uses()::add));
             } else if (step instanceof Operation.Restricts restricts) {
                 restricted(arguments, restricts.joiner(), building);
             } else if (step instanceof Operation.Joins) {
                 return joined(arguments, building);
             } else if (step instanceof Operation.OnExisting existing) {
-                building.statements().forEach(each -> each.onExisting(way, existing.updates()));
+                building.statements().forEach(each -> each.onExisting(existing.updates()));
             } else if (step instanceof Operation.Narrows) {
                 arguments.forEach(reader::read);
-                building.statements().forEach(each -> each.narrow(way));
+                building.statements().forEach(each -> each.narrow());
             } else if (step instanceof Operation.Keeps) {
                 arguments.forEach(reader::read);
             } else {
@@ -107,7 +105,7 @@ final class StatementBuilders {
             return building;
         }
         arguments.forEach(reader::read);
-        building.statements().forEach(each -> each.widen(way));
+        building.statements().forEach(each -> each.widen());
         return building;
     }
 
@@ -148,14 +146,13 @@ final class StatementBuilders {
     }
 
     private void assign(Value.Building building, Fragment column, Fragment value, boolean sure) {
-        Way way = body.variables().way();
-        building.statements().forEach(each -> each.assign(way, column, value, sure));
+        building.statements().forEach(each -> each.assign(column, value, sure));
     }
 
     /** Something is stored in some columns, and nobody can say what in which. */
     private void unread(Value.Building building, Span at) {
         assign(building, Fragment.unknown(at), Fragment.unknown(at), true);
-        building.statements().forEach(each -> each.leaveOpen(body.variables().way()));
+        building.statements().forEach(each -> each.leaveOpen());
     }
 
     /** {@code row(A, B)}, {@code List.of(A, B)} */
@@ -176,8 +173,7 @@ final class StatementBuilders {
         Optional<Fragment> written = written(arguments);
         List<Fragment> conditions = written.map(List::of)
                 .orElseGet(() -> fragments(named ? arguments.subList(1, arguments.size()) : arguments));
-        Way way = body.variables().way();
-        building.statements().forEach(each -> each.restrict(way, conditions, widens ? "OR" : joiner));
+        building.statements().forEach(each -> each.restrict(conditions, widens ? "OR" : joiner));
     }
 
     /** {@code "writer_epoch < ?", epoch}: a part as text, with what is bound to its parameters. */
@@ -201,7 +197,7 @@ final class StatementBuilders {
         }
         Expression table = arguments.get(0);
         Fragment other = names.table(table).orElseGet(() -> Fragment.unknown(table.span()));
-        building.statements().forEach(each -> each.join(body.variables().way(), other));
+        building.statements().forEach(each -> each.join(other));
         return building;
     }
 
@@ -225,7 +221,7 @@ final class StatementBuilders {
         at.filter(Expression.Name.class::isInstance)
                 .flatMap(name -> body.variables().find(((Expression.Name) name).name()))
                 .filter(variable -> variable.type().equals(QueryDsl.BUILDER))
-                .ifPresent(variable -> body.variables().set(variable, condition));
+                .ifPresent(variable -> variable.set(condition));
     }
 
     /** A call on what looks like a column of a generated class. */

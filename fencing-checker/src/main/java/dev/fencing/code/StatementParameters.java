@@ -50,11 +50,14 @@ final class StatementParameters {
         use.bind(name, bound);
         use.bind(parameter.name(), bound);
         use.bind("param" + place, bound);
-        use.bind(place, bound);
+        use.positions().set(place, bound);
         if (token) {
             use.bind(name + ".epoch", bound);
         }
         if (epoch) {
+            if (alone && given.isEmpty()) {
+                use.bindOthers(asked -> Optional.of(bound));
+            }
             return;
         }
         Optional<String> spread = name(parameter, SqlAnnotations::spreads);

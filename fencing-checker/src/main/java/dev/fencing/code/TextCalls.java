@@ -1,7 +1,6 @@
 package dev.fencing.code;
 
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.value.Taker;
 import dev.fencing.code.value.Value;
 import dev.fencing.sql.SqlText;
 import dev.fencing.text.Alternative;
@@ -93,7 +92,7 @@ final class TextCalls {
     }
 
     /** A call on text. */
-    Optional<Value> onText(Expression.Call call, Value receiver, Taker taker) {
+    Optional<Value> onText(Expression.Call call, Value receiver) {
         if (!(receiver instanceof Value.Text text)) {
             return Optional.empty();
         }
@@ -113,7 +112,10 @@ final class TextCalls {
                     case "concat", "append", "add" -> {
                         TextExpression added =
                                 arguments.isEmpty() ? TextExpression.hole(source) : part(arguments.get(0));
-                        yield changed(text, text.text().then(added));
+                        yield changed(
+                                text,
+                                reader.text(text.current(), call.span())
+                                        .then(arguments.size() > 1 ? approximate(added) : added));
                     }
                     case "insert" -> {
                         TextExpression added =
@@ -125,20 +127,19 @@ final class TextCalls {
                     }
                     case "setLength" -> changed(text, shortened(text.text(), arguments));
                     case "deleteCharAt" -> changed(text, new TextExpression.Shortened(text.text(), 1));
-                    case "formatted" -> new Value.Text(Formats.format(text.text(), parts(arguments, 0, taker), source));
+                    case "formatted" -> new Value.Text(Formats.format(text.text(), parts(arguments, 0), source));
                     case "replace", "replaceAll", "replaceFirst" -> replaced(call, text);
                     default -> {
                         arguments.forEach(reader::read);
                         reader.consume(text, call.span(), false);
+                        changed(text, approximate(text.text()));
                         yield Value.other(reader.written(call.span()));
                     }
                 });
     }
 
     private Value changed(Value.Text before, TextExpression after) {
-        Value.Text changed = new Value.Text(after, before.builder());
-        before.builder().ifPresent(variable -> body.variables().set(variable, changed));
-        return changed;
+        return before.update(new Value.Text(after));
     }
 
     /** {@code setLength(sql.length() - 2)} */
@@ -152,12 +153,12 @@ final class TextCalls {
             return new TextExpression.Shortened(text, Integer.parseInt(number.asWritten()));
         }
         boolean emptied = arguments.size() == 1 && isNumber(arguments.get(0), "0");
-        return emptied ? new TextExpression.Nothing() : text;
+        return emptied ? new TextExpression.Nothing() : approximate(text);
     }
 
     private Value replaced(Expression.Call call, Value.Text text) {
         if (call.arguments().size() != 2) {
-            return text;
+            return changed(text, approximate(text.text()));
         }
         TextExpression replacement = part(call.arguments().get(1));
         List<Alternative> target = Expansion.of(part(call.arguments().get(0)));
@@ -168,11 +169,12 @@ final class TextCalls {
             return new Value.Text(
                     Formats.replace(text.text(), what, replacement, call.span().start()));
         }
-        return new Value.Text(text.text());
+        boolean whitespace = what.equals("\\s+") && Expansion.only(replacement).equals(Optional.of(" "));
+        return new Value.Text(whitespace ? text.text() : approximate(text.text()));
     }
 
     /** A call of the JDK that makes text: {@code String.format} and its like. */
-    Optional<Value> making(Expression.Call call, Optional<String> owner, Taker taker) {
+    Optional<Value> making(Expression.Call call, Optional<String> owner) {
         String type = owner.orElse("");
         List<Expression> arguments = call.arguments();
         int source = call.span().start();
@@ -187,14 +189,13 @@ final class TextCalls {
                     boolean locale = !(reader.read(arguments.get(0)) instanceof Value.Text) && arguments.size() > 1;
                     int first = locale ? 1 : 0;
                     TextExpression format = part(arguments.get(first));
-                    return Optional.of(
-                            new Value.Text(Formats.format(format, parts(arguments, first + 1, taker), source)));
+                    return Optional.of(new Value.Text(Formats.format(format, parts(arguments, first + 1), source)));
                 }
                 case "join" -> {
-                    return Optional.of(joined(arguments, taker));
+                    return Optional.of(joined(arguments));
                 }
                 case "valueOf", "copyValueOf" -> {
-                    return Optional.of(reader.read(arguments.get(0), taker));
+                    return Optional.of(reader.read(arguments.get(0)).in(List.of()));
                 }
                 default -> {}
             }
@@ -208,12 +209,12 @@ final class TextCalls {
         }
         if (type.equals("java.text.MessageFormat") && call.name().equals("format") && !arguments.isEmpty()) {
             TextExpression pattern = part(arguments.get(0));
-            return Optional.of(new Value.Text(Formats.message(pattern, parts(arguments, 1, taker), source)));
+            return Optional.of(new Value.Text(Formats.message(pattern, parts(arguments, 1), source)));
         }
         boolean same = (type.equals("java.util.Objects") && call.name().startsWith("requireNonNull"))
                 || (type.equals("java.lang.Long") && call.name().equals("valueOf"));
         if (same && !arguments.isEmpty()) {
-            Value given = reader.read(arguments.get(0), taker);
+            Value given = reader.read(arguments.get(0));
             return Optional.of(
                     call.name().startsWith("requireNonNullElse") && given.isClaim()
                             ? new ClaimCalls(body, reader).orElse(given, arguments.get(1))
@@ -234,19 +235,18 @@ final class TextCalls {
                 SqlText.builder().appendAt(text, literal.span().start()).build())));
     }
 
-    private Value joined(List<Expression> arguments, Taker taker) {
-        Optional<Value> all =
-                arguments.size() == 2 ? Optional.of(reader.read(arguments.get(1), taker)) : Optional.empty();
+    private Value joined(List<Expression> arguments) {
+        Optional<Value> all = arguments.size() == 2 ? Optional.of(reader.read(arguments.get(1))) : Optional.empty();
         if (all.isPresent() && all.get() instanceof Value.Listed list) {
-            return listed.joined(list, arguments.subList(0, 1), arguments.get(1), taker);
+            return listed.joined(list, arguments.subList(0, 1), arguments.get(1));
         }
         if (all.isPresent() && all.get() instanceof Value.Row row) {
-            return listed.joined(row, arguments.subList(0, 1), arguments.get(1), taker);
+            return listed.joined(row, arguments.subList(0, 1), arguments.get(1));
         }
         TextExpression separator = part(arguments.get(0));
         List<TextExpression> parts = new ArrayList<>();
         for (Expression argument : arguments.subList(1, arguments.size())) {
-            parts.add(reader.text(reader.read(argument, taker), argument.span()));
+            parts.add(reader.text(reader.read(argument), argument.span()));
         }
         TextExpression joined = new TextExpression.Nothing();
         for (int i = 0; i < parts.size(); i++) {
@@ -279,10 +279,10 @@ final class TextCalls {
         return reader.text(reader.read(expression), expression.span());
     }
 
-    private List<TextExpression> parts(List<Expression> arguments, int from, Taker taker) {
+    private List<TextExpression> parts(List<Expression> arguments, int from) {
         List<TextExpression> parts = new ArrayList<>();
         for (Expression argument : arguments.subList(Math.min(from, arguments.size()), arguments.size())) {
-            Value value = reader.read(argument, taker);
+            Value value = reader.read(argument);
             if (value instanceof Value.Row row && arguments.size() == from + 1) {
                 row.elements().forEach(each -> parts.add(reader.text(each, argument.span())));
             } else {
@@ -294,5 +294,10 @@ final class TextCalls {
 
     private static boolean isNumber(Expression expression, String number) {
         return expression instanceof Expression.Value value && value.asWritten().equals(number);
+    }
+
+    /** Keeps a string for finding violations after an edit that is not modelled. It no longer proves anything. */
+    private static TextExpression approximate(TextExpression text) {
+        return text.then(new TextExpression.Incomplete());
     }
 }

@@ -4,6 +4,7 @@ import dev.fencing.code.library.Library;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.Bindings;
+import dev.fencing.rule.Bindings.Source;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.FenceChecker;
 import dev.fencing.rule.Finding;
@@ -11,6 +12,7 @@ import dev.fencing.rule.JavaPlace;
 import dev.fencing.rule.Notation;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteContext;
+import dev.fencing.rule.WriteSite;
 import dev.fencing.sql.Dialects;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
@@ -19,6 +21,7 @@ import dev.fencing.table.FencedTable;
 import dev.fencing.text.Alternative;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,8 +67,12 @@ final class TextFindings {
      */
     CheckResult of(Body body, SqlUse use, Alternative text, Notation notation, boolean knownTableOnly) {
         List<SqlUse.Bound> others = new ArrayList<>();
+        Set<Integer> unknown = new HashSet<>();
         Bindings bindings = (name, ordinal) -> {
-            Optional<SqlUse.Bound> bound = use.bound(name, ordinal);
+            Optional<SqlUse.Bound> bound = use.bound(name, ordinal, PassedValues.parameters(text.atUse()));
+            if (bound.isEmpty() || bound.get().source() instanceof Source.Unknown) {
+                unknown.add(ordinal);
+            }
             bound.filter(each -> each.source() instanceof Bindings.Source.Other).ifPresent(others::add);
             return bound.map(SqlUse.Bound::source).orElse(new Bindings.Source.Unknown());
         };
@@ -105,7 +112,23 @@ final class TextFindings {
             }
             all.add(placed);
         }
-        boolean elsewhere = (use.isTold() && all.isEmpty()) || use.isJudgedElsewhere();
+        if (found.isAccepted() && found.sites().stream().anyMatch(site -> site.status() == WriteSite.Status.FENCED)) {
+            if (use.isIncomplete()) {
+                return unproved(
+                        found,
+                        Rule.UnverifiableSql,
+                        "Not every value of this SQL string could be checked.",
+                        "Build it with fewer optional parts, and only by appending or formatting.");
+            }
+            if (!unknown.isEmpty() && use.needsBindings() && EpochCheck.reportsUnknown(body)) {
+                return unproved(
+                        found,
+                        Rule.UnverifiableEpoch,
+                        "The origin of the epoch bound to this statement cannot be determined.",
+                        "Bind the claim's epoch in this method, by name or at a constant index.");
+            }
+        }
+        boolean elsewhere = all.isEmpty() && (use.isTold() || use.isJudgedElsewhere());
         return new CheckResult(all, elsewhere ? List.of() : found.sites());
     }
 
@@ -182,6 +205,7 @@ final class TextFindings {
         String said = switch (library) {
             case "QueryDSL" ->
                 advice.forPaths(statement, attribute.orElseGet(() -> Entities.camelCase(column)), written);
+            case "MyBatis Dynamic SQL" -> advice.forDynamicSql(statement);
             case "MyBatis-Plus" -> advice.forWrappers(statement);
             case "JPA criteria" -> advice.forEntities(statement, attribute.orElse(column));
             default -> advice.forTables(statement, written);
@@ -222,5 +246,30 @@ final class TextFindings {
         String message = table + by + ", which cannot carry the epoch of the claim.";
         return finding.saying(
                 message, "Write the statement out, with the epoch of the claim, in a @FencedWrite method.");
+    }
+
+    /** Reports writes that look correct but are not proved, and withdraws their classification as fenced. */
+    private CheckResult unproved(CheckResult found, Rule rule, String message, String fix) {
+        List<Finding> findings = found.sites().stream()
+                .map(site -> new Finding(
+                        rule,
+                        file.path(),
+                        site.start(),
+                        site.start() + site.kind().length(),
+                        Optional.of(site.table()),
+                        message,
+                        Optional.of(fix)))
+                .toList();
+        return new CheckResult(
+                findings,
+                found.sites().stream()
+                        .map(site -> new WriteSite(
+                                site.table(),
+                                site.kind(),
+                                site.path(),
+                                site.start(),
+                                WriteSite.Status.VIOLATING,
+                                rule.id()))
+                        .toList());
     }
 }

@@ -1,5 +1,6 @@
 package dev.fencing.code;
 
+import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.MyBatisPlus;
 import dev.fencing.code.library.Persistence;
 import dev.fencing.code.tree.Expression;
@@ -60,7 +61,7 @@ final class UndeclaredTypes {
         return call.arguments().stream()
                 .filter(Expression.ClassLiteral.class::isInstance)
                 .map(each -> body.qualified(((Expression.ClassLiteral) each).type()))
-                .filter(type -> Repositories.isWriter(type, body.module()))
+                .filter(type -> Repositories.isWriter(type, body.module()) || Callbacks.looksUpByClass(call.name()))
                 .findFirst();
     }
 

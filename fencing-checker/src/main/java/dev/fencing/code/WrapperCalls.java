@@ -3,6 +3,7 @@ package dev.fencing.code;
 import dev.fencing.code.Entities.Entity;
 import dev.fencing.code.LambdaParameters.Purpose;
 import dev.fencing.code.library.Libraries;
+import dev.fencing.code.library.Library;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.library.Operation.Outcome;
 import dev.fencing.code.library.Operation.Verb;
@@ -12,10 +13,8 @@ import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.BuiltStatement;
 import dev.fencing.code.value.SqlUse;
-import dev.fencing.code.value.Taker;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Value.Fragment;
-import dev.fencing.code.value.Way;
 import dev.fencing.code.value.Wrapper;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +25,8 @@ import java.util.stream.Stream;
  * {@code mapper.update(null, new UpdateWrapper<Stock>().eq("sku", sku).set("quantity", 0))}.
  */
 final class WrapperCalls {
+
+    private static final Library LIBRARY = Libraries.ALL.named("MyBatis-Plus");
 
     private final Body body;
     private final ExpressionReader reader;
@@ -47,7 +48,7 @@ final class WrapperCalls {
         if (gathers.isEmpty() || (gathers.get().own() && tables.isEmpty())) {
             return Optional.empty();
         }
-        Wrapper wrapper = new Wrapper(call.span(), body.variables().depth());
+        Wrapper wrapper = new Wrapper(call.span(), body.memory(), LIBRARY);
         if (!gathers.get().own() && !call.arguments().isEmpty()) {
             // What an entity holds is compared, too.
             wrapper.narrow();
@@ -78,7 +79,7 @@ final class WrapperCalls {
     }
 
     /** A call that is given what was gathered, and runs it on the rows of what it is made on. */
-    Optional<Value> run(Expression.Call call, Verb verb, Taker taker) {
+    Optional<Value> run(Expression.Call call, Verb verb) {
         if (call.arguments().isEmpty()) {
             return Optional.empty();
         }
@@ -92,7 +93,7 @@ final class WrapperCalls {
         }
         Value.Wrapped all = new Value.Wrapped(gathered.wrapper(), tables(entity));
         return Optional.of(run(
-                call, all, verb, call.arguments().subList(0, call.arguments().size() - 1), taker));
+                call, all, verb, call.arguments().subList(0, call.arguments().size() - 1)));
     }
 
     /** The entity that a wrapper is for by its type, or by the getters that name its columns. */
@@ -106,15 +107,14 @@ final class WrapperCalls {
     }
 
     /** @param entities objects whose attributes are stored as well */
-    private Value run(Expression.Call call, Value.Wrapped gathered, Verb verb, List<Expression> entities, Taker taker) {
-        List<BuiltStatement> statements =
-                gathered.statements(verb, call.span(), body.variables().way());
+    private Value run(Expression.Call call, Value.Wrapped gathered, Verb verb, List<Expression> entities) {
+        List<BuiltStatement> statements = gathered.statements(verb, call.span());
         for (Expression entity : entities) {
             stored(entity, statements);
         }
         for (BuiltStatement statement : statements) {
             SqlUse use = reader.use(statement);
-            body.answered().give(call, use.execute(body.seen(call.span()), Outcome.COUNT), taker);
+            body.execute(call, use, Outcome.COUNT);
         }
         return Value.other(reader.written(call.span()));
     }
@@ -122,27 +122,26 @@ final class WrapperCalls {
     private void stored(Expression entity, List<BuiltStatement> statements) {
         Value value = reader.read(entity);
         Span at = entity.span();
-        Way way = body.variables().way();
         if (value instanceof Value.Made made) {
             String type = reader.types().of(entity).orElse("");
             made.values().all().forEach((name, bound) -> {
                 Fragment column = Fragment.of(body.module().entities().column(type, name), at);
                 boolean sure = made.values().isSure(name);
-                statements.forEach(each -> each.assign(way, column, Fragment.parameter("value_" + name, bound), sure));
+                statements.forEach(each -> each.assign(column, Fragment.parameter("value_" + name, bound), sure));
             });
         } else if (!(value instanceof Value.Plain plain
                 && plain.literal().filter("null"::equals).isPresent())) {
             statements.forEach(each -> {
-                each.assign(way, Fragment.unknown(at), Fragment.unknown(at), true);
-                each.leaveOpen(way);
+                each.assign(Fragment.unknown(at), Fragment.unknown(at), true);
+                each.leaveOpen();
             });
         }
     }
 
     /** A call on what gathers. */
-    Value on(Expression.Call call, Value.Wrapped gathered, Taker taker) {
+    Value on(Expression.Call call, Value.Wrapped gathered) {
         Wrapper wrapper = gathered.wrapper();
-        List<Operation> steps = Libraries.ALL.named("MyBatis-Plus").ofSteps(call.name());
+        List<Operation> steps = LIBRARY.ofSteps(call.name());
         if (steps.isEmpty()) {
             call.arguments().forEach(reader::read);
             wrapper.widen();
@@ -150,7 +149,7 @@ final class WrapperCalls {
         }
         Operation step = steps.get(0);
         if (step instanceof Operation.RunsPart runs) {
-            return run(call, gathered, runs.verb(), call.arguments(), taker);
+            return run(call, gathered, runs.verb(), call.arguments());
         }
         List<Expression> arguments = call.arguments();
         // A condition in front of the others says whether anything is added at all.
@@ -160,16 +159,18 @@ final class WrapperCalls {
             reader.read(arguments.get(0));
         }
         List<Expression> rest = asks ? arguments.subList(1, arguments.size()) : arguments;
-        add(step, rest, wrapper, !asks && wrapper.isSure(body.variables().depth()), call.span());
+        add(step, rest, wrapper, !asks, call.span());
         return gathered;
     }
 
     private void add(Operation step, List<Expression> arguments, Wrapper wrapper, boolean sure, Span at) {
         if (step instanceof Operation.Assigns && arguments.size() > 1) {
             Fragment value = builders.value(arguments.get(1));
-            wrapper.assign(column(arguments.get(0)).then(" = ", at).then(sure ? value : Fragment.unknown(at)));
+            wrapper.assign(column(arguments.get(0)).then(" = ", at), sure ? value : Fragment.unknown(at));
         } else if (step instanceof Operation.Writes) {
-            wrapper.assign(builders.written(arguments).filter(any -> sure).orElseGet(() -> Fragment.unknown(at)));
+            wrapper.assign(
+                    Fragment.NONE,
+                    builders.written(arguments).filter(any -> sure).orElseGet(() -> Fragment.unknown(at)));
         } else if (step instanceof Operation.Compares compares && arguments.size() == compares.operands()) {
             Fragment so = column(arguments.get(0)).then(" " + compares.operator() + " ", at);
             restrict(wrapper, arguments.size() < 2 ? so : so.then(builders.value(arguments.get(1))), sure);
@@ -199,10 +200,8 @@ final class WrapperCalls {
     /** {@code "writer_epoch < {0}", epoch}, or what {@code each -> each.isNull("sku").or().eq("sku", sku)} adds. */
     private Fragment condition(List<Expression> arguments, Span at) {
         if (arguments.get(0) instanceof Expression.Lambda lambda) {
-            Wrapper inner = new Wrapper(at, body.variables().depth() + 1);
-            reader.code()
-                    .lent()
-                    .lambda(lambda, Optional.of(new Value.Wrapped(inner, List.of())), Taker.NOBODY, Purpose.UNKNOWN);
+            Wrapper inner = new Wrapper(at, body.memory(), LIBRARY);
+            reader.code().lent().once(lambda, Optional.of(new Value.Wrapped(inner, List.of())), Purpose.UNKNOWN);
             return inner.condition().orElseGet(() -> Fragment.unknown(at));
         }
         return builders.written(arguments).orElseGet(() -> Fragment.unknown(at));

@@ -28,6 +28,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import javax.lang.model.element.Modifier;
 
 /** Converts compiled classes to declarations with qualified names and without method bodies. */
 final class ClassSignatures {
@@ -46,7 +47,7 @@ final class ClassSignatures {
         List<Field> fields = new ArrayList<>();
         List<Method> methods = new ArrayList<>();
         for (Symbol member : ASTHelpers.getEnclosedElements(type)) {
-            if (member instanceof VarSymbol field && !field.isStatic()) {
+            if (member instanceof VarSymbol field && field.getKind().isField() && !field.isStatic()) {
                 fields.add(field(field));
             } else if (member instanceof MethodSymbol method) {
                 methods.add(method(method));
@@ -73,7 +74,7 @@ final class ClassSignatures {
                 arguments(field.type),
                 field.getSimpleName().toString(),
                 Field.Visibility.PACKAGE,
-                false,
+                field.getModifiers().contains(Modifier.FINAL),
                 Optional.empty(),
                 annotations(field));
     }

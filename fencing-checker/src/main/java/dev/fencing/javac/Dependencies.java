@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.zip.ZipFile;
 
 /**
  * What the jars and class folders that have a table index contribute to a compilation.
@@ -26,7 +27,9 @@ record Dependencies(Declarations tables, List<String> entities) {
             try {
                 if (Files.isDirectory(entry)) {
                     all = all.and(entry);
-                } else if (Files.isRegularFile(entry) && entry.toString().matches("(?is).*\\.(jar|zip|jmod)")) {
+                } else if (Files.isRegularFile(entry)
+                        && entry.toString().matches("(?is).*\\.(jar|zip|jmod)")
+                        && hasIndex(entry)) {
                     try (FileSystem jar = FileSystems.newFileSystem(entry)) {
                         all = all.and(jar.getPath("/"));
                     }
@@ -53,5 +56,15 @@ record Dependencies(Declarations tables, List<String> entities) {
             }
         }
         return new Dependencies(tables.and(TableIndex.read(Files.readString(index))), List.copyOf(more));
+    }
+
+    /** Most jars have none, and opening a jar as a file system is several times slower. */
+    private static boolean hasIndex(Path archive) throws IOException {
+        if (!archive.getFileSystem().equals(FileSystems.getDefault())) {
+            return true;
+        }
+        try (ZipFile zip = new ZipFile(archive.toFile())) {
+            return zip.getEntry(TableIndex.PATH) != null;
+        }
     }
 }

@@ -4,7 +4,9 @@ import com.sun.source.tree.AnnotationTree;
 import com.sun.source.tree.ArrayAccessTree;
 import com.sun.source.tree.AssignmentTree;
 import com.sun.source.tree.BinaryTree;
+import com.sun.source.tree.BindingPatternTree;
 import com.sun.source.tree.BlockTree;
+import com.sun.source.tree.CaseTree;
 import com.sun.source.tree.CompoundAssignmentTree;
 import com.sun.source.tree.ConditionalExpressionTree;
 import com.sun.source.tree.ExpressionTree;
@@ -18,11 +20,13 @@ import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.NewArrayTree;
 import com.sun.source.tree.NewClassTree;
 import com.sun.source.tree.ParenthesizedTree;
+import com.sun.source.tree.StatementTree;
 import com.sun.source.tree.SwitchExpressionTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.TypeCastTree;
 import com.sun.source.tree.UnaryTree;
 import com.sun.source.tree.VariableTree;
+import com.sun.source.util.TreeScanner;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Span;
@@ -134,14 +138,54 @@ final class ExpressionTrees {
     }
 
     private Expression test(InstanceOfTree test, Span span) {
-        Expression tested = expression(test.getExpression());
-        Tree type = test.getType();
-        return new Expression.Operation(
-                span,
-                "instanceof",
-                type == null
-                        ? List.of(tested)
-                        : List.of(tested, new Expression.ClassLiteral(positions.span(type), statements.written(type))));
+        Expression pattern = test.getPattern() == null
+                ? new Expression.TypePattern(span, statements.type(test.getType()), "", List.of())
+                : pattern(test.getPattern());
+        return new Expression.Operation(span, "instanceof", List.of(expression(test.getExpression()), pattern));
+    }
+
+    /** Returns the constants, patterns and guard of a case; none for the default case. */
+    List<Expression> labels(CaseTree clause) {
+        List<Tree> labels = children(clause).stream()
+                .filter(each -> !(each instanceof StatementTree) && !each.equals(clause.getBody()))
+                .toList();
+        return labels.stream().anyMatch(each -> each.getKind().name().equals("DEFAULT_CASE_LABEL"))
+                ? List.of()
+                : labels.stream().map(this::pattern).toList();
+    }
+
+    /** Goes by the names of tree kinds, because the interfaces for these trees are newer than Java 17. */
+    private Expression pattern(Tree tree) {
+        if (tree instanceof BindingPatternTree binding) {
+            return new Expression.TypePattern(
+                    positions.span(tree),
+                    statements.type(binding.getVariable().getType()),
+                    binding.getVariable().getName().toString(),
+                    List.of());
+        }
+        String kind = tree.getKind().name();
+        if (kind.equals("DECONSTRUCTION_PATTERN")) {
+            List<Tree> parts = children(tree);
+            return new Expression.TypePattern(
+                    positions.span(tree),
+                    statements.type(parts.get(0)),
+                    "",
+                    parts.stream().skip(1).map(this::pattern).toList());
+        }
+        return kind.endsWith("_CASE_LABEL") ? pattern(children(tree).get(0)) : expression(tree);
+    }
+
+    private static List<Tree> children(Tree tree) {
+        List<Tree> children = new ArrayList<>();
+        tree.accept(
+                new TreeScanner<Boolean, Boolean>() {
+                    @Override
+                    public Boolean scan(@Nullable Tree child, Boolean unused) {
+                        return child != null && children.add(child);
+                    }
+                },
+                true);
+        return children;
     }
 
     private Expression literal(LiteralTree literal, Span span) {

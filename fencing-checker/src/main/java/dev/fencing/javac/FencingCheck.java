@@ -36,11 +36,16 @@ public abstract class FencingCheck extends BugChecker implements CompilationUnit
         if (state.errorProneOptions().isTestOnlyTarget() || isOff(state)) {
             return Description.NO_MATCH;
         }
+        List<Finding> findings = Compilation.of(state).findings(unit, state);
+        if (findings.isEmpty() || findings.stream().noneMatch(each -> each.rule() == rule)) {
+            // Collecting suppressions scans the whole file, once for each check.
+            return Description.NO_MATCH;
+        }
         ImmutableRangeSet<Integer> suppressed = state.errorProneOptions().isIgnoreSuppressionAnnotations()
                 ? ImmutableRangeSet.of()
                 : suppressedRegions(state);
         CharSequence source = Optional.ofNullable(state.getSourceCode()).orElse("");
-        for (Finding finding : Compilation.of(state).findings(unit, state)) {
+        for (Finding finding : findings) {
             if (finding.rule() == rule && !suppressed.contains(finding.start())) {
                 state.reportMatch(description(finding, source));
             }

@@ -121,16 +121,16 @@ final class StatementTrees {
             return new Statement.Throw(span, expression(thrown.getExpression()));
         } else if (tree instanceof YieldTree yielded) {
             return new Statement.Yield(span, expression(yielded.getValue()));
-        } else if (tree instanceof BreakTree) {
-            return new Statement.Leave(span, false);
-        } else if (tree instanceof ContinueTree) {
-            return new Statement.Leave(span, true);
+        } else if (tree instanceof BreakTree jump) {
+            return new Statement.Leave(span, false, Objects.toString(jump.getLabel(), ""));
+        } else if (tree instanceof ContinueTree jump) {
+            return new Statement.Leave(span, true, Objects.toString(jump.getLabel(), ""));
         } else if (tree instanceof SynchronizedTree guarded) {
             return new Statement.Block(
                     span,
                     List.of(new Statement.Run(span, expression(guarded.getExpression())), block(guarded.getBlock())));
         } else if (tree instanceof LabeledStatementTree labeled) {
-            return statement(labeled.getStatement());
+            return new Statement.Labeled(span, labeled.getLabel().toString(), statement(labeled.getStatement()));
         } else if (tree instanceof AssertTree check) {
             // What is asserted is looked at by nobody, unless somebody asks for it when the program is started.
             return new Statement.Run(span, expression(check.getCondition()));
@@ -196,7 +196,7 @@ final class StatementTrees {
         for (CaseTree each : cases) {
             boolean arrow = each.getCaseKind() == CaseTree.CaseKind.RULE;
             all.add(new Statement.Case(
-                    each.getExpressions().stream().map(this::expression).toList(),
+                    expressions.labels(each),
                     arrow,
                     arrow ? List.of(behindArrow(each.getBody(), valued)) : all(each.getStatements())));
         }

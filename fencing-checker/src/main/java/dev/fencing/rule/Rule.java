@@ -26,7 +26,9 @@ public enum Rule {
     InvalidAllowance(Severity.ERROR, "An allowance without a reason, past its date, misspelt or misplaced"),
     UnusedAllowance(Severity.WARNING, "An allowance that allows nothing"),
     UnmediatedEffect(Severity.OFF, "An effect outside the arbiter's reach without a key or precondition"),
-    UnreadInput(Severity.WARNING, "A file, or a part of one, may write and was not analysed");
+    UnreadInput(Severity.WARNING, "A file, or a part of one, may write and was not analysed"),
+    UnverifiableEpoch(Severity.WARNING, "The origin of a bound epoch cannot be determined"),
+    UnlockedRead(Severity.WARNING, "A fenced write stores a value from a read that neither locked nor stamped the row");
 
     /** What prints a page of the documentation, for those who have but the artifacts; the page's name follows. */
     public static final String EXPLAIN = "mvn fencing:explain -Dpage=";

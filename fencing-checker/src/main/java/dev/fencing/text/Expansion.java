@@ -10,13 +10,17 @@ import dev.fencing.text.TextExpression.Literal;
 import dev.fencing.text.TextExpression.Shortened;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.Deque;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 public final class Expansion {
 
     private static final int MANY = 32;
+    private static final int MAX_COMBINATIONS = 1024;
     private static final int TOO_MANY = 256;
     private static final int DEEP = 64;
     private static final int MOST_LEAVES = 100_000;
@@ -37,11 +42,31 @@ public final class Expansion {
     private int leaves = MOST_LEAVES;
     private long characters = MOST_CHARACTERS;
 
-    private Expansion() {}
+    private final int combinations;
+    private boolean complete = true;
 
+    /** Values of a string, and whether they are all of its values. */
+    public record Values(List<Alternative> alternatives, boolean complete) {}
+
+    private Expansion(int combinations) {
+        this.combinations = combinations;
+    }
+
+    /** Returns a sample in which every piece occurs. A proof needs {@link #all}. */
     public static List<Alternative> of(TextExpression expression) {
+        return new Expansion(MANY).alternatives(expression);
+    }
+
+    /** Returns every value, or a sample if there are more than {@value #MAX_COMBINATIONS}. */
+    public static Values all(TextExpression expression) {
+        Expansion expansion = new Expansion(MAX_COMBINATIONS);
+        List<Alternative> alternatives = expansion.alternatives(expression);
+        return new Values(expansion.complete ? alternatives : of(expression), expansion.complete);
+    }
+
+    private List<Alternative> alternatives(TextExpression expression) {
         Map<String, Alternative> distinct = new LinkedHashMap<>();
-        for (Piece last : new Expansion().expand(expression, new Place(0, true, null, List.of()), 0)) {
+        for (Piece last : expand(expression, new Place(0, true, null, List.of()), 0)) {
             Alternative alternative = last.join();
             distinct.putIfAbsent(alternative.atUse().text(), alternative);
         }
@@ -67,6 +92,7 @@ public final class Expansion {
     private List<Piece> expand(TextExpression expression, Place top, int depth) {
         List<Piece> found = List.of(Piece.NONE);
         if (depth > DEEP) {
+            complete = false;
             return List.of(Piece.NONE.thenHole(top.use, Optional.empty()));
         }
         Deque<TextExpression> rest = new ArrayDeque<>();
@@ -79,6 +105,7 @@ public final class Expansion {
                 continue;
             }
             if (isSpent(next, found.size())) {
+                complete = false;
                 return each(found, piece -> piece.thenHole(top.use, Optional.empty()));
             }
             found = append(found, next, top, depth);
@@ -110,6 +137,16 @@ public final class Expansion {
         if (next instanceof Choice choice) {
             return cross(found, choices(choice, top, depth), top);
         }
+        if (next instanceof TextExpression.Repeated repeated) {
+            List<Piece> once = expand(repeated.part(), top, depth + 1);
+            return cross(
+                    found,
+                    distinct(Stream.of(once, cross(once, once, top), List.of(Piece.NONE))
+                            .flatMap(List::stream)
+                            .toList()),
+                    top);
+        }
+        complete &= !(next instanceof TextExpression.Incomplete);
         if (next instanceof Constant constant) {
             // A pattern that a constant holds is filled with what the method is given.
             Place inside =
@@ -132,9 +169,13 @@ public final class Expansion {
     private List<Piece> choices(Choice choice, Place top, int depth) {
         Set<Piece> found = new LinkedHashSet<>();
         Deque<TextExpression> rest = new ArrayDeque<>();
+        Set<TextExpression> seen = Collections.newSetFromMap(new IdentityHashMap<>());
         rest.push(choice);
         while (!rest.isEmpty()) {
             TextExpression next = rest.pop();
+            if (!seen.add(next)) {
+                continue;
+            }
             if (next instanceof Choice inner) {
                 rest.push(inner.other());
                 rest.push(inner.one());
@@ -142,7 +183,17 @@ public final class Expansion {
                 found.addAll(expand(next, top, depth + 1));
             }
         }
-        return List.copyOf(found);
+        return distinct(found);
+    }
+
+    /** Different paths often build the same string, which must not count towards the limit twice. */
+    private static List<Piece> distinct(Collection<Piece> pieces) {
+        Map<List<?>, Piece> byValue = new LinkedHashMap<>();
+        for (Piece piece : pieces) {
+            Alternative value = piece.join();
+            byValue.putIfAbsent(List.of(value.atUse().text(), value.parameters()), piece);
+        }
+        return List.copyOf(byValue.values());
     }
 
     private interface Step {
@@ -157,13 +208,14 @@ public final class Expansion {
         return all;
     }
 
-    private static List<Piece> cross(List<Piece> before, List<Piece> after, Place place) {
+    private List<Piece> cross(List<Piece> before, List<Piece> after, Place place) {
         if (after.size() == 1) {
             Piece one = after.get(0);
             return each(before, piece -> piece.then(one));
         }
         List<Piece> all = new ArrayList<>();
-        boolean few = before.size() == 1 || (long) before.size() * after.size() <= MANY;
+        boolean few = before.size() == 1 || (long) before.size() * after.size() <= combinations;
+        complete &= few;
         if (!few && before.size() + after.size() > TOO_MANY) {
             return each(before, piece -> piece.thenHole(place.use, Optional.empty()));
         }

@@ -23,8 +23,8 @@ public final class Formats {
 
     /** {@code String.format(format, arguments)}; an argument that is not there is a hole. */
     public static TextExpression format(TextExpression format, List<TextExpression> arguments, int source) {
-        int[] next = {0};
-        return replaceAll(format, PERCENT, source, match -> switch (match.group(2)) {
+
+        return replaceAll(format, PERCENT, source, (match, next) -> switch (match.group(2)) {
             case "%" -> at("%", source);
             case "n" -> at("\n", source);
             default -> {
@@ -36,7 +36,7 @@ public final class Formats {
 
     /** {@code MessageFormat.format(pattern, arguments)} */
     public static TextExpression message(TextExpression pattern, List<TextExpression> arguments, int source) {
-        return replaceAll(pattern, BRACES, source, match -> {
+        return replaceAll(pattern, BRACES, source, (match, next) -> {
             if (match.group(1) != null) {
                 return argument(arguments, Integer.parseInt(match.group(1)), source);
             }
@@ -47,8 +47,8 @@ public final class Formats {
 
     /** Text in which {@code ?} and {@code {0}} stand for what is given with it, each in its turn or by its number. */
     public static TextExpression filled(TextExpression text, List<TextExpression> arguments, int source) {
-        int[] next = {0};
-        return replaceAll(text, PLACES, source, match -> {
+
+        return replaceAll(text, PLACES, source, (match, next) -> {
             if (match.group().startsWith("'")) {
                 return at(match.group(), source);
             }
@@ -61,7 +61,7 @@ public final class Formats {
     public static TextExpression replace(TextExpression text, String target, TextExpression replacement, int source) {
         return target.isEmpty()
                 ? TextExpression.hole(source)
-                : replaceAll(text, Pattern.compile(Pattern.quote(target)), source, match -> replacement);
+                : replaceAll(text, Pattern.compile(Pattern.quote(target)), source, (match, next) -> replacement);
     }
 
     private static TextExpression argument(List<TextExpression> arguments, int index, int source) {
@@ -73,7 +73,8 @@ public final class Formats {
     }
 
     private interface Replacement {
-        TextExpression of(Matcher match);
+        /** {@code next} holds the index of the next unnumbered argument. */
+        TextExpression of(Matcher match, int[] next);
     }
 
     /** Replaces within each piece of a text: what is looked for never begins in one piece and ends in the next. */
@@ -85,19 +86,21 @@ public final class Formats {
             TextExpression inside = replaceAll(constant.value(), what, source, replacement);
             return new Constant(constant.name(), constant.use(), inside, constant.here());
         }
-        List<Alternative> all = Expansion.of(text);
-        Optional<TextExpression> replaced = all.stream()
+        Expansion.Values all = Expansion.all(text);
+        Optional<TextExpression> replaced = all.alternatives().stream()
                 .map(one -> inLiteral(one.atUse(), what, replacement))
                 .reduce(Choice::new);
-        return replaced.orElse(TextExpression.hole(source));
+        return replaced.orElse(TextExpression.hole(source))
+                .then(all.complete() ? new TextExpression.Nothing() : new TextExpression.Incomplete());
     }
 
     private static TextExpression inLiteral(SqlText text, Pattern what, Replacement replacement) {
         Matcher match = what.matcher(text.text());
         TextExpression result = new TextExpression.Nothing();
         int from = 0;
+        int[] next = {0};
         while (match.find()) {
-            result = result.then(new Literal(text.slice(from, match.start()))).then(replacement.of(match));
+            result = result.then(new Literal(text.slice(from, match.start()))).then(replacement.of(match, next));
             from = match.end();
         }
         return from == 0 ? new Literal(text) : new Joined(result, new Literal(text.slice(from, text.length())));

@@ -2,8 +2,12 @@ package dev.fencing.text;
 
 import dev.fencing.text.TextExpression.Joined;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
+import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** What was appended to a text. */
 final class Growth {
@@ -28,5 +32,21 @@ final class Growth {
             delta = delta.then(part);
         }
         return Optional.of(delta);
+    }
+
+    /** Returns the longest text from which both have grown, in time proportional to what they appended. */
+    static Optional<TextExpression> commonPrefix(TextExpression one, TextExpression other) {
+        Set<TextExpression> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+        Deque<TextExpression> pending = new ArrayDeque<>(List.of(one, other));
+        while (!pending.isEmpty()) {
+            TextExpression next = pending.removeFirst();
+            if (!seen.add(next)) {
+                return Optional.of(next);
+            }
+            if (next instanceof Joined joined) {
+                pending.addLast(joined.left());
+            }
+        }
+        return Optional.empty();
     }
 }

@@ -28,6 +28,12 @@ public sealed interface TextExpression {
     /** One text behind the other. */
     record Joined(TextExpression left, TextExpression right) implements TextExpression {}
 
+    /** What a loop appends any number of times. It is expanded for zero, one and two iterations. */
+    record Repeated(TextExpression part) implements TextExpression {}
+
+    /** Marks a string that may also have values other than the ones described. */
+    record Incomplete() implements TextExpression {}
+
     /** One of two texts. */
     record Choice(TextExpression one, TextExpression other) implements TextExpression {}
 
@@ -73,12 +79,10 @@ public sealed interface TextExpression {
         if (one == other) {
             return one;
         }
-        Optional<TextExpression> grown = Growth.between(one, other);
-        if (grown.isPresent()) {
-            return one.then(new Choice(new Nothing(), grown.get()));
-        }
-        return Growth.between(other, one)
-                .map(delta -> other.then(new Choice(delta, new Nothing())))
+        return Growth.commonPrefix(one, other)
+                .map(prefix -> prefix.then(new Choice(
+                        Growth.between(prefix, one).orElseThrow(),
+                        Growth.between(prefix, other).orElseThrow())))
                 .orElseGet(() -> new Choice(one, other));
     }
 

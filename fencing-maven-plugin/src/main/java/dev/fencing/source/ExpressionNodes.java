@@ -20,20 +20,24 @@ import com.github.javaparser.ast.expr.MethodCallExpr;
 import com.github.javaparser.ast.expr.MethodReferenceExpr;
 import com.github.javaparser.ast.expr.NameExpr;
 import com.github.javaparser.ast.expr.ObjectCreationExpr;
+import com.github.javaparser.ast.expr.RecordPatternExpr;
 import com.github.javaparser.ast.expr.StringLiteralExpr;
 import com.github.javaparser.ast.expr.SuperExpr;
 import com.github.javaparser.ast.expr.SwitchExpr;
 import com.github.javaparser.ast.expr.TextBlockLiteralExpr;
 import com.github.javaparser.ast.expr.ThisExpr;
 import com.github.javaparser.ast.expr.TypeExpr;
+import com.github.javaparser.ast.expr.TypePatternExpr;
 import com.github.javaparser.ast.expr.UnaryExpr;
 import com.github.javaparser.ast.stmt.ExpressionStmt;
+import com.github.javaparser.ast.type.Type;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Facts;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.TypeDeclaration;
+import dev.fencing.code.tree.WrittenType;
 import dev.fencing.sql.SqlText;
 import dev.fencing.text.JavaLiteral;
 import java.util.ArrayDeque;
@@ -90,7 +94,7 @@ final class ExpressionNodes {
                     .orElseGet(() -> SqlText.of(""));
             return new Expression.Text(span, text);
         } else if (node instanceof LiteralExpr) {
-            return new Expression.Value(span, node.toString());
+            return new Expression.Value(span, offsets.source().substring(span.start(), span.end()));
         } else if (node instanceof NameExpr name) {
             return new Expression.Name(span, name.getNameAsString(), Facts.NONE);
         } else if (node instanceof ThisExpr || node instanceof SuperExpr) {
@@ -144,9 +148,14 @@ final class ExpressionNodes {
             return new Expression.Operation(
                     span, operator(unary.getOperator()), List.of(expression(unary.getExpression())));
         } else if (node instanceof InstanceOfExpr test) {
-            Expression type =
-                    new Expression.ClassLiteral(offsets.span(test.getType()), StatementNodes.written(test.getType()));
+            Expression type = test.getPattern()
+                    .map(this::expression)
+                    .orElseGet(() -> pattern(span, test.getType(), "", List.of()));
             return new Expression.Operation(span, "instanceof", List.of(expression(test.getExpression()), type));
+        } else if (node instanceof TypePatternExpr pattern) {
+            return pattern(span, pattern.getType(), pattern.getNameAsString(), List.of());
+        } else if (node instanceof RecordPatternExpr pattern) {
+            return pattern(span, pattern.getType(), "", expressions(pattern.getPatternList()));
         } else if (node instanceof AnnotationExpr annotation) {
             return new Expression.Annotated(span, statements.annotation(annotation));
         }
@@ -228,5 +237,10 @@ final class ExpressionNodes {
                 ? new Statement.Return(offsets.span(value), Optional.of(expression(value.getExpression())))
                 : statements.statement(lambda.getBody());
         return new Expression.Lambda(span, parameters, body, expression, Optional.empty());
+    }
+
+    private static Expression pattern(Span span, Type type, String name, List<Expression> components) {
+        return new Expression.TypePattern(
+                span, new WrittenType(StatementNodes.written(type), StatementNodes.arguments(type)), name, components);
     }
 }

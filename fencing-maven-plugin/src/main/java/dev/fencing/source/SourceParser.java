@@ -92,7 +92,7 @@ final class SourceParser {
         try {
             Optional<Parsed> refused = Optional.empty();
             for (LanguageLevel level : levels) {
-                ParseResult<CompilationUnit> result = new JavaParser(configuration(level)).parse(file.text());
+                ParseResult<CompilationUnit> result = withLocalEnums(new JavaParser(configuration(level)), file.text());
                 if (result.isSuccessful() && result.getResult().isPresent()) {
                     return new Parsed.Read(
                             DeclarationNodes.sourceFile(result.getResult().get(), file.path(), file.text()));
@@ -106,6 +106,22 @@ final class SourceParser {
         } catch (RuntimeException | Error e) {
             return new Parsed.Unreadable(0, "the parser failed with " + e);
         }
+    }
+
+    private static ParseResult<CompilationUnit> withLocalEnums(JavaParser parser, String text) {
+        ParseResult<CompilationUnit> whole = parser.parse(text);
+        if (whole.isSuccessful() || !text.contains("enum")) {
+            return whole;
+        }
+        LocalEnums parts = LocalEnums.split(text);
+        ParseResult<CompilationUnit> rest = parser.parse(parts.rest());
+        ParseResult<CompilationUnit> enums = parser.parse(parts.enums());
+        if (!rest.isSuccessful() || !enums.isSuccessful()) {
+            return whole;
+        }
+        List.copyOf(enums.getResult().orElseThrow().getTypes())
+                .forEach(rest.getResult().orElseThrow()::addType);
+        return rest;
     }
 
     private static ParserConfiguration configuration(LanguageLevel level) {

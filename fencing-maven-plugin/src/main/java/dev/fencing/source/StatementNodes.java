@@ -135,15 +135,17 @@ final class StatementNodes {
             to.add(new Statement.Throw(span, expression(thrown.getExpression())));
         } else if (node instanceof YieldStmt yielded) {
             to.add(new Statement.Yield(span, expression(yielded.getExpression())));
-        } else if (node instanceof BreakStmt) {
-            to.add(new Statement.Leave(span, false));
-        } else if (node instanceof ContinueStmt) {
-            to.add(new Statement.Leave(span, true));
+        } else if (node instanceof BreakStmt jump) {
+            to.add(new Statement.Leave(
+                    span, false, jump.getLabel().map(Object::toString).orElse("")));
+        } else if (node instanceof ContinueStmt jump) {
+            to.add(new Statement.Leave(
+                    span, true, jump.getLabel().map(Object::toString).orElse("")));
         } else if (node instanceof SynchronizedStmt guarded) {
             to.add(new Statement.Run(span, expression(guarded.getExpression())));
             to.add(block(guarded.getBody()));
         } else if (node instanceof LabeledStmt labeled) {
-            add(labeled.getStatement(), to);
+            to.add(new Statement.Labeled(span, labeled.getLabel().asString(), statement(labeled.getStatement())));
         } else if (node instanceof AssertStmt check) {
             // What is asserted is looked at by nobody, unless somebody asks for it when the program is started.
             to.add(new Statement.Run(span, expression(check.getCheck())));
@@ -242,7 +244,9 @@ final class StatementNodes {
                 entry.getStatements().forEach(each -> add(each, body));
             }
             boolean arrow = entry.getType() != SwitchEntry.Type.STATEMENT_GROUP;
-            all.add(new Statement.Case(expressions(entry.getLabels()), arrow, body));
+            List<Expression> labels = new ArrayList<>(expressions(entry.getLabels()));
+            entry.getGuard().map(this::expression).ifPresent(labels::add);
+            all.add(new Statement.Case(entry.isDefault() ? List.of() : labels, arrow, body));
         }
         return all;
     }

@@ -25,7 +25,7 @@ abstract class BaseDao {
     }
 
     int delete(String id) {
-        // expect: UnverifiableWrite
+        // expect: UnfencedWrite
         return jdbc.update("DELETE FROM " + table + " WHERE " + idColumn() + " = ?", id);
     }
 }

@@ -19,6 +19,10 @@ public final class FencingRuntime {
     /** A running job. */
     public static final String EXECUTION = "dev.fencing.runtime.Execution";
 
+    /** The classes that issue claims. */
+    public static final Set<String> ARBITERS = Set.of(
+            "dev.fencing.runtime.Arbiter", "dev.fencing.runtime.NamedLeases", "dev.fencing.runtime.MessageClaims");
+
     /** A job in hand. */
     public static final String CLAIM = "dev.fencing.runtime.Claim";
 

@@ -31,6 +31,8 @@ public record Libraries(List<Library> all, Map<String, List<Library>> byType) {
             MyBatisPlus.LIBRARY,
             MyBatisFlex.LIBRARY,
             CommonMapper.LIBRARY,
+            MyBatisDynamicSql.LIBRARY,
+            SpringBatch.LIBRARY,
             Jooq.LIBRARY,
             QueryDsl.LIBRARY,
             JavaUtil.LIBRARY,
@@ -76,6 +78,7 @@ public record Libraries(List<Library> all, Map<String, List<Library>> byType) {
 
     public boolean knows(String qualifiedType) {
         return byType.containsKey(qualifiedType)
+                || SpringData.isLifecycleAnnotation(qualifiedType)
                 || MyBatis.isProvider(qualifiedType)
                 || MyBatis.isMapper(qualifiedType)
                 || SqlAnnotations.isKnown(qualifiedType)

@@ -186,6 +186,9 @@ public sealed interface Operation {
     /** It writes what its receiver is for, by a statement that it makes up: a repository's entity, a record's table. */
     record WritesOwn() implements Operation {}
 
+    /** Creates a writer for the entity that is its type argument. */
+    record WritesTypeArgument() implements Operation {}
+
     /**
      * It updates or deletes rows of what its receiver is for, as the part of a query says that is its first argument,
      * or what was gathered before says that is its last.

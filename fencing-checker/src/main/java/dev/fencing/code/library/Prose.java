@@ -2,9 +2,14 @@ package dev.fencing.code.library;
 
 import dev.fencing.code.library.Operation.Free;
 import dev.fencing.code.library.Operation.Tells;
+import java.util.Set;
 
 /** Those who take text and run none of it: loggers, metrics, traces, print streams, assertions, comparisons. */
-final class Prose {
+public final class Prose {
+
+    private static final Set<String> LOGGERS = Set.of("log", "logger", "LOG", "LOGGER");
+    private static final Set<String> LEVELS = Set.of(
+            "trace", "debug", "info", "warn", "error", "fatal", "fine", "finer", "finest", "warning", "severe", "log");
 
     static final Library LIBRARY = Library.named("Prose")
             .types(
@@ -63,4 +68,9 @@ final class Prose {
             .build();
 
     private Prose() {}
+
+    /** Recognises a logger whose type is unknown, such as a generated field. */
+    public static boolean isLoggerCall(String receiver, String method) {
+        return LOGGERS.contains(receiver) && LEVELS.contains(method);
+    }
 }

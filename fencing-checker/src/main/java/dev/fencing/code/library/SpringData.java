@@ -75,4 +75,10 @@ public final class SpringData {
     public static boolean removes(String method) {
         return method.matches("(delete|remove)\\p{Alnum}*By(\\p{Lu}.*)?");
     }
+
+    /** Whether a Jakarta Data annotation makes a repository method write the entity that it takes. */
+    public static boolean isLifecycleAnnotation(String type) {
+        return type.startsWith(JAKARTA)
+                && Set.of("Insert", "Update", "Save", "Delete").contains(type.substring(JAKARTA.length()));
+    }
 }

@@ -86,7 +86,7 @@ public sealed interface Expression {
 
     /**
      * Any other operator, with what it is applied to; {@code ++} behind its operand is {@code x++}, and the type behind
-     * {@code instanceof} is a {@link ClassLiteral}.
+     * {@code instanceof} is a {@link TypePattern}.
      */
     record Operation(Span span, String operator, List<Expression> operands) implements Expression {}
 
@@ -95,4 +95,9 @@ public sealed interface Expression {
 
     /** Nested more deeply than any code that a person wrote, and not read. */
     record TooDeep(Span span) implements Expression {}
+
+    /**
+     * A type or record pattern after {@code instanceof} or {@code case}. The name is empty if it declares no variable.
+     */
+    record TypePattern(Span span, WrittenType type, String name, List<Expression> components) implements Expression {}
 }

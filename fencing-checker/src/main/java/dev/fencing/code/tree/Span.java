@@ -10,4 +10,8 @@ public record Span(int start, int end) {
     public Span {
         end = Math.max(start, end);
     }
+
+    public boolean contains(Span other) {
+        return start <= other.start && other.end <= end;
+    }
 }

@@ -188,6 +188,8 @@ public final class Trees {
         } else if (statement instanceof Statement.Choose choose) {
             rest.push(choose.selector());
             pushAll(rest, choose.cases());
+        } else if (statement instanceof Statement.Labeled labeled) {
+            rest.push(labeled.body());
         } else if (statement instanceof Statement.Declare declare) {
             rest.push(declare.type());
         }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * A statement that code puts together call by call. What one way through the code alone adds is there for a run on that
@@ -22,15 +23,14 @@ public final class BuiltStatement {
         void in(StatementParts parts, boolean sure);
     }
 
-    private record Step(Way way, Change change) {}
-
     private final Span at;
-    private final Way begun;
+    private final Mutations mutations;
     private final Verb verb;
     private final Fragment table;
     private final Library library;
     private final Language language;
-    private final List<Step> steps = new ArrayList<>();
+    private final List<Change> steps = new ArrayList<>();
+    private int batches;
     private List<Boolean> sure = List.of();
     private Optional<SqlUse> use = Optional.empty();
     private Optional<SqlUse> batched = Optional.empty();
@@ -38,11 +38,10 @@ public final class BuiltStatement {
     /**
      * A statement that begins.
      *
-     * @param begun the way through the code on which it does
      * @param language what the names in it are: entities or tables
      */
-    public BuiltStatement(Span at, Way begun, Verb verb, Fragment table, Library library, Language language) {
-        this.begun = begun;
+    public BuiltStatement(Span at, Memory memory, Verb verb, Fragment table, Library library, Language language) {
+        this.mutations = new Mutations(memory);
         this.at = at;
         this.verb = verb;
         this.table = table;
@@ -54,8 +53,9 @@ public final class BuiltStatement {
         return library;
     }
 
-    private void add(Way way, Change change) {
-        steps.add(new Step(way, change));
+    private void add(Change change) {
+        mutations.record(batches + ":" + steps.size());
+        steps.add(change);
         use = Optional.empty();
     }
 
@@ -64,31 +64,31 @@ public final class BuiltStatement {
      *
      * @param known whether it is that value; otherwise nobody can say what is stored
      */
-    public void assign(Way way, Fragment column, Fragment value, boolean known) {
-        add(way, (parts, always) -> parts.assign(column, value, known && always));
+    public void assign(Fragment column, Fragment value, boolean known) {
+        add((parts, always) -> parts.assign(column, value, known && always));
     }
 
     /** Adds an assignment that is whole. */
-    public void assign(Way way, Fragment assignment) {
-        add(way, (parts, always) -> parts.assign(assignment));
+    public void assign(Fragment assignment) {
+        add((parts, always) -> parts.assign(assignment));
     }
 
     /** It stores more than can be read. */
-    public void leaveOpen(Way way) {
-        add(way, (parts, always) -> parts.leaveOpen());
+    public void leaveOpen() {
+        add((parts, always) -> parts.leaveOpen());
     }
 
-    public void columns(Way way, List<Fragment> more) {
-        add(way, (parts, always) -> parts.columns(more));
+    public void columns(List<Fragment> more) {
+        add((parts, always) -> parts.columns(more));
     }
 
-    public void row(Way way, List<Fragment> values) {
-        add(way, (parts, always) -> parts.row(values));
+    public void row(List<Fragment> values) {
+        add((parts, always) -> parts.row(values));
     }
 
     /** What is assigned from here on belongs to another row. */
-    public void nextRow(Way way) {
-        add(way, (parts, always) -> parts.nextRow());
+    public void nextRow() {
+        add((parts, always) -> parts.nextRow());
     }
 
     /**
@@ -96,47 +96,47 @@ public final class BuiltStatement {
      *
      * @param joiner what joins them to those before; empty, if they take their place
      */
-    public void restrict(Way way, List<Fragment> more, String joiner) {
-        add(way, (parts, always) -> parts.restrict(more, joiner, always));
+    public void restrict(List<Fragment> more, String joiner) {
+        add((parts, always) -> parts.restrict(more, joiner, always));
     }
 
     /** Adds a condition that is not looked at. */
-    public void narrow(Way way) {
-        add(way, (parts, always) -> parts.narrow());
+    public void narrow() {
+        add((parts, always) -> parts.narrow());
     }
 
     /** Does something of which nothing is known: which rows are written then is open. */
-    public void widen(Way way) {
-        add(way, (parts, always) -> parts.widen());
+    public void widen() {
+        add((parts, always) -> parts.widen());
     }
 
-    public void join(Way way, Fragment other) {
-        add(way, (parts, always) -> parts.join(other));
+    public void join(Fragment other) {
+        add((parts, always) -> parts.join(other));
     }
 
-    public void onExisting(Way way, boolean updates) {
-        add(way, (parts, always) -> parts.onExisting(updates));
+    public void onExisting(boolean updates) {
+        add((parts, always) -> parts.onExisting(updates));
     }
 
     /** What was put together is one of several statements that are run together; the next one begins anew. */
-    public void batch(Way way, Consumer<SqlUse> first) {
-        batched = Optional.of(use(way, first));
+    public void batch(Consumer<SqlUse> first) {
+        batched = Optional.of(use(first));
         steps.clear();
+        batches++;
         use = Optional.empty();
     }
 
     /**
      * The statement as it is where it is run, as text with its values bound to it; the same one until it is changed.
      *
-     * @param way the one on which it is run
      * @param first takes it when it is made
      */
-    public SqlUse use(Way way, Consumer<SqlUse> first) {
+    public SqlUse use(Consumer<SqlUse> first) {
         if (steps.isEmpty() && batched.isPresent()) {
             return batched.get();
         }
-        List<Boolean> now = steps.stream()
-                .map(step -> begun.isOn(step.way()) || way.isOn(step.way()))
+        List<Boolean> now = IntStream.range(0, steps.size())
+                .mapToObj(step -> mutations.isDefinite(batches + ":" + step))
                 .toList();
         if (use.isEmpty() || !now.equals(sure)) {
             sure = now;
@@ -149,7 +149,7 @@ public final class BuiltStatement {
     private SqlUse made() {
         StatementParts parts = new StatementParts(at, verb, table);
         for (int i = 0; i < steps.size(); i++) {
-            steps.get(i).change().in(parts, sure.get(i));
+            steps.get(i).in(parts, sure.get(i));
         }
         Fragment all = parts.whole();
         SqlUse made = new SqlUse(all.text(), at, true, Optional.of(library), language);

@@ -27,7 +27,8 @@ public record Callee(
         Set<Integer> epochs,
         boolean takesToken,
         Set<Integer> texts,
-        boolean signals) {
+        boolean signals,
+        List<String> parameterTypes) {
 
     /** The types of a number of rows, or of whether there were any. */
     public static final Set<String> COUNTS = Set.of(
@@ -61,6 +62,21 @@ public record Callee(
         fencedTables = fencedTables.map(List::copyOf);
         epochs = Set.copyOf(epochs);
         texts = Set.copyOf(texts);
+    }
+
+    /** A method whose parameter types are unknown. */
+    public Callee(
+            String owner,
+            String name,
+            int parameters,
+            Optional<List<String>> fencedTables,
+            boolean claims,
+            String result,
+            Set<Integer> epochs,
+            boolean takesToken,
+            Set<Integer> texts,
+            boolean signals) {
+        this(owner, name, parameters, fencedTables, claims, result, epochs, takesToken, texts, signals, List.of());
     }
 
     public boolean isFencedWrite() {

@@ -1,87 +1,86 @@
 package dev.fencing.code.value;
 
+import dev.fencing.code.value.SqlUse.Bound;
 import dev.fencing.rule.Bindings.Source;
 import dev.fencing.text.TextExpression;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The values of a map or parameter source, as far as they are put in where it can be seen. */
+/** The entries of a map, parameter source or bean. An entry covers every value that was ever put under its name. */
 public final class NamedValues {
 
-    /** What gives values under names of its own: a map that comes from elsewhere, an object with its properties. */
+    /** A source of further entries, such as a map from elsewhere or the properties of an object. */
     @FunctionalInterface
     public interface Others {
-        Optional<SqlUse.Bound> get(String name);
+        Optional<Bound> get(String name);
     }
 
-    private final Map<String, SqlUse.Bound> values = new LinkedHashMap<>();
+    private final Map<String, Bound> values = new LinkedHashMap<>();
     private final Map<String, TextExpression> texts = new LinkedHashMap<>();
-    private final Set<String> sometimes = new HashSet<>();
     private final List<Others> others = new ArrayList<>();
-    private final List<SqlUse.Bound> nameless = new ArrayList<>();
-    private final int depth;
+    private final List<Bound> nameless = new ArrayList<>();
+    private final Mutations mutations;
+
+    /** If this is the join of several objects, those objects. */
+    private final Set<NamedValues> joined = new LinkedHashSet<>();
+
+    /** The objects that may be the same as this one. */
+    private final List<NamedValues> aliases = new ArrayList<>();
+
     private boolean open;
 
     public NamedValues() {
-        this(0);
+        this(new Memory());
     }
 
-    /**
-     * Values that are begun in some branch of the code.
-     *
-     * @param depth in how many branches of the code they are begun
-     */
-    public NamedValues(int depth) {
-        this.depth = depth;
+    public NamedValues(Memory memory) {
+        this(new Mutations(memory));
     }
 
-    public void put(String name, SqlUse.Bound value) {
-        SqlUse.Bound before = values.get(name);
-        values.put(name, before == null ? value : before.or(value));
+    private NamedValues(Mutations mutations) {
+        this.mutations = mutations;
     }
 
-    /**
-     * Puts in a value, perhaps in a branch of its own.
-     *
-     * @param branches in how many branches of the code it is put in
-     */
-    public void put(String name, SqlUse.Bound value, int branches) {
-        if (branches > depth && !values.containsKey(name)) {
-            sometimes.add(name);
-        } else if (branches <= depth) {
-            sometimes.remove(name);
-        }
-        put(name, value);
+    public void put(String name, Bound value) {
+        mutations.record(name);
+        values.merge(name, value, Bound::or);
+        aliases.forEach(alias -> alias.values.merge(name, value, Bound::or));
+    }
+
+    /** Puts a value under an unknown name. */
+    public void put(Bound value) {
+        nameless.add(value);
+        open = true;
     }
 
     public void putAll(NamedValues more) {
-        more.values.forEach(this::put);
+        more.values.keySet().stream().filter(more::isSure).forEach(mutations::record);
+        copy(more);
+    }
+
+    private void copy(NamedValues more) {
+        List.copyOf(more.values.keySet())
+                .forEach(name -> values.merge(name, more.get(name).orElseThrow(), Bound::or));
         more.texts.forEach(this::keep);
-        sometimes.addAll(more.sometimes);
-        others.addAll(more.others);
-        nameless.addAll(more.nameless);
+        others.addAll(
+                more.others.stream().filter(each -> !others.contains(each)).toList());
+        nameless.addAll(
+                more.nameless.stream().filter(each -> !nameless.contains(each)).toList());
         open |= more.open;
     }
 
-    /** Whatever is not put in by its name comes from {@code more}. */
     public void others(Others more) {
         others.add(more);
         open = true;
     }
 
-    /** Puts in a value under a name that nobody can tell. */
-    public void put(SqlUse.Bound value) {
-        nameless.add(value);
-        open = true;
-    }
-
-    /** Whether all that is known to be in it are epochs of the claim, whatever they are called. */
+    /** Whether every known entry is the claim's epoch. */
     public boolean isOfClaims() {
         return others.isEmpty()
                 && !(values.isEmpty() && nameless.isEmpty())
@@ -105,34 +104,36 @@ public final class NamedValues {
 
     /** The same values, each with this before its name. */
     public NamedValues behind(String prefix) {
-        NamedValues all = new NamedValues(depth);
+        NamedValues all = new NamedValues();
         values.forEach((name, value) -> all.put(prefix + name, value));
         all.others(name -> name.startsWith(prefix) ? other(name.substring(prefix.length())) : Optional.empty());
         return all;
     }
 
-    /** What holds after one of two ways, each of which fills a map of its own. */
+    /** Returns an object that is either this one or the other. */
     public NamedValues or(NamedValues another) {
-        NamedValues all = new NamedValues(Math.max(depth, another.depth));
-        all.putAll(this);
-        all.putAll(another);
-        all.values.keySet().stream()
-                .filter(name -> !isSure(name) || !another.isSure(name))
-                .forEach(all.sometimes::add);
-        return all;
+        if (this == another) {
+            return this;
+        }
+        NamedValues either = new NamedValues(mutations.forJoin());
+        for (NamedValues each : List.of(this, another)) {
+            either.copy(each);
+            either.joined.add(each);
+            either.aliases.add(each);
+            each.aliases.add(either);
+        }
+        return either;
     }
 
-    /** The value of this name is text. */
     public void keep(String name, TextExpression text) {
         texts.merge(name, text, TextExpression::either);
     }
 
-    /** The texts among the values. */
     public Map<String, TextExpression> texts() {
         return texts;
     }
 
-    /** There may be more in it than can be seen. */
+    /** Notes that there may be unknown entries. */
     public void open() {
         open = true;
     }
@@ -141,16 +142,20 @@ public final class NamedValues {
         return open;
     }
 
-    /** Whether a value is there on each way through the code. */
+    /** Whether every path to the current point has put a value under this name. */
     public boolean isSure(String name) {
-        return values.containsKey(name) && !sometimes.contains(name);
+        return mutations.isDefinite(name)
+                || (!joined.isEmpty() && joined.stream().allMatch(each -> each.isSure(name)));
     }
 
-    public Optional<SqlUse.Bound> get(String name) {
-        return Optional.ofNullable(values.get(name));
+    public Optional<Bound> get(String name) {
+        return Optional.ofNullable(values.get(name))
+                .map(value -> isSure(name)
+                        ? value
+                        : other(name).map(earlier -> earlier.or(value)).orElse(value));
     }
 
-    public Map<String, SqlUse.Bound> all() {
+    public Map<String, Bound> all() {
         return values;
     }
 }

@@ -2,16 +2,13 @@ package dev.fencing.code.value;
 
 import dev.fencing.code.library.Library;
 import dev.fencing.code.library.Operation.Language;
-import dev.fencing.code.library.Operation.Outcome;
 import dev.fencing.code.tree.Span;
 import dev.fencing.rule.Bindings;
 import dev.fencing.table.TableName;
 import dev.fencing.text.TextExpression;
-import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -23,20 +20,14 @@ public final class SqlUse {
     /** A value that is bound, and the statement that binds it. */
     public record Bound(Bindings.Source source, Span at) {
 
-        /** What is bound if this is bound on one way through the code and {@code next} on another. */
+        /** Joins two bindings. Of two that are equally wrong, the later one in the source is reported. */
         public Bound or(Bound next) {
-            boolean keeps = next.source instanceof Bindings.Source.Claim || next.isNull();
-            return keeps && !isNull() ? this : next;
-        }
-
-        /** Nothing is older than {@code NULL}, so that no row is written where another way binds none. */
-        private boolean isNull() {
-            return source instanceof Bindings.Source.Other other && other.what().equals("null");
+            int order = Comparator.comparingInt((Bound each) -> Lattice.rank(each.source))
+                    .thenComparingInt(each -> each.at.start())
+                    .compare(this, next);
+            return order == 0 ? new Bound(Lattice.join(source, next.source), at) : order > 0 ? this : next;
         }
     }
-
-    /** One run of the statement. */
-    public record Execution(Span at, Outcome outcome, Answer answer) {}
 
     private final TextExpression text;
     private final Span at;
@@ -44,13 +35,14 @@ public final class SqlUse {
     private final Optional<Library> library;
     private final Language language;
     private final NamedValues named = new NamedValues();
-    private final Map<Integer, Bound> positional = new LinkedHashMap<>();
-    /** The places that another value may have come to. */
-    private final Set<Integer> movable = new HashSet<>();
+    private final PositionalBindings positional = new PositionalBindings();
 
-    private final List<Execution> executions = new ArrayList<>();
+    private final Set<Span> discarded = new LinkedHashSet<>();
+    private boolean escapes;
+    private boolean delegated;
+    private boolean incomplete;
     private boolean asked;
-    private Optional<Bound> rest = Optional.empty();
+
     private boolean ofProvider;
     private boolean open;
     private boolean told;
@@ -104,46 +96,9 @@ public final class SqlUse {
         return library;
     }
 
-    /**
-     * Binds a value to a place in the text.
-     *
-     * @param place counted from 1
-     * @param sometimes whether it was counted where code may run or not, so that another value may come to that place
-     */
-    public void bind(int place, Bound value, boolean sometimes) {
-        if (sometimes && !positional.containsKey(place)) {
-            movable.add(place);
-        }
-        bind(place, value);
-    }
-
-    /**
-     * Binds a value to a place in the text.
-     *
-     * @param place counted from 1
-     */
-    public void bind(int place, Bound value) {
-        Bound before = positional.get(place);
-        positional.put(place, before == null ? value : before.or(value));
-    }
-
-    public void bindNext(Bound value) {
-        if (rest.isEmpty()) {
-            bind(positional.size() + 1, value);
-        }
-    }
-
-    /** Binds as many values as are left, all from the same place; which is which cannot be told. */
-    public void bindRest(Bound values) {
-        rest = Optional.of(rest.map(before -> before.or(values)).orElse(values));
-    }
-
-    /** Binds a value to a place that nobody can tell: what is bound to any may be the claim's if one of these is. */
-    public void bindSomewhere(Bound value) {
-        boolean sure = value.source() instanceof Bindings.Source.Other
-                && rest.filter(before -> !(before.source() instanceof Bindings.Source.Other))
-                        .isEmpty();
-        rest = Optional.of(sure ? rest.orElse(value) : new Bound(new Bindings.Source.Unknown(), value.at()));
+    /** Returns the values that are bound by position. */
+    public PositionalBindings positions() {
+        return positional;
     }
 
     public void bind(String name, Bound value) {
@@ -158,15 +113,28 @@ public final class SqlUse {
         named.others(values);
     }
 
-    /** It is run; the answer says what came of it. */
-    public Answer execute(Span where, Outcome outcome) {
-        Answer answer = new Answer();
-        executions.add(new Execution(where, outcome, answer));
-        return answer;
+    /** Notes an execution whose API returns no update count. */
+    public void discardCount(Span where) {
+        discarded.add(where);
     }
 
-    public List<Execution> executions() {
-        return executions;
+    public Set<Span> discardedCounts() {
+        return discarded;
+    }
+
+    /** Notes that the SQL is passed to code that is not analysed. */
+    public void escape() {
+        escapes = true;
+    }
+
+    /** Whether no other use of this SQL will show what is bound to it. */
+    public boolean needsBindings() {
+        return (run || escapes) && !delegated;
+    }
+
+    /** Notes that the bindings are checked at another use, or made by a library. */
+    public void delegateBindings() {
+        delegated = true;
     }
 
     /** The outcome is asked for apart from the call that runs the statement. */
@@ -289,7 +257,7 @@ public final class SqlUse {
     }
 
     /** What is bound to a parameter; see {@link Bindings#boundTo}. */
-    public Optional<Bound> bound(String written, int ordinal) {
+    public Optional<Bound> bound(String written, int ordinal, int parameters) {
         // Spring's expressions call what others name: :#{#token.epoch()}
         String name = written.replace("(", "").replace(")", "");
         if (!name.isEmpty()) {
@@ -298,21 +266,21 @@ public final class SqlUse {
             if (byName.isPresent()) {
                 return byName;
             }
-            return isNumber(name) ? at(Integer.parseInt(name)) : named.other(name);
+            return isNumber(name) ? positional.get(Integer.parseInt(name), parameters) : named.other(name);
         }
-        return at(ordinal + 1);
-    }
-
-    private Optional<Bound> at(int place) {
-        if (movable.contains(place)
-                && rest.filter(any -> !(any.source() instanceof Bindings.Source.Other))
-                        .isPresent()) {
-            return rest;
-        }
-        return Optional.ofNullable(positional.get(place)).or(() -> rest);
+        return positional.get(ordinal + 1, parameters);
     }
 
     private static boolean isNumber(String name) {
         return name.length() < 6 && name.chars().allMatch(c -> c >= '0' && c <= '9');
+    }
+
+    /** Notes that the SQL may have values which are not checked. */
+    public void markIncomplete() {
+        incomplete = true;
+    }
+
+    public boolean isIncomplete() {
+        return incomplete;
     }
 }

@@ -7,23 +7,24 @@ import dev.fencing.rule.Bindings.Source;
 import dev.fencing.sql.SqlText;
 import dev.fencing.text.Expansion;
 import dev.fencing.text.TextExpression;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** What is known of the value of an expression. */
 public sealed interface Value {
 
-    /** Text of which something is known. A builder that is kept in a variable changes with it. */
-    record Text(TextExpression text, Optional<Variable> builder) implements Value {
+    /** A partly or fully known string, or the contents of a string builder. */
+    record Text(TextExpression text, List<Variable> cells) implements Value {
         public Text(TextExpression text) {
-            this(text, Optional.empty());
+            this(text, List.of());
+        }
+
+        @Override
+        public Value in(List<Variable> heap) {
+            return new Text(text, heap);
         }
     }
 
@@ -56,14 +57,24 @@ public sealed interface Value {
     }
 
     /**
-     * Texts that a variable gathers, each with a mark behind it; see {@link ListedTexts}.
-     *
-     * @param around what a {@code StringJoiner} puts between them, before and behind them; empty for a list
+     * Strings to be joined, each followed by a marker; {@code around} holds the arguments of a {@code StringJoiner}.
      */
-    record Listed(TextExpression text, Variable variable, List<Expression> around) implements Value {}
+    record Listed(TextExpression text, List<Variable> cells, List<Expression> around) implements Value {
+        @Override
+        public Value in(List<Variable> heap) {
+            return new Listed(text, heap, around);
+        }
+    }
 
-    /** A statement that was prepared and has yet to be run. */
-    record Prepared(SqlUse use) implements Value {}
+    /** One of several prepared statements. */
+    record Prepared(List<SqlUse> uses) implements Value {
+        public Prepared(SqlUse use) {
+            this(List.of(use));
+        }
+    }
+
+    /** The changes that every path has made to an object; see {@link Mutations}. */
+    record Definite(Set<Object> changes) implements Value {}
 
     /** The rows of a query. */
     record Read(TextExpression query) implements Value {}
@@ -74,56 +85,28 @@ public sealed interface Value {
     /** Values by name: a map, a parameter source. */
     record Named(NamedValues values) implements Value {}
 
-    /** Values in order: an array, a list. */
-    record Row(List<Value> elements) implements Value {
-        public Row {
-            elements = List.copyOf(elements);
+    /** An array or list of known length, or the distinct rows of a batch. */
+    record Row(List<Value> elements, List<Variable> cells) implements Value {
+        public Row(List<Value> elements) {
+            this(List.copyOf(elements), List.of());
         }
 
-        /** A list with one more behind the others. */
-        public static Value with(Value list, Value element) {
-            if (list instanceof Row row) {
-                return new Row(
-                        Stream.concat(row.elements.stream(), Stream.of(element)).toList());
-            }
-            return element instanceof Plain && list instanceof Plain
-                    ? mixed(List.of(list, element))
-                    : new Row(List.of(element));
+        @Override
+        public Value in(List<Variable> heap) {
+            return new Row(elements, heap);
+        }
+    }
+
+    /** A list of unknown length: the origins of its first elements, of its last ones in reverse, and of any element. */
+    record Sequence(List<Source> front, List<Source> back, Source any, List<Variable> cells) implements Value {
+        @Override
+        public Value in(List<Variable> heap) {
+            return new Sequence(front, back, any, heap);
         }
 
-        /** Values of which nobody can say which comes where: one that is asked for may be the claim's if any is. */
-        public static Value mixed(List<Value> values) {
-            return values.stream()
-                    .filter(value -> !(value.origin("") instanceof Source.Other))
-                    .findFirst()
-                    .map(some -> unknown())
-                    .or(() -> values.stream().filter(Plain.class::isInstance).findFirst())
-                    .orElseGet(Value::unknown);
-        }
-
-        private boolean isOfRows() {
-            return elements.stream()
-                    .allMatch(each -> each instanceof Row || each instanceof Named || each instanceof Made);
-        }
-
-        /** One list or another; the rows of a batch are all of both. */
-        private Value or(Row other, Span at) {
-            if (isOfRows() && other.isOfRows()) {
-                Set<Value> all = Collections.newSetFromMap(new IdentityHashMap<>());
-                return new Row(Stream.concat(elements.stream(), other.elements.stream())
-                        .filter(all::add)
-                        .toList());
-            }
-            if (elements.size() != other.elements.size()) {
-                return mixed(Stream.concat(elements.stream(), other.elements.stream())
-                        .toList());
-            }
-            List<Value> both = new ArrayList<>();
-            for (int i = 0; i < elements.size(); i++) {
-                Value one = elements.get(i);
-                both.add(one instanceof Plain ? either(one, other.elements.get(i), at) : one);
-            }
-            return new Row(both);
+        @Override
+        public Source origin(String written) {
+            return any;
         }
     }
 
@@ -149,15 +132,20 @@ public sealed interface Value {
         }
 
         /** The statements that are made of them. */
-        public List<BuiltStatement> statements(Operation.Verb verb, Span run, Way way) {
+        public List<BuiltStatement> statements(Operation.Verb verb, Span run) {
             return tables.stream()
-                    .map(table -> wrapper.of(Fragment.of(table, run), verb, run, way))
+                    .map(table -> wrapper.of(Fragment.of(table, run), verb, run))
                     .toList();
         }
     }
 
     /** A statement whose clauses are given one by one. One that is kept in a variable changes with it. */
-    record Clauses(dev.fencing.code.value.Clauses clauses, Optional<Variable> builder) implements Value {}
+    record Clauses(dev.fencing.code.value.Clauses clauses, List<Variable> cells) implements Value {
+        @Override
+        public Value in(List<Variable> heap) {
+            return new Clauses(clauses, heap);
+        }
+    }
 
     /**
      * A part of a statement that is put together: a table, a column, a condition, a value.
@@ -302,73 +290,6 @@ public sealed interface Value {
         return new Plain(new Source.Claim());
     }
 
-    /**
-     * What is known of a value that is one of two.
-     *
-     * @param at where either is given
-     */
-    // Comparing by value would walk texts as deep as they are long.
-    @SuppressWarnings("ReferenceEquality")
-    static Value either(Value one, Value other, Span at) {
-        if (one == other) {
-            return one;
-        }
-        if (one instanceof Text left && other instanceof Text right) {
-            return new Text(TextExpression.either(left.text(), right.text()), left.builder());
-        }
-        if (one instanceof Listed left && other instanceof Listed right) {
-            return new Listed(TextExpression.either(left.text(), right.text()), left.variable(), left.around());
-        }
-        if (one instanceof Kept || other instanceof Kept) {
-            return Kept.anyOf(List.of(one, other)).orElseGet(Value::unknown);
-        }
-        if (one instanceof Plain left && other instanceof Plain right) {
-            return new Plain(left.origin() instanceof Source.Claim ? right.origin() : left.origin());
-        }
-        if (one instanceof Building left && other instanceof Building right) {
-            return new Building(Stream.concat(left.statements().stream(), right.statements().stream())
-                    .distinct()
-                    .toList());
-        }
-        if (one instanceof Row left && other instanceof Row right) {
-            return left.or(right, at);
-        }
-        if (one instanceof Named left && other instanceof Named right) {
-            return left.values() == right.values()
-                    ? left
-                    : new Named(left.values().or(right.values()));
-        }
-        if (one instanceof Clauses left && other instanceof Clauses right) {
-            return new Clauses(left.clauses().or(right.clauses()), left.builder());
-        }
-        if (one instanceof Fragment || other instanceof Fragment) {
-            return part(one, at).or(part(other, at));
-        }
-        if (one instanceof Read || other instanceof Read || one instanceof Wrapped || other instanceof Wrapped) {
-            return unknown();
-        }
-        // What is written on one way must not be lost, whatever is there on the other.
-        boolean second = isNull(one) || (!writes(one) && writes(other));
-        return second ? other : one;
-    }
-
-    private static Fragment part(Value value, Span at) {
-        return value instanceof Fragment fragment ? fragment : Fragment.unknown(at);
-    }
-
-    private static boolean writes(Value value) {
-        return value instanceof Text
-                || value instanceof Building
-                || value instanceof Prepared
-                || value instanceof Clauses;
-    }
-
-    private static boolean isNull(Value value) {
-        return value instanceof Plain plain
-                && plain.origin() instanceof Source.Other other
-                && other.what().equals("null");
-    }
-
     /** The small number that it is known to be: the place of a parameter, the index of an element. */
     default Optional<Integer> number() {
         return this instanceof Plain plain
@@ -389,19 +310,23 @@ public sealed interface Value {
      */
     default Optional<Value> handedBack(String helper, Optional<Span> call) {
         if (this instanceof Plain plain) {
-            return Optional.of(new Plain(plain.origin()));
+            return Optional.of(new Plain(plain.origin(), number().map(String::valueOf), Optional.empty()));
         }
         if (this instanceof Row row) {
-            return Optional.of(new Row(row.elements().stream()
-                    .map(each -> each instanceof Plain plain ? new Plain(plain.origin()) : each)
-                    .toList()));
+            return Optional.of(new Row(
+                    row.elements().stream()
+                            .map(each -> each instanceof Plain plain ? new Plain(plain.origin()) : each)
+                            .toList(),
+                    row.cells()));
         }
         if (this instanceof Fragment part) {
             return Optional.of(call.map(at -> part.from(helper, at)).orElse(part));
         }
         boolean kept = this instanceof Named
                 || this instanceof Made
-                || (call.isEmpty() && (this instanceof Prepared || this instanceof Wrapped));
+                || this instanceof Sequence
+                || this instanceof Prepared
+                || (call.isEmpty() && this instanceof Wrapped);
         return kept ? Optional.of(this) : Optional.empty();
     }
 
@@ -411,5 +336,42 @@ public sealed interface Value {
             return plain.origin();
         }
         return this instanceof Named || this instanceof Row ? new Source.Unknown() : new Source.Other(written);
+    }
+
+    default boolean isNull() {
+        return this instanceof Plain plain && plain.origin().equals(Lattice.NULL);
+    }
+
+    /** Returns the heap cells of the mutable objects that this value may refer to. */
+    default List<Variable> cells() {
+        return List.of();
+    }
+
+    /** Returns a reference to these cells with the same contents; an immutable value is returned unchanged. */
+    default Value in(List<Variable> heap) {
+        return this;
+    }
+
+    /** Returns a reference with the present contents of its object. */
+    default Value current() {
+        return cells().isEmpty()
+                ? this
+                : Lattice.joinAll(
+                                cells().stream().map(Variable::value).toList(),
+                                cells().get(0).declared())
+                        .in(cells());
+    }
+
+    /**
+     * Changes the referenced object. If that may be one of several, its other references may still see the old
+     * contents.
+     */
+    default Value update(Value contents) {
+        Value next = contents.in(List.of());
+        for (Variable cell : cells()) {
+            boolean weak = cells().size() > 1 && cell.hasOtherReferrer(cells());
+            cell.set(weak ? Lattice.join(cell.value(), next, cell.declared()) : next);
+        }
+        return next.in(cells());
     }
 }

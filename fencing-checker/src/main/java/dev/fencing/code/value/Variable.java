@@ -1,63 +1,44 @@
 package dev.fencing.code.value;
 
 import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.WrittenType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
-/** A local variable or parameter while the code around it is read. */
+/** A local variable, parameter or heap cell. Its value is in the current {@link Store}. */
 public final class Variable {
 
+    final Memory memory;
+    final int id;
+    final Optional<Value> initial;
     private final String name;
-    private final String type;
-    private final List<String> arguments;
+    private final WrittenType type;
     private final Span declared;
-    private Value value;
+    private final List<Variable> referrers = new ArrayList<>();
+    private Value lastAssigned = Value.nothing();
     private boolean read;
-    private final List<Answer> answers = new ArrayList<>();
-    private final Carried carried;
 
-    /**
-     * A variable of a type without arguments.
-     *
-     * @param type qualified, as far as that is known
-     */
-    public Variable(String name, String type, Span declared, Value value) {
-        this(name, type, List.of(), declared, value);
-    }
-
-    /**
-     * A variable into which no answer went yet.
-     *
-     * @param arguments the arguments of the type, qualified as well
-     */
-    public Variable(String name, String type, List<String> arguments, Span declared, Value value) {
-        this(name, type, arguments, declared, value, new Carried());
-    }
-
-    /**
-     * A variable that is made of others.
-     *
-     * @param carried the answers that went into it so far
-     */
-    public Variable(String name, String type, List<String> arguments, Span declared, Value value, Carried carried) {
-        this.carried = carried;
-        this.arguments = List.copyOf(arguments);
+    Variable(Memory memory, String name, WrittenType type, Span declared, Optional<Value> initial) {
+        this.memory = memory;
+        this.id = memory.nextId();
         this.name = name;
         this.type = type;
         this.declared = declared;
-        this.value = value;
+        this.initial = initial;
     }
 
     public String name() {
         return name;
     }
 
+    /** Returns the qualified type, or an empty string if it is unknown. */
     public String type() {
-        return type;
+        return type.name();
     }
 
     public List<String> arguments() {
-        return arguments;
+        return type.arguments();
     }
 
     public Span declared() {
@@ -65,37 +46,28 @@ public final class Variable {
     }
 
     public Value value() {
-        return value;
+        return memory.store().get(this).orElse(lastAssigned).current();
     }
 
-    public void set(Value next) {
-        value = next;
+    public void set(Value value) {
+        value.cells().forEach(cell -> cell.referrers.add(this));
+        lastAssigned = value;
+        memory.set(this, value);
     }
 
-    /** Code takes what it holds. */
+    /** Whether this cell can also be reached through a reference that may point to different cells. */
+    boolean hasOtherReferrer(List<Variable> cells) {
+        return referrers.stream()
+                .flatMap(each -> each.memory.store().get(each).stream())
+                .map(Value::cells)
+                .anyMatch(others -> others.contains(this) && !others.equals(cells));
+    }
+
     public void read() {
-        read(Taker.CODE);
-    }
-
-    public void read(Taker taker) {
         read = true;
-        carried.giveTo(taker);
     }
 
     public boolean isRead() {
         return read;
-    }
-
-    /** What it holds is the answer itself. */
-    public void keeps(Answer answer) {
-        answers.add(answer);
-    }
-
-    public List<Answer> answers() {
-        return answers;
-    }
-
-    public Carried carried() {
-        return carried;
     }
 }

@@ -1,118 +1,73 @@
 package dev.fencing.code.value;
 
-import dev.fencing.text.TextExpression;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.WrittenType;
 import java.util.ArrayDeque;
-import java.util.Collection;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Consumer;
 
-/** The variables in scope, and what they hold on each way through the code. */
+/** Resolves names to the variables in scope. Each method, lambda and local class opens a frame. */
 public final class Variables {
 
-    private final Deque<Map<String, Variable>> scopes = new ArrayDeque<>();
-    private final Deque<Map<Variable, Value>> branches = new ArrayDeque<>();
-    private Way way = Way.main();
+    private record Declaration(Variable variable, int node, int scopeEnd) {}
+
+    private static final class Frame {
+        final Map<String, Declaration> latest = new HashMap<>();
+        final List<Variable> all = new ArrayList<>();
+        int node;
+        int scopeEnd = Integer.MAX_VALUE;
+    }
+
+    private final Memory memory;
+    private final Deque<Frame> frames = new ArrayDeque<>();
+
+    public Variables(Memory memory) {
+        this.memory = memory;
+    }
+
+    public Memory memory() {
+        return memory;
+    }
 
     public void open() {
-        scopes.push(new LinkedHashMap<>());
+        frames.push(new Frame());
     }
 
-    /** Ends the innermost scope and gives its variables. */
-    public Collection<Variable> close() {
-        return scopes.pop().values();
+    /** Ends the innermost frame, passing each of its variables to {@code last} before its value is dropped. */
+    public void close(Consumer<Variable> last) {
+        for (Variable variable : frames.pop().all) {
+            last.accept(variable);
+            memory.restore(memory.store().without(variable));
+        }
     }
 
-    public void declare(Variable variable) {
-        scopes.element().put(variable.name(), variable);
+    /** Moves to a node of the graph. What it declares is visible up to the node {@code scopeEnd}. */
+    public void moveTo(int node, int scopeEnd) {
+        frames.element().node = node;
+        frames.element().scopeEnd = scopeEnd;
+    }
+
+    /** Declares an unassigned variable of a qualified type at the current node. */
+    public Variable declare(String name, String type, List<String> arguments, Span at) {
+        Variable variable = new Variable(memory, name, new WrittenType(type, arguments), at, Optional.empty());
+        Frame frame = frames.element();
+        frame.latest.put(name, new Declaration(variable, frame.node, frame.scopeEnd));
+        frame.all.add(variable);
+        return variable;
     }
 
     public Optional<Variable> find(String name) {
-        for (Map<String, Variable> scope : scopes) {
-            Variable found = scope.get(name);
-            if (found != null) {
-                return Optional.of(found);
+        for (Frame frame : frames) {
+            Declaration found = frame.latest.get(name);
+            if (found != null && found.node() <= frame.node && frame.node < found.scopeEnd()) {
+                return Optional.of(found.variable());
             }
         }
         return Optional.empty();
-    }
-
-    public void set(Variable variable, Value value) {
-        if (!branches.isEmpty()) {
-            branches.element().putIfAbsent(variable, variable.value());
-        }
-        variable.set(value);
-    }
-
-    /** What the variables that one way through the code changed hold at its end. */
-    public record Changes(Map<Variable, Value> values) {
-        public static final Changes NONE = new Changes(Map.of());
-    }
-
-    /** How many branches the code being read is in. */
-    public int depth() {
-        return branches.size();
-    }
-
-    /** The way that leads to the code being read. */
-    public Way way() {
-        return way;
-    }
-
-    /** Follows one way through the code and takes its changes back. */
-    public Changes branch(Runnable inside) {
-        Way before = this.way;
-        this.way = before.into();
-        branches.push(new LinkedHashMap<>());
-        inside.run();
-        this.way = before;
-        Map<Variable, Value> values = branches.pop();
-        Map<Variable, Value> after = new HashMap<>();
-        values.forEach((variable, value) -> {
-            after.put(variable, variable.value());
-            variable.set(value);
-        });
-        return new Changes(after);
-    }
-
-    /** What holds after one of two ways that begin here. */
-    public Changes either(Changes one, Changes other) {
-        Set<Variable> changed = new LinkedHashSet<>(one.values.keySet());
-        changed.addAll(other.values.keySet());
-        Map<Variable, Value> after = new HashMap<>();
-        for (Variable variable : changed) {
-            Value before = variable.value();
-            Value left = one.values.getOrDefault(variable, before);
-            Value right = other.values.getOrDefault(variable, before);
-            after.put(variable, Value.either(left, right, variable.declared()));
-        }
-        return new Changes(after);
-    }
-
-    /** Goes on as after {@code changes}. */
-    public void take(Changes changes) {
-        changes.values.forEach(this::set);
-    }
-
-    /** Goes on as after no, one or two rounds that each append what {@code changes} appended. */
-    public void repeat(Changes changes) {
-        changes.values.forEach((variable, after) -> {
-            Value before = variable.value();
-            if (before instanceof Value.Text start && after instanceof Value.Text once) {
-                Optional<TextExpression> round = TextExpression.growth(start.text(), once.text());
-                if (round.isPresent()) {
-                    TextExpression twice = round.get().then(round.get());
-                    TextExpression rounds = new TextExpression.Choice(
-                            round.get(), new TextExpression.Choice(twice, new TextExpression.Nothing()));
-                    set(variable, new Value.Text(start.text().then(rounds), once.builder()));
-                    return;
-                }
-            }
-            set(variable, Value.either(after, before, variable.declared()));
-        });
     }
 }

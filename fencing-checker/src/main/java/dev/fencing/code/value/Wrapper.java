@@ -1,84 +1,87 @@
 package dev.fencing.code.value;
 
-import dev.fencing.code.library.Libraries;
-import dev.fencing.code.library.Operation.Language;
-import dev.fencing.code.library.Operation.Verb;
+import dev.fencing.code.library.Library;
+import dev.fencing.code.library.Operation;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.Value.Fragment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * Conditions and assignments that code gathers before it says whose rows they are for, as MyBatis-Plus calls it. It
- * changes with each call on it.
- *
- * <p>Conditions are joined by {@code AND} up to the next {@code OR}, as SQL reads them: {@code a AND b OR c AND d}.
+ * Conditions and assignments that are collected before their table is known. {@code AND} binds tighter than {@code OR}.
  */
 public final class Wrapper {
 
+    /** A part of the statement, and what replaces it unless every path adds it. */
+    private record Part(Object change, Fragment definite, Optional<Fragment> otherwise) {}
+
     private final Span at;
-    private final int depth;
-    private final List<Fragment> assignments = new ArrayList<>();
-    private Optional<Fragment> others = Optional.empty();
-    private Optional<Fragment> group = Optional.empty();
-    private boolean narrowed;
+    private final Memory memory;
+    private final Library library;
+    private final Mutations mutations;
+    private final List<Part> assignments = new ArrayList<>();
+    private final List<List<Part>> groups = new ArrayList<>();
 
-    /** @param depth in how many branches of the code it begins */
-    public Wrapper(Span at, int depth) {
+    public Wrapper(Span at, Memory memory, Library library) {
         this.at = at;
-        this.depth = depth;
+        this.memory = memory;
+        this.library = library;
+        this.mutations = new Mutations(memory);
+        groups.add(new ArrayList<>());
     }
 
-    /** Whether what is added in so many branches is added on each way through the code. */
-    public boolean isSure(int branches) {
-        return branches <= depth;
+    public void assign(Fragment target, Fragment value) {
+        assignments.add(part(target.then(value), Optional.of(target.then(Fragment.unknown(at)))));
     }
 
-    /** Adds an assignment, whole. */
-    public void assign(Fragment assignment) {
-        assignments.add(assignment);
-    }
-
-    /** Adds a condition that holds as well as those before. */
     public void restrict(Fragment condition) {
-        group = Optional.of(group.map(before -> before.then(" AND ", at))
-                .orElse(Fragment.NONE)
-                .then(condition.enclosed(at)));
+        groups.get(groups.size() - 1).add(part(condition.enclosed(at), Optional.empty()));
     }
 
-    /** Adds a condition that is not looked at, or not always there: it narrows what is written, and proves nothing. */
+    /** Adds a condition that proves nothing. */
     public void narrow() {
-        narrowed = true;
+        groups.get(groups.size() - 1).add(new Part(new Object(), Fragment.NONE, Optional.empty()));
     }
 
-    /** What is added from here on may hold instead. */
+    /** Starts an {@code OR} alternative. */
     public void nextGroup() {
-        others = condition();
-        group = Optional.empty();
-        narrowed = false;
+        groups.add(new ArrayList<>());
     }
 
-    /** Does something of which nothing is known. */
+    /** Accounts for an unknown operation, which may select any rows. */
     public void widen() {
         nextGroup();
         narrow();
     }
 
-    /** All conditions, if there are any. */
     public Optional<Fragment> condition() {
-        Optional<Fragment> last = group.or(() -> narrowed ? Optional.of(Fragment.unknown(at)) : Optional.empty());
-        return others.isPresent() && last.isPresent()
-                ? others.map(before -> before.then(" OR ", at).then(last.get()))
-                : others.or(() -> last);
+        return groups.stream()
+                .filter(group -> !group.isEmpty())
+                .map(group -> resolve(group)
+                        .reduce((one, other) -> one.then(" AND ", at).then(other))
+                        .orElse(Fragment.unknown(at)))
+                .reduce((one, other) -> one.then(" OR ", at).then(other));
     }
 
-    /** The statement that it becomes for the rows of a table. */
-    public BuiltStatement of(Fragment table, Verb verb, Span run, Way way) {
-        BuiltStatement statement =
-                new BuiltStatement(run, way, verb, table, Libraries.ALL.named("MyBatis-Plus"), Language.SQL);
-        assignments.forEach(each -> statement.assign(way, each));
-        condition().ifPresent(all -> statement.restrict(way, List.of(all), "AND"));
+    /** Returns the statement for a table. */
+    public BuiltStatement of(Fragment table, Operation.Verb verb, Span run) {
+        BuiltStatement statement = new BuiltStatement(run, memory, verb, table, library, Operation.Language.SQL);
+        resolve(assignments).forEach(statement::assign);
+        condition().ifPresent(all -> statement.restrict(List.of(all), "AND"));
         return statement;
+    }
+
+    private Part part(Fragment definite, Optional<Fragment> otherwise) {
+        Object change = new Object();
+        mutations.record(change);
+        return new Part(change, definite, otherwise);
+    }
+
+    private Stream<Fragment> resolve(List<Part> parts) {
+        return parts.stream()
+                .flatMap(part ->
+                        mutations.isDefinite(part.change()) ? Stream.of(part.definite()) : part.otherwise().stream());
     }
 }

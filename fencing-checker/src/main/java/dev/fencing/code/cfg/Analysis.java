@@ -1,0 +1,29 @@
+package dev.fencing.code.cfg;
+
+import java.util.Map;
+import java.util.Optional;
+
+/** A forward dataflow analysis over immutable states of type {@code S}. */
+public interface Analysis<S> {
+
+    /** Returns the state on each kind of outgoing edge. An edge without a state is not taken. */
+    Map<Edge.Kind, S> transfer(Node node, S before);
+
+    /** Returns a state that covers both. Must be commutative, associative and idempotent. */
+    S join(S one, S other);
+
+    /**
+     * Returns the state for another pass through a loop, or nothing at the fixed point. The default suits lattices of
+     * finite height.
+     *
+     * @param pass the number of passes completed since the loop was entered
+     */
+    default Optional<S> widen(Node head, S previous, S afterIteration, int pass) {
+        return Optional.of(join(previous, afterIteration)).filter(next -> !next.equals(previous));
+    }
+
+    /** Whether a loop that is entered again starts afresh, rather than from the fixed point it reached before. */
+    default boolean restartsLoops() {
+        return false;
+    }
+}

@@ -1,0 +1,36 @@
+package dev.fencing.code.cfg;
+
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Statement;
+import java.util.List;
+
+/** What a node of a control-flow graph does. */
+public sealed interface Instruction {
+
+    /** Does nothing: the entry, the exit, or a point where edges meet. */
+    record Skip() implements Instruction {}
+
+    /** Executes a statement that contains no other statement. */
+    record Execute(Statement statement) implements Instruction {}
+
+    /** Branches on one operand of the condition of {@code owner}. */
+    record Branch(Expression condition, Statement owner) implements Instruction {}
+
+    /** Evaluates the selector of a switch. */
+    record Select(Expression selector) implements Instruction {}
+
+    /** Branches on whether the selector matches one of the labels. */
+    record Match(List<Expression> labels) implements Instruction {}
+
+    /** Runs once before a loop, and evaluates what an enhanced {@code for} iterates over. */
+    record EnterLoop(Statement.Loop loop) implements Instruction {}
+
+    /** Starts an iteration. The false edge leaves the loop when no element remains. */
+    record LoopHead(Statement.Loop loop) implements Instruction {}
+
+    /** Ends an iteration. Its edge to the head is the loop's only back edge. */
+    record LoopEnd(Statement.Loop loop) implements Instruction {}
+
+    /** Enters an exception handler. */
+    record Catch(Statement.Catch clause) implements Instruction {}
+}

@@ -1,0 +1,79 @@
+package dev.fencing.code.cfg;
+
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Statement;
+import dev.fencing.code.tree.Trees;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Finds the expressions of a body that are computed from given variables or calls. The state is the tainted variables.
+ */
+public final class Taint implements Analysis<Set<String>> {
+
+    private final Set<Span> tainted;
+    private final Set<List<?>> solved = new HashSet<>();
+
+    public Taint(Statement body, Set<String> variables, Set<Span> calls) {
+        this.tainted = new HashSet<>(calls);
+        Solver.solve(ControlFlowGraph.of(body), variables, this);
+    }
+
+    /** Whether the code contains a tainted expression. */
+    public boolean reaches(Span code) {
+        return tainted.stream().anyMatch(code::contains);
+    }
+
+    @Override
+    public Set<String> join(Set<String> one, Set<String> other) {
+        return Stream.concat(one.stream(), other.stream()).collect(Collectors.toSet());
+    }
+
+    @Override
+    public Map<Edge.Kind, Set<String>> transfer(Node node, Set<String> before) {
+        Set<String> after = new HashSet<>(before);
+        if (node.instruction() instanceof Instruction.Branch branch) {
+            Trees.forEachExpression(branch.condition(), each -> mark(each, before));
+        } else if (node.instruction() instanceof Instruction.EnterLoop enter
+                && enter.loop().over().isPresent()) {
+            Trees.forEachExpression(enter.loop().over().get(), each -> mark(each, before));
+            assign(
+                    ((Statement.Local) enter.loop().before().get(0)).name(),
+                    enter.loop().over().get(),
+                    after);
+        } else if (node.instruction() instanceof Instruction.Execute execute) {
+            Trees.forEachExpression(execute.statement(), each -> mark(each, before));
+            if (execute.statement() instanceof Statement.Local local) {
+                local.initializer().ifPresent(value -> assign(local.name(), value, after));
+            } else if (execute.statement() instanceof Statement.Run run
+                    && run.expression() instanceof Expression.Assignment assignment
+                    && assignment.target() instanceof Expression.Name name) {
+                assign(name.name(), assignment.operator().equals("=") ? assignment.value() : assignment, after);
+            }
+        }
+        return Stream.of(Edge.Kind.values()).collect(Collectors.toMap(kind -> kind, kind -> after));
+    }
+
+    private void mark(Expression expression, Set<String> variables) {
+        if (expression instanceof Expression.Name name && variables.contains(name.name())) {
+            tainted.add(name.span());
+        } else if (expression instanceof Expression.Lambda lambda
+                && lambda.body() instanceof Statement.Block
+                && solved.add(List.of(lambda.span(), variables))) {
+            Solver.solve(ControlFlowGraph.of(lambda.body()), variables, this);
+        }
+    }
+
+    private void assign(String variable, Expression value, Set<String> variables) {
+        if (reaches(value.span())) {
+            variables.add(variable);
+        } else {
+            variables.remove(variable);
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** Control-flow graphs over the syntax tree, and the fixed-point solver that every analysis uses. */
+@NullMarked
+package dev.fencing.code.cfg;
+
+import org.jspecify.annotations.NullMarked;

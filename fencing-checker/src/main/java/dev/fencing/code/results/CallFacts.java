@@ -1,0 +1,42 @@
+package dev.fencing.code.results;
+
+import dev.fencing.code.library.Callbacks;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Span;
+import java.util.Optional;
+
+/** What is known about the calls, method references and constructor calls of one body. */
+public interface CallFacts {
+
+    RejectionSummary summary(Expression call);
+
+    /** Whether the call writes a fenced table or has an effect outside the database. */
+    boolean hasEffect(Expression call);
+
+    /** Whether the call only logs or records a metric. */
+    boolean logs(Expression call);
+
+    /** Whether the callee may end the execution, by throwing or by setting a flag. */
+    boolean mayStop(Expression call);
+
+    /** Whether the call is recursive, or repeats a call in {@code earlier}. */
+    boolean retries(Expression call, Span earlier);
+
+    /** Returns what a callee with source code does with an argument. */
+    Optional<ParameterSummary> parameter(Expression call, int index, Fact argument);
+
+    /** Returns how a library method treats its receiver and its callback. */
+    Callbacks.Flow flow(Expression call);
+
+    /** Whether the call passes its argument to a parameter whose functional type returns nothing. */
+    boolean discardsCallbackResult(Expression call, int index);
+
+    /** Whether the call runs its callback for each of several elements. */
+    boolean iterates(Expression call);
+
+    /** Whether every iteration of the loop or lambda has its own claim, and so is a separate execution. */
+    boolean claimsPerIteration(Span loop);
+
+    /** Whether the code runs an execution from start to end. */
+    boolean runsExecution(Span code);
+}

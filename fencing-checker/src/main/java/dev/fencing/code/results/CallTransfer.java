@@ -1,0 +1,201 @@
+package dev.fencing.code.results;
+
+import dev.fencing.code.library.Callbacks.Flow;
+import dev.fencing.code.results.Fact.Dependence;
+import dev.fencing.code.results.Rejection.Phase;
+import dev.fencing.code.tree.Expression;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+import java.util.Set;
+
+/** Propagates facts through calls, using method summaries and the models of containers and callbacks. */
+final class CallTransfer {
+
+    private final PathState path;
+    private final Rejection rejection;
+    private final CallFacts calls;
+    private final FactEvaluator evaluator;
+
+    CallTransfer(PathState path, FactEvaluator evaluator) {
+        this.path = path;
+        this.rejection = path.rejection;
+        this.calls = rejection.calls;
+        this.evaluator = evaluator;
+    }
+
+    Fact evaluate(Expression expression) {
+        if (expression instanceof Expression.Reference reference) {
+            return reference(reference, Fact.UNRELATED);
+        }
+        if (expression instanceof Expression.New created) {
+            created.body().ifPresent(evaluator::localClass);
+            Fact contents = Fact.UNRELATED;
+            for (int i = 0; i < created.arguments().size(); i++) {
+                contents = contents.combine(
+                        argument(created, i, created.arguments().get(i), Fact.UNRELATED));
+            }
+            rejection.escape(contents);
+            return invoke(created, contents.with(""));
+        }
+        Deque<Expression.Call> chain = new ArrayDeque<>();
+        Expression first = expression;
+        while (first instanceof Expression.Call call) {
+            chain.push(call);
+            first = call.receiver().orElse(null);
+        }
+        Fact value = first == null || chain.isEmpty() ? Fact.UNRELATED : evaluator.evaluate(first);
+        for (Expression.Call call : chain) {
+            value = invoke(call, call(call, value));
+        }
+        return value;
+    }
+
+    /** Accounts for the callee's own writes and effects. */
+    private Fact invoke(Expression call, Fact result) {
+        if (path.rejects && path.phase == Phase.BEFORE && call.span().equals(rejection.origin)) {
+            Optional<Fact> returned = calls.summary(call).result();
+            rejection.reached = true;
+            path.advance(returned.isPresent() ? Phase.UNTESTED : Phase.NOTICED);
+            return returned.orElse(Fact.UNRELATED);
+        }
+        if (path.phase != Phase.NOTICED || path.ended || calls.logs(call)) {
+            return result;
+        }
+        if (call.span().equals(rejection.origin) || (path.reacting && calls.retries(call, rejection.write()))) {
+            rejection.continues = true;
+            rejection.retried = true;
+        } else if (path.reacting && (calls.hasEffect(call) || calls.mayStop(call))) {
+            // A fallback such as "insert if no row was updated" is a deliberate reaction.
+            path.advance(Phase.HANDLED);
+        } else if (calls.hasEffect(call)) {
+            rejection.continues = true;
+        }
+        return result;
+    }
+
+    private Fact call(Expression.Call call, Fact receiver) {
+        Flow flow = receiver.equals(Fact.COMPLETION) ? Flow.UNKNOWN : calls.flow(call);
+        boolean untouched = path.phase == Phase.BEFORE;
+        Fact arguments = Fact.UNRELATED;
+        Fact summarized = Fact.UNRELATED;
+        Fact last = Fact.UNRELATED;
+        for (int i = 0; i < call.arguments().size(); i++) {
+            last = argument(
+                    call,
+                    i,
+                    call.arguments().get(i),
+                    flow == Flow.KEEP || flow == Flow.UNKNOWN || !receiver.isResult() ? Fact.UNRELATED : receiver);
+            Optional<ParameterSummary> summary = last.isResult() ? calls.parameter(call, i, last) : Optional.empty();
+            if (summary.isPresent()) {
+                summarized = summarized.combine(apply(call, summary.get()));
+            } else {
+                arguments = arguments.combine(last);
+            }
+        }
+        if (calls.logs(call) && flow != Flow.MAP) {
+            return Fact.UNRELATED;
+        }
+        if (call.name().equals("equals") && call.arguments().size() == 1) {
+            return Comparisons.compare(receiver, "==", last);
+        }
+        if (receiver.equals(Fact.REJECTED_OUTCOME) && call.name().equals("isApplied")) {
+            return Fact.FALSE;
+        }
+        if (receiver.isResult() && call.name().equals("orThrow")) {
+            return apply(
+                    call, new ParameterSummary(true, false, RejectionSummary.throwing(Set.of(Exceptions.FENCED_OUT))));
+        }
+        String target = call.receiver().map(PathState::nameOf).orElse("");
+        if (path.reacting
+                && !target.isEmpty()
+                && !calls.hasEffect(call)
+                && path.get(target).dependence() == Dependence.NONE
+                && flow == Flow.STORE) {
+            rejection.collected = true;
+            rejection.recorded |= rejection.attempt.isEmpty() || !call.name().startsWith("add");
+            path.set(target, new Fact(Dependence.CONTROL, ""));
+        }
+        if (receiver.dependence() == Dependence.CONTROL && !arguments.isResult()) {
+            return receiver.with("");
+        }
+        return switch (flow) {
+            case KEEP -> receiver.combine(arguments);
+            case AGGREGATE -> receiver.combine(arguments).with("");
+            case MAP -> receiver.equals(Fact.OPAQUE) ? receiver : arguments;
+            case PEEK -> receiver;
+            case CONSUME -> Fact.UNRELATED;
+            case MEASURE -> receiver.isCount() ? Fact.UNRELATED : receiver.with("");
+            case REPLACE -> arguments;
+            case FILTER -> filter(call, receiver, arguments, untouched);
+            case STORE -> store(target, arguments);
+            case UNKNOWN -> {
+                rejection.escape(receiver);
+                rejection.escape(arguments);
+                yield summarized.combine(receiver.combine(arguments).with(""));
+            }
+        };
+    }
+
+    private Fact filter(Expression.Call call, Fact receiver, Fact predicate, boolean writesInPredicate) {
+        if (!predicate.isResult()) {
+            return receiver;
+        }
+        rejection.escape(predicate);
+        rejection.collected = true;
+        // The stream tests the result and then writes the next element regardless.
+        rejection.continues |= writesInPredicate
+                && calls.iterates(call)
+                && !calls.claimsPerIteration(call.arguments().get(0).span());
+        return Fact.OPAQUE;
+    }
+
+    private Fact store(String container, Fact value) {
+        if (!path.variables.containsKey(container)) {
+            rejection.escape(value);
+        } else if (value.isResult()) {
+            path.set(container, path.get(container).combine(value));
+        }
+        return value.with("");
+    }
+
+    private Fact apply(Expression call, ParameterSummary summary) {
+        rejection.used |= summary.uses();
+        path.ended |= !summary.returns();
+        summary.effect().thrown().forEach(type -> rejection.thrown.add(new Rejection.Thrown(call.span(), type)));
+        if (summary.effect().hides()) {
+            path.advance(Phase.NOTICED);
+        } else if (summary.uses() && summary.effect().result().isEmpty()) {
+            path.advance(Phase.HANDLED);
+        }
+        return summary.effect().result().orElse(Fact.UNRELATED);
+    }
+
+    private Fact argument(Expression call, int index, Expression argument, Fact element) {
+        Fact result;
+        if (argument instanceof Expression.Lambda lambda) {
+            result = evaluator.lambda(lambda, element, calls.iterates(call));
+        } else if (argument instanceof Expression.Reference reference) {
+            result = reference(reference, element);
+        } else {
+            // A function that is not written out here may test the element.
+            if (Set.of(Flow.MAP, Flow.PEEK, Flow.CONSUME, Flow.FILTER).contains(calls.flow(call)) && index == 0) {
+                rejection.escape(element);
+            }
+            return evaluator.evaluate(argument);
+        }
+        return calls.discardsCallbackResult(call, index) ? Fact.UNRELATED : result;
+    }
+
+    private Fact reference(Expression.Reference reference, Fact element) {
+        rejection.escape(evaluator.evaluate(reference.target()));
+        Fact result = Fact.UNRELATED;
+        if (element.isResult() && !calls.logs(reference)) {
+            result = calls.flow(reference) == Flow.KEEP
+                    ? element
+                    : apply(reference, calls.parameter(reference, 0, element).orElse(ParameterSummary.UNKNOWN));
+        }
+        result = invoke(reference, result);
+        return reference.givesNothing().orElse(false) ? Fact.UNRELATED : result;
+    }
+}

@@ -1,0 +1,94 @@
+package dev.fencing.code.results;
+
+import dev.fencing.code.cfg.Instruction;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Statement;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Constant folding of comparisons and type tests. */
+final class Comparisons {
+
+    private static final Pattern NUMBER = Pattern.compile("-?\\d{1,9}");
+    private static final Map<String, String> MIRRORED =
+            Map.of("<", ">", "<=", ">=", ">", "<", ">=", "<=", "==", "==", "!=", "!=");
+
+    private Comparisons() {}
+
+    static boolean isComparison(String operator) {
+        return MIRRORED.containsKey(operator);
+    }
+
+    static Fact compare(Fact left, String operator, Fact right) {
+        if (right.dependence().compareTo(left.dependence()) > 0) {
+            return compare(right, MIRRORED.getOrDefault(operator, operator), left);
+        }
+        Optional<Integer> bound = number(right.constant());
+        boolean sameForEveryCount = right.constant().equals("null")
+                || bound.filter(n -> n < 0 || (n == 0 && (operator.equals("<") || operator.equals(">="))))
+                        .isPresent();
+        if (left.isCount() && sameForEveryCount) {
+            return Fact.UNRELATED;
+        }
+        if (left.constant().equals(Fact.POSITIVE)) {
+            return right.constant().equals("0") ? left.with(holds(1, operator)) : Fact.UNRELATED;
+        }
+        Optional<Integer> value = number(left.constant());
+        if (value.isPresent() && bound.isPresent()) {
+            return left.with(holds(value.get().compareTo(bound.get()), operator));
+        }
+        boolean comparable = left.dependence() != Fact.Dependence.NONE
+                && value.isEmpty()
+                && bound.isEmpty()
+                && !left.constant().isEmpty()
+                && !right.constant().isEmpty()
+                && (!left.constant().startsWith("<") || right.constant().equals("null"))
+                && (operator.equals("==") || operator.equals("!="));
+        return comparable ? left.with(holds(left.constant().compareTo(right.constant()), operator)) : left.with("");
+    }
+
+    static Fact instanceOf(Fact value, String type) {
+        String name = Exceptions.simpleName(type);
+        if (value.constant().startsWith(Fact.EXCEPTION)) {
+            return value.with(Exceptions.catches(name, value.constant().substring(Fact.EXCEPTION.length())));
+        }
+        return value.constant().equals(Fact.OUTCOME) ? value.with(name.equals("FencedOut")) : value.with("");
+    }
+
+    /** Recognises {@code if (rows > 1) throw}, which lets both an applied and a rejected write pass. */
+    static boolean onlyRejectsManyRows(Instruction.Branch branch) {
+        if (!(branch.owner() instanceof Statement.If test)
+                || test.otherwise().isPresent()
+                || !(test.condition() instanceof Expression.Operation comparison)
+                || comparison.operands().size() != 2) {
+            return false;
+        }
+        Statement last = test.then() instanceof Statement.Block block
+                        && !block.statements().isEmpty()
+                ? block.statements().get(block.statements().size() - 1)
+                : test.then();
+        boolean mirrored = comparison.operands().get(0) instanceof Expression.Value;
+        String operator = mirrored ? MIRRORED.getOrDefault(comparison.operator(), "") : comparison.operator();
+        int bound = comparison.operands().get(mirrored ? 0 : 1) instanceof Expression.Value literal
+                ? number(literal.asWritten()).orElse(0)
+                : 0;
+        return last instanceof Statement.Throw
+                && ((operator.equals(">") && bound > 0) || (operator.equals(">=") && bound > 1));
+    }
+
+    private static Optional<Integer> number(String constant) {
+        return NUMBER.matcher(constant).matches() ? Optional.of(Integer.valueOf(constant)) : Optional.empty();
+    }
+
+    private static boolean holds(int order, String operator) {
+        return switch (operator) {
+            case "==" -> order == 0;
+            case "!=" -> order != 0;
+            case "<" -> order < 0;
+            case "<=" -> order <= 0;
+            case ">" -> order > 0;
+            default -> order >= 0;
+        };
+    }
+}

@@ -1,0 +1,12 @@
+package dev.fencing.code.results;
+
+/**
+ * What a method does with the result of a rejected write that is passed to it.
+ *
+ * @param uses whether it tests the result or lets it escape
+ * @param returns whether it can return normally
+ */
+public record ParameterSummary(boolean uses, boolean returns, RejectionSummary effect) {
+
+    public static final ParameterSummary UNKNOWN = new ParameterSummary(true, true, RejectionSummary.NONE);
+}

@@ -1,0 +1,55 @@
+package dev.fencing.code.results;
+
+import dev.fencing.code.results.Rejection.Phase;
+import dev.fencing.code.tree.Expression;
+import java.util.HashMap;
+import java.util.Map;
+
+/** The phase and the variables of one path while a node is evaluated. */
+final class PathState {
+
+    final Rejection rejection;
+    final Map<String, Fact> variables;
+
+    /** Whether this path is the one on which the write is rejected. */
+    final boolean rejects;
+
+    /** Whether the node executes only because the write was rejected. */
+    final boolean reacting;
+
+    Phase phase;
+    boolean ended;
+
+    PathState(Rejection rejection, Phase phase, Map<String, Fact> variables, boolean rejects, boolean reacting) {
+        this.rejection = rejection;
+        this.phase = phase;
+        this.variables = new HashMap<>(variables);
+        this.rejects = rejects;
+        this.reacting = reacting;
+    }
+
+    Fact get(String name) {
+        return variables.getOrDefault(name, Fact.UNRELATED);
+    }
+
+    void set(String name, Fact value) {
+        variables.put(name, value);
+    }
+
+    void advance(Phase next) {
+        if (next.compareTo(phase) > 0) {
+            phase = next;
+        }
+    }
+
+    /** Returns the name of the variable, field or array that an expression denotes; empty for anything else. */
+    static String nameOf(Expression expression) {
+        if (expression instanceof Expression.Element element) {
+            return nameOf(element.array());
+        }
+        if (expression instanceof Expression.Select select) {
+            return select.name();
+        }
+        return expression instanceof Expression.Name name ? name.name() : "";
+    }
+}

@@ -1,0 +1,150 @@
+package dev.fencing.code.results;
+
+import dev.fencing.code.cfg.ControlFlowGraph;
+import dev.fencing.code.results.Rejection.Phase;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Statement;
+import dev.fencing.code.tree.Trees;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Assumes for each write of a body in turn that it is rejected, and collects the defects and the body's summary. */
+public final class ResultAnalysis {
+
+    /** How a rejection is mishandled. */
+    public enum Kind {
+        IGNORED,
+        RETRIED,
+        CONTINUED,
+        CAUGHT
+    }
+
+    /** A mishandled rejection, with the name of the called method or of the caught exception. */
+    public record Defect(Kind kind, Span at, String name) {}
+
+    private final CallFacts calls;
+    private final Statement body;
+    private final List<Defect> defects = new ArrayList<>();
+    private final Set<Rejection.Thrown> thrown = new LinkedHashSet<>();
+    private RejectionSummary summary = RejectionSummary.NONE;
+
+    private ResultAnalysis(Statement body, CallFacts calls) {
+        this.body = body;
+        this.calls = calls;
+    }
+
+    public static ResultAnalysis of(Statement body, CallFacts calls) {
+        ResultAnalysis analysis = new ResultAnalysis(body, calls);
+        Trees.forEachExpression(body, analysis::write);
+        List<Statement.Try> attempts = new ArrayList<>();
+        Trees.forEachStatement(body, statement -> {
+            if (statement instanceof Statement.Try attempt) {
+                attempts.add(attempt);
+            } else if (statement instanceof Statement.Throw raise
+                    && raise.value() instanceof Expression.New created
+                    && Exceptions.isFencedOut(created.type())) {
+                analysis.thrown.add(new Rejection.Thrown(raise.span(), Exceptions.FENCED_OUT));
+            }
+        });
+        // Inner handlers come first, because outer ones receive what they rethrow.
+        attempts.sort(Comparator.comparingInt(attempt -> attempt.span().end()));
+        attempts.forEach(analysis::handlers);
+        return analysis;
+    }
+
+    /** Summarises what a body does when a parameter holds the result of a rejected write. */
+    public static ParameterSummary ofParameter(Statement body, CallFacts calls, String parameter, Fact value) {
+        Rejection rejection = new Rejection(calls, new Span(-1, -1));
+        RejectionFlow flow = new RejectionFlow(rejection, ControlFlowGraph.of(body));
+        Set<Phase> exits = flow.solve(Phase.UNTESTED, Map.of(parameter, value)).keySet();
+        Set<String> types =
+                rejection.thrown.stream().map(Rejection.Thrown::type).collect(Collectors.toSet());
+        return new ParameterSummary(
+                rejection.used,
+                !exits.isEmpty(),
+                summarize(rejection, flow, exits).join(RejectionSummary.throwing(types)));
+    }
+
+    public List<Defect> defects() {
+        return defects;
+    }
+
+    public RejectionSummary summary() {
+        return summary.join(RejectionSummary.throwing(thrownIn(body.span())));
+    }
+
+    /** Returns the exceptions that report a rejection in part of the body and that the body does not catch. */
+    public Set<String> thrownIn(Span code) {
+        return thrown.stream()
+                .filter(each -> code.contains(each.at()))
+                .map(Rejection.Thrown::type)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private void write(Expression call) {
+        RejectionSummary callee = calls.summary(call);
+        callee.thrown().forEach(type -> thrown.add(new Rejection.Thrown(call.span(), type)));
+        if (callee.result().isEmpty() && !callee.hides()) {
+            return;
+        }
+        Rejection rejection = new Rejection(calls, call.span());
+        follow(rejection);
+        String name = call instanceof Expression.Call invoked
+                ? invoked.name()
+                : call instanceof Expression.Reference reference ? reference.name() : "";
+        if (rejection.continues) {
+            defects.add(new Defect(rejection.retried ? Kind.RETRIED : Kind.CONTINUED, call.span(), name));
+        } else if (callee.result().isPresent() && rejection.reached && !rejection.used) {
+            defects.add(new Defect(Kind.IGNORED, call.span(), name));
+        }
+    }
+
+    private void handlers(Statement.Try attempt) {
+        Span guarded = new Span(attempt.span().start(), attempt.body().span().end());
+        for (Statement.Catch clause : attempt.catches()) {
+            Predicate<String> caught =
+                    type -> clause.types().stream().anyMatch(handler -> Exceptions.catches(handler, type));
+            Optional<String> exception = clause.types().stream().anyMatch(Exceptions::isFencedOut)
+                    ? Optional.of(Exceptions.FENCED_OUT)
+                    : thrownIn(guarded).stream().filter(caught).findFirst();
+            thrown.removeIf(each -> guarded.contains(each.at())
+                    && (caught.test(each.type())
+                            || (exception.isPresent() && each.type().isEmpty())));
+            if (exception.isPresent() && !calls.runsExecution(guarded)) {
+                Rejection rejection = new Rejection(calls, clause.span(), Optional.of(attempt), exception.get());
+                follow(rejection);
+                if (rejection.continues) {
+                    defects.add(new Defect(Kind.CAUGHT, clause.span(), clause.name()));
+                }
+            }
+        }
+    }
+
+    private void follow(Rejection rejection) {
+        RejectionFlow flow = new RejectionFlow(rejection, ControlFlowGraph.of(body));
+        Set<Phase> exits = flow.solve(Phase.BEFORE, Map.of()).keySet();
+        flow.returned().ifPresent(rejection::escape);
+        rejection.continues &= rejection.attempt.isPresent()
+                || !rejection.collected
+                || flow.returned().isEmpty();
+        thrown.addAll(rejection.thrown);
+        summary = summary.join(summarize(rejection, flow, exits));
+    }
+
+    private static RejectionSummary summarize(Rejection rejection, RejectionFlow flow, Set<Phase> exits) {
+        boolean hides = exits.contains(Phase.NOTICED)
+                && flow.returned().isEmpty()
+                && !rejection.recorded
+                && !rejection.continues;
+        return new RejectionSummary(flow.returned(), hides, Set.of());
+    }
+}

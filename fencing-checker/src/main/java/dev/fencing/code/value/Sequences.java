@@ -1,0 +1,102 @@
+package dev.fencing.code.value;
+
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.value.Value.Row;
+import dev.fencing.code.value.Value.Sequence;
+import dev.fencing.rule.Bindings.Source;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Operations on lists of bind values. Where paths disagree on a list's length, both of its ends stay known. */
+public final class Sequences {
+
+    private Sequences() {}
+
+    public static boolean isList(Value value) {
+        return value instanceof Row || value instanceof Sequence;
+    }
+
+    public static Value concat(Value first, Value second) {
+        if (first instanceof Row left && second instanceof Row right) {
+            return new Row(concat(left.elements(), right.elements()));
+        }
+        Sequence left = of(first);
+        Sequence right = of(second);
+        return new Sequence(
+                first instanceof Row ? concat(left.front(), right.front()) : left.front(),
+                second instanceof Row ? concat(right.back(), left.back()) : right.back(),
+                Lattice.blur(left.any(), right.any()),
+                List.of());
+    }
+
+    private static <T> List<T> concat(List<T> one, List<T> other) {
+        return Stream.concat(one.stream(), other.stream()).toList();
+    }
+
+    /** Returns the list after its elements have moved in an unknown way. */
+    public static Value shuffled(Value list) {
+        return new Sequence(List.of(), List.of(), of(list).any(), List.of());
+    }
+
+    static Value join(Value one, Value other, Span at) {
+        if (one instanceof Row left && other instanceof Row right) {
+            if (isBatch(left) && isBatch(right)) {
+                Set<Value> rows = Collections.newSetFromMap(new IdentityHashMap<>());
+                return new Row(concat(left.elements(), right.elements()).stream()
+                        .filter(rows::add)
+                        .toList());
+            }
+            if (left.elements().size() == right.elements().size()) {
+                return new Row(zip(left.elements(), right.elements(), (a, b) -> Lattice.join(a, b, at)));
+            }
+        }
+        Sequence left = of(one);
+        Sequence right = of(other);
+        return new Sequence(
+                zip(left.front(), right.front(), Lattice::blur),
+                zip(left.back(), right.back(), Lattice::blur),
+                Lattice.blur(left.any(), right.any()),
+                List.of());
+    }
+
+    private static boolean isBatch(Row row) {
+        return row.elements().stream()
+                .allMatch(each -> isList(each) || each instanceof Value.Named || each instanceof Value.Made);
+    }
+
+    public static Sequence of(Value list) {
+        if (list instanceof Sequence sequence) {
+            return sequence;
+        }
+        if (!(list instanceof Row row)) {
+            return new Sequence(List.of(), List.of(), list.origin("a list"), List.of());
+        }
+        List<Source> front = row.elements().stream()
+                .map(each -> each.origin("a list element"))
+                .toList();
+        List<Source> back = new ArrayList<>(front);
+        Collections.reverse(back);
+        return new Sequence(front, back, front.stream().reduce(Lattice::blur).orElse(Lattice.NULL), List.of());
+    }
+
+    /** Returns the origin of an element, given that the list has {@code size} elements. */
+    static Source get(Sequence list, int index, int size) {
+        int fromEnd = size - 1 - index;
+        if (index < list.front().size() && !(list.front().get(index) instanceof Source.Unknown)) {
+            return list.front().get(index);
+        }
+        return fromEnd >= 0 && fromEnd < list.back().size() ? list.back().get(fromEnd) : list.any();
+    }
+
+    private static <T> List<T> zip(List<T> one, List<T> other, BinaryOperator<T> join) {
+        return IntStream.range(0, Math.min(one.size(), other.size()))
+                .mapToObj(i -> join.apply(one.get(i), other.get(i)))
+                .toList();
+    }
+}

@@ -1,0 +1,22 @@
+package dev.fencing.javac;
+
+import static com.google.errorprone.BugPattern.LinkType.CUSTOM;
+import static com.google.errorprone.BugPattern.SeverityLevel.WARNING;
+
+import com.google.errorprone.BugPattern;
+import dev.fencing.rule.Rule;
+
+/** The rule {@link Rule#UnlockedRead}. */
+@BugPattern(
+        summary = "A fenced write stores a value from a read that neither locked nor stamped the row",
+        severity = WARNING,
+        linkType = CUSTOM,
+        link = Rule.EXPLAIN + "docs/rules/UnlockedRead.md")
+public final class UnlockedRead extends FencingCheck {
+
+    private static final long serialVersionUID = 1L;
+
+    public UnlockedRead() {
+        super(Rule.UnlockedRead);
+    }
+}

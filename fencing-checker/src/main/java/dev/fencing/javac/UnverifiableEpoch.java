@@ -1,0 +1,22 @@
+package dev.fencing.javac;
+
+import static com.google.errorprone.BugPattern.LinkType.CUSTOM;
+import static com.google.errorprone.BugPattern.SeverityLevel.WARNING;
+
+import com.google.errorprone.BugPattern;
+import dev.fencing.rule.Rule;
+
+/** The rule {@link Rule#UnverifiableEpoch}. */
+@BugPattern(
+        summary = "The origin of a bound epoch cannot be determined",
+        severity = WARNING,
+        linkType = CUSTOM,
+        link = Rule.EXPLAIN + "docs/rules/UnverifiableEpoch.md")
+public final class UnverifiableEpoch extends FencingCheck {
+
+    private static final long serialVersionUID = 1L;
+
+    public UnverifiableEpoch() {
+        super(Rule.UnverifiableEpoch);
+    }
+}
