@@ -5,6 +5,7 @@ import dev.fencing.sql.Tokens;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.write.Assignment;
 import dev.fencing.write.Condition;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -37,6 +38,7 @@ final class JobChange {
     ClaimVerdict update(List<Assignment> assignments) {
         EpochChange epoch = EpochChange.NONE;
         boolean claims = false;
+        List<TokenUse> stored = new ArrayList<>();
         for (Assignment assignment : assignments) {
             if (sets(assignment, table.epochColumn())) {
                 EpochChange change = epochChange(assignment);
@@ -48,18 +50,24 @@ final class JobChange {
                             + ", and only a claim moves it, to " + table.epochColumn() + " + 1");
                 }
                 epoch = change;
+                if (change == EpochChange.NONE) {
+                    // Two ? look alike in the text; only their bindings tell whether the epoch stays.
+                    values.read(assignment.value())
+                            .token()
+                            .ifPresent(token -> stored.addAll(token.uses(TokenUse.Role.STORED)));
+                }
             } else if (sets(assignment, table.statusColumn())) {
                 claims |= new StatusValue(table, scope).mayClaim(assignment.value());
             }
         }
         if (!facts.equal().isEmpty()) {
-            return acknowledged();
+            return acknowledged(stored);
         }
         return claims ? claim(epoch) : change(epoch);
     }
 
     ClaimVerdict delete() {
-        return facts.equal().isEmpty() ? change(EpochChange.NONE) : acknowledged();
+        return facts.equal().isEmpty() ? change(EpochChange.NONE) : acknowledged(List.of());
     }
 
     private ClaimVerdict claim(EpochChange epoch) {
@@ -85,8 +93,9 @@ final class JobChange {
                         "its condition does not ask for the claim's " + table.epochColumn());
     }
 
-    private ClaimVerdict acknowledged() {
-        List<TokenUse> uses = facts.equal().values().iterator().next();
+    private ClaimVerdict acknowledged(List<TokenUse> stored) {
+        List<TokenUse> uses = new ArrayList<>(facts.equal().values().iterator().next());
+        uses.addAll(stored);
         return new ClaimVerdict.Sound(false, true, uses);
     }
 

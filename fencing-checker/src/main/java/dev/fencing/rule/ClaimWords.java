@@ -37,6 +37,14 @@ final class ClaimWords {
         return value.list().stream().noneMatch(token -> token.kind() == TokenKind.STRING);
     }
 
+    static Fault storesOther(ClaimTable table, String what) {
+        return Fault.of(
+                Rule.UnfencedClaim,
+                "This statement sets " + table.name() + "." + table.epochColumn() + " to " + what
+                        + ", so an epoch may be issued twice.",
+                "Leave " + table.epochColumn() + " out of the SET list: only a claim changes it.");
+    }
+
     static Fault claimOutside(ClaimTable table, Optional<InterfaceMethod> method) {
         return Fault.of(
                 Rule.UnfencedClaim,

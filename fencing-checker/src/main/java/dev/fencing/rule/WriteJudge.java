@@ -250,6 +250,13 @@ final class WriteJudge {
                         ClaimWords.claimOutside(table, code.java().method()));
             }
             Optional<String> other = bindings.other(sound.uses());
+            if (other.isPresent()
+                    && bindings.other(sound.uses().stream()
+                                    .filter(use -> use.role() == Verdict.TokenUse.Role.COMPARED)
+                                    .toList())
+                            .isEmpty()) {
+                return judged(step, write, table.name(), kind, ClaimWords.storesOther(table, other.get()));
+            }
             return other.isPresent()
                     ? judged(step, write, table.name(), kind, Words.boundToOther(kind, table.name(), other.get()))
                     : right(step, write, table.name(), kind);

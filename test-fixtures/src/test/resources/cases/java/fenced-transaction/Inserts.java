@@ -1,5 +1,6 @@
 package ledger;
 
+import java.sql.SQLException;
 import dev.fencing.annotations.*;
 import dev.fencing.runtime.*;
 import java.sql.*;
@@ -11,7 +12,17 @@ class Inserts {
     private static final String CHECKED = "INSERT INTO inventory (sku, writer_epoch) SELECT 'a', ?"
             + " WHERE EXISTS (SELECT 1 FROM jobs WHERE id = ? AND lease_epoch = ? FOR SHARE)";
 
+    private static final FencedStatement UPSERT = FencedStatement.upsert(
+            "INSERT INTO inventory (sku, writer_epoch) VALUES ('a', :epoch) ON CONFLICT (sku) DO UPDATE"
+                    + " SET writer_epoch = :epoch WHERE inventory.writer_epoch < :epoch",
+            FencedRows.of("inventory").where("sku = 'a'"));
+
     JdbcTemplate jdbc;
+
+    @FencedWrite("inventory")
+    void upsert(FencedTransaction tx) throws SQLException {
+        UPSERT.bind(tx.token()).execute(tx.connection()).orThrow();
+    }
 
     @FencedWrite("inventory")
     void insert(long job, @FencingEpoch long epoch) {
