@@ -22,6 +22,14 @@
                 <fencing.url>jdbc:h2:mem:bare;INIT=RUNSCRIPT FROM 'schema.sql'</fencing.url>
             </properties>
         </profile>
+        <!-- The driver fails with a message that quotes the user and the password. -->
+        <profile>
+            <id>login</id>
+            <properties>
+                <fencing.serverId>sample-database</fencing.serverId>
+                <fencing.url>jdbc:h2:mem:login;INIT=CALL SIGNAL('45000', CURRENT_USER || ' with sample-password')</fencing.url>
+            </properties>
+        </profile>
     </profiles>
 
     <build>

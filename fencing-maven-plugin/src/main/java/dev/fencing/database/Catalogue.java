@@ -1,10 +1,12 @@
 package dev.fencing.database;
 
+import dev.fencing.guard.GuardTrigger;
 import dev.fencing.sql.Dialect;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 
 /** What a database keeps beside tables and can write them: triggers, routines, rules, views. Each is one class. */
@@ -30,6 +32,11 @@ sealed interface Catalogue permits PostgreSqlCatalogue, MySqlCatalogue, H2Catalo
     /** What may write a table and cannot be read, each with the reason. */
     List<String> unread(Connection connection) throws SQLException;
 
-    /** The names, in lower case, of a table's triggers that are switched on. */
-    Set<String> triggers(Connection connection, LiveTable table) throws SQLException;
+    /** Returns what this connection cannot see of the given schemas, although a suitable one could. */
+    default List<Hidden> hidden(Connection connection, Set<String> schemas) throws SQLException {
+        return List.of();
+    }
+
+    /** Returns a table's enabled triggers, or empty if the user may not read them. */
+    Optional<List<GuardTrigger>> triggers(Connection connection, LiveTable table) throws SQLException;
 }

@@ -1,12 +1,16 @@
 package dev.fencing.database;
 
+import dev.fencing.guard.GuardTrigger;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.Dialects;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Set;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** H2, whose triggers and routines are Java. */
 final class H2Catalogue implements Catalogue {
@@ -30,10 +34,15 @@ final class H2Catalogue implements Catalogue {
             """;
 
     private static final String TRIGGERS_OF = """
-            SELECT trigger_name
+            SELECT trigger_name, action_timing || ' ' || event_manipulation, 'FOR EACH ' || action_orientation,
+                   DB_OBJECT_SQL('TRIGGER', trigger_schema, trigger_name)
               FROM information_schema.triggers
              WHERE event_object_schema = ? AND event_object_table = ?
             """;
+
+    private static final int ADMIN_RIGHTS_REQUIRED = 90040;
+    private static final Pattern SOURCE = Pattern.compile(" AS U&'(.*)'$", Pattern.DOTALL);
+    private static final Pattern ESCAPE = Pattern.compile("''|\\\\\\\\|\\\\(\\p{XDigit}{4}|\\+\\p{XDigit}{6})");
 
     @Override
     public Dialect dialect() {
@@ -54,7 +63,36 @@ final class H2Catalogue implements Catalogue {
     }
 
     @Override
-    public Set<String> triggers(Connection connection, LiveTable table) throws SQLException {
-        return Query.names(connection, TRIGGERS_OF, table.schema(), table.name());
+    public Optional<List<GuardTrigger>> triggers(Connection connection, LiveTable table) throws SQLException {
+        try {
+            return Optional.of(Query.rows(
+                    connection,
+                    TRIGGERS_OF,
+                    row -> new GuardTrigger(
+                            row.getString(1).toLowerCase(Locale.ROOT),
+                            row.getString(2),
+                            row.getString(3),
+                            source(row.getString(4))),
+                    table.schema(),
+                    table.name()));
+        } catch (SQLException e) {
+            if (e.getErrorCode() == ADMIN_RIGHTS_REQUIRED) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    /** H2 prints a source of several lines as a Unicode string literal. */
+    private static String source(String createTrigger) {
+        Matcher literal = SOURCE.matcher(createTrigger);
+        if (!literal.find()) {
+            return createTrigger;
+        }
+        return ESCAPE.matcher(literal.group(1))
+                .replaceAll(escape -> Matcher.quoteReplacement(
+                        escape.group(1) == null
+                                ? escape.group().substring(1)
+                                : Character.toString(Integer.parseInt(escape.group(1), 16))));
     }
 }

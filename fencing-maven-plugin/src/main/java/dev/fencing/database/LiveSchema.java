@@ -1,8 +1,7 @@
 package dev.fencing.database;
 
-import dev.fencing.guard.GuardDialect;
 import dev.fencing.guard.GuardedTable;
-import dev.fencing.guard.UnguardedDialectException;
+import dev.fencing.rule.Finding;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
@@ -11,9 +10,11 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -26,19 +27,22 @@ public final class LiveSchema {
     private final Map<String, String> texts;
     private final Dialect dialect;
     private final List<String> unread;
-    private final List<String> unguarded;
+    private final List<String> guardProblems;
+    private final List<Hidden> hidden;
 
     private LiveSchema(
             Map<GuardedTable, List<LiveTable>> tables,
             Map<String, String> texts,
             Dialect dialect,
             List<String> unread,
-            List<String> unguarded) {
+            List<String> guardProblems,
+            List<Hidden> hidden) {
         this.tables = tables;
         this.texts = texts;
         this.dialect = dialect;
         this.unread = List.copyOf(unread);
-        this.unguarded = List.copyOf(unguarded);
+        this.guardProblems = List.copyOf(guardProblems);
+        this.hidden = List.copyOf(hidden);
     }
 
     /**
@@ -51,28 +55,30 @@ public final class LiveSchema {
         TableReader reader = new TableReader(connection);
         Map<GuardedTable, List<LiveTable>> tables = new LinkedHashMap<>();
         List<Definition> definitions = new ArrayList<>();
-        List<String> unguarded = new ArrayList<>();
+        List<String> guardProblems = new ArrayList<>();
+        Set<String> schemas = new HashSet<>();
         for (GuardedTable declared : GuardedTable.of(declarations)) {
-            List<LiveTable> found = reader.tables(declared.name());
+            List<LiveTable> found = reader.tables(declared);
             tables.put(declared, found);
             for (LiveTable table : found) {
                 definitions.add(table.definition());
-                if (!isGuarded(declared, catalogue, catalogue.triggers(connection, table))) {
-                    unguarded.add(table.tableName().toString());
-                }
+                schemas.add(table.schema());
+                catalogue
+                        .triggers(connection, table)
+                        .map(triggers -> InstalledGuards.problem(
+                                declared, catalogue.dialect().id(), triggers))
+                        .orElse(Optional.of("may or may not be guarded: this user cannot read its triggers"))
+                        .ifPresent(problem -> guardProblems.add(table.tableName() + " " + problem));
             }
         }
         definitions.addAll(catalogue.definitions(connection));
-        return new LiveSchema(tables, texts(definitions), catalogue.dialect(), catalogue.unread(connection), unguarded);
-    }
-
-    private static boolean isGuarded(GuardedTable table, Catalogue catalogue, Set<String> triggers) {
-        try {
-            return triggers.containsAll(
-                    GuardDialect.named(catalogue.dialect().id()).triggers(table));
-        } catch (UnguardedDialectException none) {
-            return false;
-        }
+        return new LiveSchema(
+                tables,
+                texts(definitions),
+                catalogue.dialect(),
+                catalogue.unread(connection),
+                guardProblems,
+                catalogue.hidden(connection, schemas));
     }
 
     /** The texts by their paths; definitions of one name, as overloaded routines are, get a number. */
@@ -110,8 +116,13 @@ public final class LiveSchema {
         return unread;
     }
 
-    /** The declared tables whose guards are not there, or not all of them, or switched off. */
-    public List<String> unguarded() {
-        return unguarded;
+    /** Returns a finding for each kind of definition that the connection cannot read. */
+    public List<Finding> hidden() {
+        return hidden.stream().map(Hidden::finding).toList();
+    }
+
+    /** Returns a note for each table whose guards are missing, disabled, changed, outdated or unreadable. */
+    public List<String> guardProblems() {
+        return guardProblems;
     }
 }

@@ -1,5 +1,6 @@
 package dev.fencing.database;
 
+import dev.fencing.guard.GuardTrigger;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.Dialects;
 import java.sql.Connection;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** MySQL and MariaDB: the database that the connection is in. */
 final class MySqlCatalogue implements Catalogue {
@@ -18,7 +20,7 @@ final class MySqlCatalogue implements Catalogue {
     private static final String VIEWS = """
             SELECT table_schema, table_name, CONCAT('CREATE VIEW `', table_name, '` AS ', view_definition)
               FROM information_schema.views
-             WHERE table_schema = DATABASE()
+             WHERE table_schema = DATABASE() AND view_definition <> ''
              ORDER BY 2
             """;
 
@@ -27,7 +29,7 @@ final class MySqlCatalogue implements Catalogue {
                    CONCAT('CREATE TRIGGER `', trigger_name, '` ', action_timing, ' ', event_manipulation, ' ON `',
                           event_object_table, '` FOR EACH ROW\\n', action_statement)
               FROM information_schema.triggers
-             WHERE trigger_schema = DATABASE()
+             WHERE trigger_schema = DATABASE() AND action_statement IS NOT NULL
              ORDER BY 2
             """;
 
@@ -46,10 +48,13 @@ final class MySqlCatalogue implements Catalogue {
             """;
 
     private static final String TRIGGERS_OF = """
-            SELECT trigger_name
+            SELECT trigger_name, CONCAT(action_timing, ' ', event_manipulation), action_statement
               FROM information_schema.triggers
-             WHERE event_object_schema = ? AND event_object_table = ?
+             WHERE event_object_schema = ? AND event_object_table = ? AND action_statement IS NOT NULL
             """;
+
+    /** MariaDB refuses to list events if it was started without the scheduler. None can run then. */
+    private static final int EVENTS_DISABLED = 1577;
 
     private final String dialect;
 
@@ -75,20 +80,65 @@ final class MySqlCatalogue implements Catalogue {
     }
 
     @Override
-    public List<String> unread(Connection connection) throws SQLException {
-        List<String> unread = new ArrayList<>();
+    public List<String> unread(Connection connection) {
+        return List.of();
+    }
+
+    /** The catalogue silently omits what a user has no privilege on, so an empty result proves nothing. */
+    @Override
+    public List<Hidden> hidden(Connection connection, Set<String> schemas) throws SQLException {
+        String database = Query.rows(connection, "SELECT COALESCE(DATABASE(), '')", row -> row.getString(1))
+                .get(0);
+        List<Hidden> hidden = new ArrayList<>();
+        schemas.stream()
+                .filter(schema -> !schema.equalsIgnoreCase(database))
+                .sorted()
+                .forEach(schema -> hidden.add(
+                        hidden(schema, "definitions", "Run verify-database with that database in fencing.url.")));
+        if (database.isEmpty()) {
+            return hidden;
+        }
+        MySqlGrants grants = MySqlGrants.read(connection);
+        String scope = " ON " + LiveColumn.quoted(database, "`") + ".* to the user.";
+        if (!grants.has("TRIGGER", database, "*")) {
+            hidden.add(hidden(database, "triggers", "Grant TRIGGER" + scope));
+        }
+        if (!grants.has("EVENT", database, "*")) {
+            hidden.add(hidden(database, "events", "Grant EVENT" + scope));
+        }
+        if (!grants.has("SHOW VIEW", database, "*") || !grants.has("SELECT", database, "*")) {
+            hidden.add(hidden(database, "views", "Grant SELECT, SHOW VIEW" + scope));
+        }
+        boolean mariaDb = connection.getMetaData().getDatabaseProductVersion().contains("MariaDB");
+        String remedy = "Grant " + (mariaDb ? "SELECT ON mysql.proc" : "SHOW_ROUTINE ON *.*") + " to the user.";
+        boolean listsRoutines = (mariaDb ? grants.has("SELECT", "mysql", "proc") : grants.has("SELECT", "*", "*"))
+                || Stream.of("SHOW_ROUTINE", "SHOW CREATE ROUTINE", "EXECUTE", "ALTER ROUTINE", "CREATE ROUTINE")
+                        .anyMatch(privilege -> grants.has(privilege, database, "*"));
+        if (!listsRoutines) {
+            hidden.add(hidden(database, "routines", remedy));
+        }
         for (Definition listed : listed(connection)) {
             if (created(connection, listed).isEmpty()) {
-                unread.add(listed.path() + ": this user may not read its text");
+                hidden.add(new Hidden(listed.path(), "the body of " + listed.name(), remedy));
             }
         }
-        return unread;
+        return hidden;
+    }
+
+    private static Hidden hidden(String database, String what, String remedy) {
+        return new Hidden("database/" + database + "/" + what + ".sql", "the " + what + " of " + database, remedy);
     }
 
     /** Routines and events, with what they are in place of their statement. */
     private static List<Definition> listed(Connection connection) throws SQLException {
         List<Definition> listed = new ArrayList<>(Query.definitions(connection, "routine", ROUTINES));
-        listed.addAll(Query.definitions(connection, "event", EVENTS));
+        try {
+            listed.addAll(Query.definitions(connection, "event", EVENTS));
+        } catch (SQLException e) {
+            if (e.getErrorCode() != EVENTS_DISABLED) {
+                throw e;
+            }
+        }
         return listed;
     }
 
@@ -107,7 +157,16 @@ final class MySqlCatalogue implements Catalogue {
     }
 
     @Override
-    public Set<String> triggers(Connection connection, LiveTable table) throws SQLException {
-        return Query.names(connection, TRIGGERS_OF, table.schema(), table.name());
+    public Optional<List<GuardTrigger>> triggers(Connection connection, LiveTable table) throws SQLException {
+        List<GuardTrigger> triggers = Query.rows(
+                connection,
+                TRIGGERS_OF,
+                row -> new GuardTrigger(
+                        row.getString(1).toLowerCase(Locale.ROOT), row.getString(2), "FOR EACH ROW", row.getString(3)),
+                table.schema(),
+                table.name());
+        return triggers.isEmpty() && !MySqlGrants.read(connection).has("TRIGGER", table.schema(), table.name())
+                ? Optional.empty()
+                : Optional.of(triggers);
     }
 }

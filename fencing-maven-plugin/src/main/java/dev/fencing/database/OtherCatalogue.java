@@ -1,11 +1,12 @@
 package dev.fencing.database;
 
+import dev.fencing.guard.GuardTrigger;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.Dialects;
 import java.sql.Connection;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
+import java.util.Optional;
 
 /** A database of which only the tables are known, as every driver tells them. */
 final class OtherCatalogue implements Catalogue {
@@ -39,7 +40,7 @@ final class OtherCatalogue implements Catalogue {
     }
 
     @Override
-    public Set<String> triggers(Connection connection, LiveTable table) {
-        return Set.of();
+    public Optional<List<GuardTrigger>> triggers(Connection connection, LiveTable table) {
+        return Optional.of(List.of());
     }
 }

@@ -1,12 +1,16 @@
 package dev.fencing.database;
 
+import dev.fencing.guard.GuardTrigger;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.Dialects;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** PostgreSQL, which writes its definitions out by itself. What belongs to an extension is passed over. */
 final class PostgreSqlCatalogue implements Catalogue {
@@ -65,12 +69,16 @@ final class PostgreSqlCatalogue implements Catalogue {
 
     /** Those that fire for ordinary sessions: {@code O} and {@code A}. */
     private static final String TRIGGERS_OF = """
-            SELECT t.tgname
+            SELECT t.tgname, pg_get_triggerdef(t.oid, true), p.prosrc || COALESCE(p.proconfig::text, '')
               FROM pg_trigger t
+              JOIN pg_proc p ON p.oid = t.tgfoid
               JOIN pg_class c ON c.oid = t.tgrelid
               JOIN pg_namespace n ON n.oid = c.relnamespace
              WHERE n.nspname = ? AND c.relname = ? AND t.tgenabled IN ('O', 'A')
             """;
+
+    private static final Pattern TRIGGER =
+            Pattern.compile("CREATE TRIGGER \\S+ (.*?) ON .*? (FOR EACH .*) EXECUTE FUNCTION .*", Pattern.DOTALL);
 
     @Override
     public Dialect dialect() {
@@ -94,7 +102,15 @@ final class PostgreSqlCatalogue implements Catalogue {
     }
 
     @Override
-    public Set<String> triggers(Connection connection, LiveTable table) throws SQLException {
-        return Query.names(connection, TRIGGERS_OF, table.schema(), table.name());
+    public Optional<List<GuardTrigger>> triggers(Connection connection, LiveTable table) throws SQLException {
+        return Optional.of(
+                Query.rows(connection, TRIGGERS_OF, PostgreSqlCatalogue::trigger, table.schema(), table.name()));
+    }
+
+    private static GuardTrigger trigger(ResultSet row) throws SQLException {
+        Matcher parts = TRIGGER.matcher(row.getString(2));
+        boolean known = parts.matches();
+        return new GuardTrigger(
+                row.getString(1), known ? parts.group(1) : "", known ? parts.group(2) : "", row.getString(3));
     }
 }

@@ -5,7 +5,6 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -17,26 +16,29 @@ final class Query {
 
     /** The definitions that a query gives in three columns: schema, name and statement, which is not null. */
     static List<Definition> definitions(Connection connection, String kind, String sql) throws SQLException {
-        List<Definition> read = new ArrayList<>();
-        try (PreparedStatement statement = connection.prepareStatement(sql);
-                ResultSet rows = statement.executeQuery()) {
-            while (rows.next()) {
-                read.add(new Definition(kind, rows.getString(1), rows.getString(2), rows.getString(3)));
-            }
-        }
-        return read;
+        return rows(connection, sql, row -> new Definition(kind, row.getString(1), row.getString(2), row.getString(3)));
     }
 
     /** The first column of a query with these parameters, in lower case. */
     static Set<String> names(Connection connection, String sql, String... parameters) throws SQLException {
-        Set<String> read = new HashSet<>();
+        return Set.copyOf(rows(connection, sql, row -> row.getString(1).toLowerCase(Locale.ROOT), parameters));
+    }
+
+    /** Converts the current row of a result. */
+    interface RowMapper<T> {
+        T map(ResultSet row) throws SQLException;
+    }
+
+    static <T> List<T> rows(Connection connection, String sql, RowMapper<T> mapper, String... parameters)
+            throws SQLException {
+        List<T> read = new ArrayList<>();
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             for (int i = 0; i < parameters.length; i++) {
                 statement.setString(i + 1, parameters[i]);
             }
             try (ResultSet rows = statement.executeQuery()) {
                 while (rows.next()) {
-                    read.add(rows.getString(1).toLowerCase(Locale.ROOT));
+                    read.add(mapper.map(rows));
                 }
             }
         }

@@ -1,5 +1,6 @@
 package dev.fencing.database;
 
+import dev.fencing.guard.GuardedTable;
 import dev.fencing.table.TableName;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
@@ -36,17 +37,19 @@ final class TableReader {
     }
 
     /** Every table of the database that a declared name may mean. */
-    List<LiveTable> tables(TableName declared) throws SQLException {
+    List<LiveTable> tables(GuardedTable declared) throws SQLException {
         List<Found> found = new ArrayList<>();
         // Where databases stand in for schemas, a declared schema is another database on the same server.
         String catalog =
-                hasSchemas ? connection.getCatalog() : declared.schema().orElse(connection.getCatalog());
+                hasSchemas ? connection.getCatalog() : declared.exactSchema().orElse(connection.getCatalog());
         try (ResultSet tables = metaData.getTables(catalog, null, "%", null)) {
             while (tables.next()) {
                 Found table = new Found(
                         tables.getString("TABLE_CAT"), tables.getString("TABLE_SCHEM"), tables.getString("TABLE_NAME"));
                 String type = String.valueOf(tables.getString("TABLE_TYPE")).toUpperCase(Locale.ROOT);
-                if (type.contains("TABLE") && !type.contains("SYSTEM") && declared.matches(table.tableName())) {
+                if (type.contains("TABLE")
+                        && !type.contains("SYSTEM")
+                        && declared.name().matches(table.tableName())) {
                     found.add(table);
                 }
             }

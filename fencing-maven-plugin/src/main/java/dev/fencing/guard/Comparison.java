@@ -1,46 +1,79 @@
 package dev.fencing.guard;
 
+import dev.fencing.guard.GuardedTable.Order;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The conditions under which a guard refuses, in the SQL that PostgreSQL and MySQL share. */
 final class Comparison {
 
-    private final GuardedTable table;
-    private final String epoch;
-    private final String sequence;
-
-    Comparison(GuardedTable table, UnaryOperator<String> quoted) {
-        this.table = table;
-        this.epoch = quoted.apply(table.epoch());
-        this.sequence = table.sequence().map(quoted).orElse("");
-    }
-
-    /** Whether an update takes the epoch back, or leaves it where it must grow. */
-    String refusedUpdate() {
-        String back = "NEW." + epoch + " IS NULL OR NEW." + epoch + " < OLD." + epoch;
-        String equal = " OR NEW." + epoch + " = OLD." + epoch;
-        return switch (table.order()) {
-            case COUNTER -> back;
-            case STRICT -> back + (sequence.isEmpty() ? equal : equal + " AND " + notLater());
-            case REENTRANT -> back + (sequence.isEmpty() ? "" : equal + " AND " + earlier());
-        };
-    }
-
-    private String notLater() {
-        return "(NEW." + sequence + " IS NULL OR NEW." + sequence + " <= OLD." + sequence + ")";
-    }
-
-    private String earlier() {
-        return "NEW." + sequence + " < OLD." + sequence;
-    }
-
     /**
-     * Whether a row must not go, for all that the session says of its epoch.
+     * The expressions that differ between databases.
      *
-     * @param presented the epoch that the session presents, {@code NULL} if it presents none
+     * @param presented the epoch that the session presents, or {@code NULL}
+     * @param nonJob true if the session is a declared non-job writer; otherwise false or {@code NULL}
+     * @param changed a format that tells, null-safely, whether an update changes a column
      */
-    String refusedDelete(String presented) {
-        String notNewer = table.order() == GuardedTable.Order.STRICT ? " <= " : " < ";
-        return presented + " IS NULL OR " + presented + notNewer + "OLD." + epoch;
+    record Syntax(UnaryOperator<String> quoted, String presented, String nonJob, String changed) {}
+
+    private final GuardedTable table;
+    private final Syntax syntax;
+    private final GuardVersion version;
+    private final String epoch;
+    private final Optional<String> sequence;
+
+    Comparison(GuardedTable table, Syntax syntax, GuardVersion version) {
+        this.table = table;
+        this.syntax = syntax;
+        this.version = version;
+        this.epoch = syntax.quoted().apply(table.exactEpoch());
+        this.sequence = table.exactSequence().map(syntax.quoted());
+    }
+
+    String refused(RowEvent event) {
+        String absent = syntax.presented() + " IS NULL";
+        if (table.order() == Order.TRANSACTION) {
+            return byWriter("false", absent);
+        }
+        if (event == RowEvent.DELETE) {
+            return byWriter(
+                    "false",
+                    absent + " OR " + syntax.presented() + (table.order() == Order.STRICT ? " <= " : " < ") + "OLD."
+                            + epoch);
+        }
+        String changed = Stream.concat(Stream.of(epoch), sequence.stream())
+                .map(column -> syntax.changed().formatted(column))
+                .collect(Collectors.joining(" OR "));
+        return byWriter(changed, staleUpdate());
+    }
+
+    /** Whether a job's update leaves the epoch as it is. */
+    String sameEpoch() {
+        return byWriter("false", compare(epoch, "="));
+    }
+
+    private String staleUpdate() {
+        String lower = "NEW." + epoch + " IS NULL OR " + compare(epoch, "<");
+        String equal = " OR " + compare(epoch, "=");
+        if (table.order() == Order.STRICT) {
+            return lower
+                    + equal
+                    + sequence.map(column -> " AND (NEW." + column + " IS NULL OR " + compare(column, "<=") + ")")
+                            .orElse("");
+        }
+        return lower
+                + sequence.map(column -> equal + " AND " + compare(column, "<")).orElse("");
+    }
+
+    private String byWriter(String nonJob, String job) {
+        return version == GuardVersion.JOBS_ONLY || !table.isFenced()
+                ? job
+                : "CASE WHEN " + syntax.nonJob() + " THEN " + nonJob + "\n        ELSE " + job + " END";
+    }
+
+    private static String compare(String column, String operator) {
+        return "NEW." + column + " " + operator + " OLD." + column;
     }
 }

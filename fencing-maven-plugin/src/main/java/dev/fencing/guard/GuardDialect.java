@@ -27,6 +27,6 @@ public sealed interface GuardDialect permits PostgreSqlGuards, MySqlGuards, H2Gu
     /** The scripts for these tables. */
     GuardScript scripts(List<GuardedTable> tables);
 
-    /** The names of the triggers that guard a table, in lower case. */
-    List<String> triggers(GuardedTable table);
+    /** Returns the triggers that guard a table, for comparison with those in a database. */
+    List<GuardTrigger> triggers(GuardedTable table, GuardVersion version);
 }

@@ -3,6 +3,7 @@ package dev.fencing.guard;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
+import dev.fencing.table.Spelling;
 import dev.fencing.table.TableName;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +15,7 @@ import java.util.Optional;
  * @param epoch the column whose value must not go back
  * @param sequence the column that orders the writes of one claim
  */
-public record GuardedTable(TableName name, String epoch, Optional<String> sequence, Order order) {
+public record GuardedTable(TableName name, String epoch, Optional<String> sequence, Order order, Spelling spelling) {
 
     /** What the epoch of a row may do when the row is updated. */
     public enum Order {
@@ -23,29 +24,62 @@ public record GuardedTable(TableName name, String epoch, Optional<String> sequen
         /** It stays as it is while one claim writes the row again. */
         REENTRANT,
         /** It counts claims: any write may leave it alone, and rows may go. */
-        COUNTER
+        COUNTER,
+        /** There is no epoch: every write needs a fenced transaction or a declared non-job writer. */
+        TRANSACTION
     }
 
     /** All declared tables; one that is fenced and the arbiter of others is guarded as a fenced one. */
     public static List<GuardedTable> of(Declarations declarations) {
         List<GuardedTable> tables = new ArrayList<>();
-        declarations.fenced().forEach(table -> tables.add(of(table)));
+        declarations.fenced().forEach(table -> tables.add(of(table, declarations.spelling(table.name()))));
         declarations.claims().stream()
                 .filter(table -> tables.stream().noneMatch(t -> t.name().equals(table.name())))
-                .forEach(table -> tables.add(of(table)));
+                .forEach(table -> tables.add(of(table, declarations.spelling(table.name()))));
         return List.copyOf(tables);
     }
 
-    private static GuardedTable of(FencedTable table) {
+    private static GuardedTable of(FencedTable table, Spelling spelling) {
         Order order = switch (table.comparison()) {
             case STRICT -> Order.STRICT;
             case REENTRANT -> Order.REENTRANT;
         };
-        return new GuardedTable(table.name(), table.epochColumn(), table.sequenceColumn(), order);
+        return new GuardedTable(
+                table.name(),
+                table.epochColumn(),
+                table.sequenceColumn(),
+                table.hasEpochColumn() ? order : Order.TRANSACTION,
+                spelling);
     }
 
-    private static GuardedTable of(ClaimTable table) {
-        return new GuardedTable(table.name(), table.epochColumn(), Optional.empty(), Order.COUNTER);
+    private static GuardedTable of(ClaimTable table, Spelling spelling) {
+        return new GuardedTable(table.name(), table.epochColumn(), Optional.empty(), Order.COUNTER, spelling);
+    }
+
+    /** Returns the schema, in its declared case if it was quoted. */
+    public Optional<String> exactSchema() {
+        return spelling.schema().or(name::schema);
+    }
+
+    String exactName() {
+        return spelling.table().orElse(name.name());
+    }
+
+    String exactEpoch() {
+        return spelling.epochColumn().orElse(epoch);
+    }
+
+    Optional<String> exactSequence() {
+        return sequence.map(spelling.sequenceColumn()::orElse);
+    }
+
+    /** Returns the row events that are guarded. */
+    List<RowEvent> events() {
+        return switch (order) {
+            case COUNTER -> List.of(RowEvent.UPDATE);
+            case STRICT, REENTRANT -> List.of(RowEvent.UPDATE, RowEvent.DELETE);
+            case TRANSACTION -> List.of(RowEvent.values());
+        };
     }
 
     /** Whether rows may only be removed by a session that presents its epoch. */

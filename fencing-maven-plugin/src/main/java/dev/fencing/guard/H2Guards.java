@@ -13,59 +13,54 @@ import java.util.regex.Pattern;
  */
 final class H2Guards implements GuardDialect {
 
-    private static final RowTriggers TRIGGERS = new RowTriggers(256, H2Guards::quoted);
+    private static final RowTriggers TRIGGERS = new RowTriggers(256, H2Guards::quoted, H2Guards::plain);
 
     private static final Pattern PLAIN = Pattern.compile("[a-z_][a-z0-9_]*");
 
-    private static final String HEAD = """
-            -- Guards for the declared tables, for H2, as mvn fencing:guards writes them.
-            -- What they refuse, and what they cannot: \
-            """ + GuardScript.PAGE + "\n-- They may be written and run again.\n";
-
-    private static final String UPDATE = """
-
-            DROP TRIGGER IF EXISTS {trigger};
-            CREATE TRIGGER {trigger} AFTER UPDATE ON {table} FOR EACH ROW AS $$
+    private static final String SOURCE = """
             import java.sql.*;
             @CODE
             org.h2.api.Trigger create() {
                 return new org.h2.tools.TriggerAdapter() {
                     @Override
                     public void fire(Connection session, ResultSet old, ResultSet now) throws SQLException {
-                        Long before = old.getObject("{epoch}", Long.class);
-                        Long after = now.getObject("{epoch}", Long.class);
-                        if (after == null || before != null && ({refused})) {
-                            throw new SQLException("{message}", "{state}");
-                        }
-                    }
+            {checks}        }
                 };
             }
-            $$;
             """;
 
-    private static final String DELETE = """
-
-            DROP TRIGGER IF EXISTS {trigger};
-            CREATE TRIGGER {trigger} BEFORE DELETE ON {table} FOR EACH ROW AS $$
-            import java.sql.*;
-            @CODE
-            org.h2.api.Trigger create() {
-                return new org.h2.tools.TriggerAdapter() {
-                    @Override
-                    public void fire(Connection session, ResultSet old, ResultSet now) throws SQLException {
-                        Long before = old.getObject("{epoch}", Long.class);
-                        try (Statement query = session.createStatement();
-                                ResultSet presented = query.executeQuery("SELECT CAST(@fencing_epoch AS BIGINT)")) {
-                            presented.next();
-                            Long epoch = presented.getObject(1, Long.class);
-                            if (epoch == null || before != null && epoch {older} before) {
-                                throw new SQLException("{message}", "{state}");
-                            }
-                        }
-                    }
-                };
+    private static final String NON_JOB = """
+            try (Statement query = session.createStatement();
+                    ResultSet nonJob = query.executeQuery("SELECT @fencing_non_job = 1")) {
+                if (nonJob.next() && nonJob.getBoolean(1)) {
+            {checks}        return;
+                }
             }
-            $$;
+            """;
+
+    private static final String UNCHANGED = """
+            if (!java.util.Objects.equals(old.getObject("{column}"), now.getObject("{column}"))) {
+                throw new SQLException("Fenced out: a non-job writer must not change {column}", "{state}");
+            }
+            """;
+
+    private static final String UPDATE = """
+            Long before = old.getObject("{epoch}", Long.class);
+            Long after = now.getObject("{epoch}", Long.class);
+            if (after == null || before != null && ({refused})) {
+                throw new SQLException("{message}", "{state}");
+            }
+            """;
+
+    private static final String PRESENTED = """
+            try (Statement query = session.createStatement();
+                    ResultSet presented = query.executeQuery("SELECT CAST(@fencing_epoch AS BIGINT)")) {
+                presented.next();
+                Long epoch = presented.getObject(1, Long.class);
+                if (epoch == null{stale}) {
+                    throw new SQLException("{message}", "{state}");
+                }
+            }
             """;
 
     /** Whether an update with the row's own epoch must be refused for its sequence number. */
@@ -79,46 +74,69 @@ final class H2Guards implements GuardDialect {
 
     @Override
     public GuardScript scripts(List<GuardedTable> tables) {
-        StringBuilder install = new StringBuilder(HEAD);
-        tables.forEach(table -> install.append(install(table)));
+        StringBuilder install = new StringBuilder(GuardScript.header("H2"));
+        for (GuardedTable table : tables) {
+            install.append(TRIGGERS.install(
+                    table, triggers(table, GuardVersion.CURRENT), body -> " AS $$\n" + body + "$$", ";"));
+        }
         return new GuardScript(install.toString(), TRIGGERS.undo(tables));
     }
 
     @Override
-    public List<String> triggers(GuardedTable table) {
-        return TRIGGERS.of(table);
+    public List<GuardTrigger> triggers(GuardedTable table, GuardVersion version) {
+        return table.events().stream()
+                .map(event -> TRIGGERS.trigger(table, event, source(table, event, version)))
+                .toList();
     }
 
-    private static String install(GuardedTable table) {
-        Refusal refusal = new Refusal(table);
-        String update = filled(UPDATE, table, TRIGGERS.onUpdate(table), refusal.update());
-        return table.isFenced() ? update + filled(DELETE, table, TRIGGERS.onDelete(table), refusal.delete()) : update;
-    }
-
-    private static String filled(String template, GuardedTable table, String trigger, String message) {
-        return template.replace("{trigger}", TRIGGERS.inSchema(table, trigger))
-                .replace("{table}", TRIGGERS.inSchema(table, table.name().name()))
-                .replace("{refused}", refusedUpdate(table))
-                .replace("{older}", table.order() == Order.STRICT ? "<=" : "<")
-                .replace("{epoch}", inJava(table.epoch()))
-                .replace("{sequence}", table.sequence().map(H2Guards::inJava).orElse(""))
-                .replace("{message}", inJava(message))
+    private static String source(GuardedTable table, RowEvent event, GuardVersion version) {
+        String nonJob = version == GuardVersion.CURRENT && table.isFenced() ? nonJobChecks(table, event) : "";
+        return SOURCE.replace("{checks}", (nonJob + jobChecks(table, event)).indent(12))
+                .replace("{epoch}", inJava(table.exactEpoch()))
+                .replace(
+                        "{sequence}",
+                        table.exactSequence().map(H2Guards::inJava).orElse(""))
+                .replace("{message}", inJava(new Refusal(table).of(event)))
                 .replace("{state}", SQL_STATE);
+    }
+
+    private static String nonJobChecks(GuardedTable table, RowEvent event) {
+        String checks = "";
+        if (event == RowEvent.UPDATE && table.order() != Order.TRANSACTION) {
+            checks = UNCHANGED.replace("{column}", "{epoch}")
+                    + (table.sequence().isPresent() ? UNCHANGED.replace("{column}", "{sequence}") : "");
+        }
+        return NON_JOB.replace("{checks}", checks.indent(8));
+    }
+
+    private static String jobChecks(GuardedTable table, RowEvent event) {
+        if (table.order() == Order.TRANSACTION) {
+            return PRESENTED.replace("{stale}", "");
+        }
+        if (event == RowEvent.UPDATE) {
+            return UPDATE.replace("{refused}", refusedUpdate(table));
+        }
+        return "Long before = old.getObject(\"{epoch}\", Long.class);\n"
+                + PRESENTED.replace(
+                        "{stale}",
+                        " || before != null && epoch " + (table.order() == Order.STRICT ? "<=" : "<") + " before");
     }
 
     private static String refusedUpdate(GuardedTable table) {
         boolean isSequenced = table.sequence().isPresent();
-        return switch (table.order()) {
-            case COUNTER -> "after < before";
-            case STRICT ->
-                isSequenced ? "after < before || after.equals(before) && (" + NOT_LATER + ")" : "after <= before";
-            case REENTRANT -> isSequenced ? "after < before || after.equals(before) && " + EARLIER : "after < before";
-        };
+        if (table.order() == Order.STRICT) {
+            return isSequenced ? "after < before || after.equals(before) && (" + NOT_LATER + ")" : "after <= before";
+        }
+        return isSequenced ? "after < before || after.equals(before) && " + EARLIER : "after < before";
     }
 
     /** Left bare, a name is whatever case the database keeps names in. */
+    private static String plain(String name) {
+        return PLAIN.matcher(name).matches() ? name : quoted(name);
+    }
+
     private static String quoted(String name) {
-        return PLAIN.matcher(name).matches() ? name : '"' + name.replace("\"", "\"\"") + '"';
+        return '"' + name.replace("\"", "\"\"") + '"';
     }
 
     /** What stands for a text between the quotes of a Java string. */

@@ -11,65 +11,46 @@ import java.util.List;
  */
 final class MySqlGuards implements GuardDialect {
 
-    private static final RowTriggers TRIGGERS = new RowTriggers(64, MySqlGuards::quoted);
+    private static final RowTriggers TRIGGERS = new RowTriggers(64, MySqlGuards::quoted, MySqlGuards::quoted);
 
     /** Of {@code MESSAGE_TEXT}; a longer one would be another error. */
     private static final int LONGEST_MESSAGE = 128;
 
-    private static final String PRESENTED = "CAST(@fencing_epoch AS SIGNED)";
+    private static final Comparison.Syntax SYNTAX = new Comparison.Syntax(
+            MySqlGuards::quoted,
+            "CAST(@fencing_epoch AS SIGNED)",
+            "@fencing_non_job = 1",
+            "NOT (NEW.%1$s <=> OLD.%1$s)");
 
-    private static final String HEAD =
-            """
-            -- Guards for the declared tables, for MySQL and MariaDB, as mvn fencing:guards writes them.
-            -- What they refuse, and what they cannot: \
-            """ + GuardScript.PAGE + "\n-- They may be written and run again.\n\nDELIMITER //\n";
-
-    private static final String GUARD = """
-
-            DROP TRIGGER IF EXISTS {trigger}//
-            CREATE TRIGGER {trigger} {event} ON {table} FOR EACH ROW
+    private static final String BODY = """
             BEGIN
                 IF {refused} THEN
                     SIGNAL SQLSTATE '{state}' SET MESSAGE_TEXT = '{message}';
                 END IF;
-            END//
-            """;
+            END""";
 
     @Override
     public GuardScript scripts(List<GuardedTable> tables) {
-        StringBuilder install = new StringBuilder(HEAD);
-        tables.forEach(table -> install.append(install(table)));
+        StringBuilder install = new StringBuilder(GuardScript.header("MySQL and MariaDB"))
+                .append(
+                        "-- Error 1419: run this as a user with SUPER, or set log_bin_trust_function_creators = 1 first.\n\nDELIMITER //\n");
+        for (GuardedTable table : tables) {
+            install.append(TRIGGERS.install(table, triggers(table, GuardVersion.CURRENT), body -> "\n" + body, "//"));
+        }
         return new GuardScript(install.append("\nDELIMITER ;\n").toString(), TRIGGERS.undo(tables));
     }
 
     @Override
-    public List<String> triggers(GuardedTable table) {
-        return TRIGGERS.of(table);
-    }
-
-    private static String install(GuardedTable table) {
-        Comparison comparison = new Comparison(table, MySqlGuards::quoted);
-        Refusal refusal = new Refusal(table);
-        String update =
-                filled(table, TRIGGERS.onUpdate(table), "AFTER UPDATE", comparison.refusedUpdate(), refusal.update());
-        return table.isFenced()
-                ? update
-                        + filled(
-                                table,
-                                TRIGGERS.onDelete(table),
-                                "BEFORE DELETE",
-                                comparison.refusedDelete(PRESENTED),
-                                refusal.delete())
-                : update;
-    }
-
-    private static String filled(GuardedTable table, String trigger, String event, String refused, String message) {
-        return GUARD.replace("{trigger}", TRIGGERS.inSchema(table, trigger))
-                .replace("{event}", event)
-                .replace("{table}", TRIGGERS.inSchema(table, table.name().name()))
-                .replace("{refused}", refused)
-                .replace("{message}", text(message))
-                .replace("{state}", SQL_STATE);
+    public List<GuardTrigger> triggers(GuardedTable table, GuardVersion version) {
+        Comparison comparison = new Comparison(table, SYNTAX, version);
+        return table.events().stream()
+                .map(event -> TRIGGERS.trigger(
+                        table,
+                        event,
+                        BODY.replace("{refused}", comparison.refused(event))
+                                .replace("{message}", text(new Refusal(table).of(event)))
+                                .replace("{state}", SQL_STATE)))
+                .toList();
     }
 
     private static String quoted(String name) {

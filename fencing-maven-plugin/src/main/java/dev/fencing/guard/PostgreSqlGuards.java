@@ -3,7 +3,6 @@ package dev.fencing.guard;
 import dev.fencing.guard.GuardedTable.Order;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Guards for PostgreSQL, from version 13.
@@ -16,155 +15,141 @@ final class PostgreSqlGuards implements GuardDialect {
 
     private static final int LONGEST_NAME = 63;
 
-    private static final String PRESENTED = "NULLIF(current_setting('fencing.epoch', true), '')::bigint";
+    private static final String PREFIX = "zz_fencing_guard";
 
-    private static final String HEAD = """
-            -- Guards for the declared tables, for PostgreSQL, as mvn fencing:guards writes them.
-            -- What they refuse, and what they cannot: \
-            """ + GuardScript.PAGE + "\n-- They may be written and run again.\n";
+    private static final List<String> SUFFIXES =
+            List.of("_insert", "_update", "_stored", "_unstored", "_delete", "_truncate");
 
-    private static final String REFUSE = """
+    private static final Comparison.Syntax SYNTAX = new Comparison.Syntax(
+            PostgreSqlGuards::quoted,
+            "NULLIF(current_setting('fencing.epoch', true), '')::bigint",
+            "current_setting('fencing.non_job', true) = 'on'",
+            "NEW.%1$s IS DISTINCT FROM OLD.%1$s");
 
-            CREATE OR REPLACE FUNCTION {function}() RETURNS trigger LANGUAGE plpgsql AS $guard$
-            BEGIN
-                RAISE EXCEPTION USING ERRCODE = '{state}', MESSAGE = TG_ARGV[0];
-            END
-            $guard$;
-            """;
-
-    private static final String UPDATE = """
-
-            DROP TRIGGER IF EXISTS zz_fencing_guard_update ON {table};
-            CREATE TRIGGER zz_fencing_guard_update BEFORE UPDATE ON {table} FOR EACH ROW
-                WHEN ({refused})
-                EXECUTE FUNCTION {function}('{message}');
-            """;
-
-    private static final String DELETE = """
-
-            DROP TRIGGER IF EXISTS zz_fencing_guard_delete ON {table};
-            CREATE TRIGGER zz_fencing_guard_delete BEFORE DELETE ON {table} FOR EACH ROW
-                WHEN ({refused})
-                EXECUTE FUNCTION {function}('{message}');
-            """;
-
-    private static final String TRUNCATE = """
-
-            DROP TRIGGER IF EXISTS zz_fencing_guard_truncate ON {table};
-            CREATE TRIGGER zz_fencing_guard_truncate BEFORE TRUNCATE ON {table} FOR EACH STATEMENT
-                EXECUTE FUNCTION {function}('{message}');
-            """;
-
-    /** An equal epoch is right if the statement stored it, and wrong if the statement does not know the column. */
-    private static final String STORED = """
-
-            CREATE OR REPLACE FUNCTION {stored}() RETURNS trigger LANGUAGE plpgsql AS $guard$
-            BEGIN
-                PERFORM set_config('fencing.stored', 'yes', true);
-                RETURN NEW;
-            END
-            $guard$;
-
-            CREATE OR REPLACE FUNCTION {unstored}() RETURNS trigger LANGUAGE plpgsql AS $guard$
-            BEGIN
-                IF current_setting('fencing.stored', true) IS DISTINCT FROM 'yes' THEN
+    /** The trigger functions, each with the suffix of its name. */
+    private enum Routine {
+        REFUSE("", """
+                BEGIN
                     RAISE EXCEPTION USING ERRCODE = '{state}', MESSAGE = TG_ARGV[0];
-                END IF;
-                PERFORM set_config('fencing.stored', 'no', true);
-                RETURN NEW;
-            END
-            $guard$;
+                END
+                """),
+        STORED("_stored", """
+                BEGIN
+                    PERFORM set_config('fencing.stored', 'yes', true);
+                    RETURN NEW;
+                END
+                """),
+        UNSTORED("_unstored", """
+                BEGIN
+                    IF current_setting('fencing.stored', true) IS DISTINCT FROM 'yes' THEN
+                        RAISE EXCEPTION USING ERRCODE = '{state}', MESSAGE = TG_ARGV[0];
+                    END IF;
+                    PERFORM set_config('fencing.stored', 'no', true);
+                    RETURN NEW;
+                END
+                """);
 
-            DROP TRIGGER IF EXISTS zz_fencing_guard_stored ON {table};
-            CREATE TRIGGER zz_fencing_guard_stored BEFORE UPDATE OF {epoch} ON {table} FOR EACH ROW
-                WHEN (NEW.{epoch} = OLD.{epoch})
-                EXECUTE FUNCTION {stored}();
+        private final String suffix;
+        private final String body;
 
-            DROP TRIGGER IF EXISTS zz_fencing_guard_unstored ON {table};
-            CREATE TRIGGER zz_fencing_guard_unstored BEFORE UPDATE ON {table} FOR EACH ROW
-                WHEN (NEW.{epoch} = OLD.{epoch})
-                EXECUTE FUNCTION {unstored}('{message}');
-            """;
+        Routine(String suffix, String body) {
+            this.suffix = suffix;
+            this.body = body.replace("{state}", SQL_STATE);
+        }
+    }
+
+    private record Trigger(String suffix, String event, String condition, Routine routine, String message) {}
 
     @Override
     public GuardScript scripts(List<GuardedTable> tables) {
-        StringBuilder install = new StringBuilder(HEAD);
-        StringBuilder undo = new StringBuilder("-- Takes the guards out again.\n");
+        StringBuilder install = new StringBuilder(GuardScript.header("PostgreSQL"));
+        StringBuilder undo = new StringBuilder("-- Removes the guards.\n");
         for (GuardedTable table : tables) {
             install.append(install(table));
-            undo.append(undo(table));
+            undo.append('\n');
+            SUFFIXES.forEach(suffix -> undo.append(drop(table, suffix)));
+            for (Routine routine : Routine.values()) {
+                undo.append("DROP FUNCTION IF EXISTS " + function(table, routine) + "();\n");
+            }
         }
         return new GuardScript(install.toString(), undo.toString());
     }
 
     @Override
-    public List<String> triggers(GuardedTable table) {
-        List<String> names = new ArrayList<>(List.of("zz_fencing_guard_update"));
-        if (isStoringSeen(table)) {
-            names.add("zz_fencing_guard_stored");
-            names.add("zz_fencing_guard_unstored");
+    public List<GuardTrigger> triggers(GuardedTable table, GuardVersion version) {
+        return plan(table, version).stream()
+                .map(each ->
+                        new GuardTrigger(PREFIX + each.suffix(), each.event(), each.condition(), each.routine().body))
+                .toList();
+    }
+
+    private static List<Trigger> plan(GuardedTable table, GuardVersion version) {
+        Comparison comparison = new Comparison(table, SYNTAX, version);
+        Refusal refusal = new Refusal(table);
+        List<Trigger> triggers = new ArrayList<>();
+        for (RowEvent event : table.events()) {
+            triggers.add(new Trigger(
+                    event.suffix(),
+                    "BEFORE " + event,
+                    when(comparison.refused(event)),
+                    Routine.REFUSE,
+                    refusal.of(event)));
+        }
+        if (table.order() == Order.REENTRANT) {
+            // An equal epoch is right if the statement stored it, and wrong if the statement left the column out.
+            String same = when(comparison.sameEpoch());
+            triggers.add(
+                    new Trigger("_stored", "BEFORE UPDATE OF " + quoted(table.exactEpoch()), same, Routine.STORED, ""));
+            triggers.add(
+                    new Trigger("_unstored", "BEFORE UPDATE", same, Routine.UNSTORED, refusal.of(RowEvent.UPDATE)));
         }
         if (table.isFenced()) {
-            names.add("zz_fencing_guard_delete");
-            names.add("zz_fencing_guard_truncate");
+            triggers.add(new Trigger(
+                    "_truncate", "BEFORE TRUNCATE", "FOR EACH STATEMENT", Routine.REFUSE, refusal.truncate()));
         }
-        return List.copyOf(names);
+        return triggers;
     }
 
     private static String install(GuardedTable table) {
-        Comparison comparison = new Comparison(table, PostgreSqlGuards::quoted);
-        Refusal refusal = new Refusal(table);
-        StringBuilder sql = new StringBuilder(filled(REFUSE, table, "", ""));
-        sql.append(filled(UPDATE, table, comparison.refusedUpdate(), refusal.update()));
-        if (isStoringSeen(table)) {
-            sql.append(filled(STORED, table, "", refusal.update()));
+        List<Trigger> triggers = plan(table, GuardVersion.CURRENT);
+        StringBuilder sql = new StringBuilder();
+        for (Routine routine :
+                triggers.stream().map(Trigger::routine).distinct().toList()) {
+            sql.append("\nCREATE OR REPLACE FUNCTION " + function(table, routine)
+                    + "() RETURNS trigger LANGUAGE plpgsql AS $guard$\n" + routine.body + "$guard$;\n");
         }
-        if (table.isFenced()) {
-            sql.append(filled(DELETE, table, comparison.refusedDelete(PRESENTED), refusal.delete()));
-            sql.append(filled(TRUNCATE, table, "", refusal.truncate()));
-        }
-        return sql.toString();
-    }
-
-    private String undo(GuardedTable table) {
-        StringBuilder sql = new StringBuilder("\n");
-        for (String trigger : triggers(table)) {
-            sql.append("DROP TRIGGER IF EXISTS ").append(trigger).append(" ON ");
-            sql.append(name(table, quoted(table.name().name()))).append(";\n");
-        }
-        List<String> suffixes = isStoringSeen(table) ? List.of("", "_stored", "_unstored") : List.of("");
-        for (String suffix : suffixes) {
-            sql.append("DROP FUNCTION IF EXISTS ")
-                    .append(function(table, suffix))
-                    .append("();\n");
+        // Every name is dropped, because an earlier declaration of the table may have needed other triggers.
+        for (String suffix : SUFFIXES) {
+            sql.append('\n').append(drop(table, suffix));
+            triggers.stream()
+                    .filter(each -> each.suffix().equals(suffix))
+                    .forEach(each -> sql.append(create(table, each)));
         }
         return sql.toString();
     }
 
-    /** Where the sequence grows with each write, its comparison says more than whether the epoch was stored. */
-    private static boolean isStoringSeen(GuardedTable table) {
-        return table.order() == Order.REENTRANT;
+    private static String create(GuardedTable table, Trigger trigger) {
+        String argument =
+                trigger.message().isEmpty() ? "" : "'" + trigger.message().replace("'", "''") + "'";
+        return "CREATE TRIGGER " + PREFIX + trigger.suffix() + " " + trigger.event() + " ON "
+                + inSchema(table, table.exactName()) + " " + trigger.condition() + "\n    EXECUTE FUNCTION "
+                + function(table, trigger.routine()) + "(" + argument + ");\n";
     }
 
-    private static String filled(String template, GuardedTable table, String refused, String message) {
-        return template.replace("{function}", function(table, ""))
-                .replace("{stored}", function(table, "_stored"))
-                .replace("{unstored}", function(table, "_unstored"))
-                .replace("{table}", name(table, quoted(table.name().name())))
-                .replace("{epoch}", quoted(table.epoch()))
-                .replace("{refused}", refused)
-                .replace("{message}", message.replace("'", "''"))
-                .replace("{state}", SQL_STATE);
+    private static String when(String condition) {
+        return "FOR EACH ROW\n    WHEN (" + condition + ")";
     }
 
-    private static String function(GuardedTable table, String suffix) {
-        return name(table, quoted(GuardName.of(table.name(), suffix, LONGEST_NAME)));
+    private static String drop(GuardedTable table, String suffix) {
+        return "DROP TRIGGER IF EXISTS " + PREFIX + suffix + " ON " + inSchema(table, table.exactName()) + ";\n";
     }
 
-    /** A name in the table's schema. */
-    private static String name(GuardedTable table, String name) {
-        Optional<String> schema = table.name().schema();
-        return schema.map(s -> quoted(s) + "." + name).orElse(name);
+    private static String function(GuardedTable table, Routine routine) {
+        return inSchema(table, GuardName.of(table.name(), routine.suffix, LONGEST_NAME));
+    }
+
+    private static String inSchema(GuardedTable table, String name) {
+        return table.exactSchema().map(schema -> quoted(schema) + ".").orElse("") + quoted(name);
     }
 
     private static String quoted(String name) {

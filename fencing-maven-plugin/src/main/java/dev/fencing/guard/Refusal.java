@@ -9,17 +9,23 @@ final class Refusal {
         this.table = table;
     }
 
-    String update() {
+    String of(RowEvent event) {
+        if (event == RowEvent.DELETE && table.order() != GuardedTable.Order.TRANSACTION) {
+            return delete();
+        }
         return switch (table.order()) {
             case STRICT -> "Fenced out: an update of " + table.name() + " must store a newer " + table.epoch();
             case REENTRANT ->
                 "Fenced out: an update of " + table.name() + " must store the " + table.epoch() + " of its claim";
+            case TRANSACTION ->
+                "Fenced out: a write to " + table.name()
+                        + " needs a fenced transaction, a presented epoch or NonJobWrite";
             case COUNTER ->
                 "Fenced out: " + table.epoch() + " of " + table.name() + " counts claims and never goes back";
         };
     }
 
-    String delete() {
+    private String delete() {
         return "Fenced out: a delete from " + table.name() + " must present an epoch newer than the row";
     }
 

@@ -1,44 +1,70 @@
 package dev.fencing.guard;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * The names of a table's two row triggers, on databases where a trigger has a name of its own in the schema.
+ * Names and scripts for databases where a trigger's name is unique in its schema.
  *
- * @param longestName how many characters the database takes
- * @param quoted how the database writes a name
+ * @param longestName the maximum length of a name
+ * @param exact writes a name that was declared in quotes
+ * @param plain writes any other name
  */
-record RowTriggers(int longestName, UnaryOperator<String> quoted) {
+record RowTriggers(int longestName, UnaryOperator<String> exact, UnaryOperator<String> plain) {
 
-    private static final String UPDATE = "_update";
-    private static final String DELETE = "_delete";
-
-    String onUpdate(GuardedTable table) {
-        return GuardName.of(table.name(), UPDATE, longestName);
+    GuardTrigger trigger(GuardedTable table, RowEvent event, String body) {
+        // After an update, no other trigger can change the row any more.
+        return new GuardTrigger(
+                name(table, event), (event == RowEvent.UPDATE ? "AFTER " : "BEFORE ") + event, "FOR EACH ROW", body);
     }
 
-    String onDelete(GuardedTable table) {
-        return GuardName.of(table.name(), DELETE, longestName);
-    }
-
-    /** Those that the table has: a counter's rows are never deleted by a worker. */
-    List<String> of(GuardedTable table) {
-        return table.isFenced() ? List.of(onUpdate(table), onDelete(table)) : List.of(onUpdate(table));
-    }
-
-    /** A name in the table's schema, as it is written. */
-    String inSchema(GuardedTable table, String name) {
-        return table.name().schema().map(s -> quoted.apply(s) + ".").orElse("") + quoted.apply(name);
-    }
-
-    /** The script that takes all of them out again. */
-    String undo(List<GuardedTable> tables) {
-        List<String> lines = new ArrayList<>(List.of("-- Takes the guards out again.", ""));
-        for (GuardedTable table : tables) {
-            of(table).forEach(trigger -> lines.add("DROP TRIGGER IF EXISTS " + inSchema(table, trigger) + ";"));
+    /**
+     * Returns the statements that replace a table's guards, including those of an earlier declaration.
+     *
+     * @param body formats a trigger's body for {@code CREATE TRIGGER}
+     */
+    String install(GuardedTable table, List<GuardTrigger> triggers, UnaryOperator<String> body, String delimiter) {
+        String target = schema(table)
+                + table.spelling()
+                        .table()
+                        .map(exact)
+                        .orElseGet(() -> plain.apply(table.name().name()));
+        StringBuilder sql = new StringBuilder();
+        for (GuardTrigger trigger : triggers) {
+            sql.append("\n" + drop(table, trigger.name()) + delimiter + "\n");
+            sql.append("CREATE TRIGGER " + schema(table) + plain.apply(trigger.name()) + " " + trigger.event() + " ON "
+                    + target + " " + trigger.condition() + body.apply(trigger.body()) + delimiter + "\n");
         }
-        return String.join("\n", lines) + "\n";
+        for (RowEvent event : RowEvent.values()) {
+            if (!table.events().contains(event)) {
+                sql.append(drop(table, name(table, event)) + delimiter + "\n");
+            }
+        }
+        return sql.toString();
+    }
+
+    String undo(List<GuardedTable> tables) {
+        StringBuilder sql = new StringBuilder("-- Removes the guards.\n\n");
+        for (GuardedTable table : tables) {
+            table.events().forEach(event -> sql.append(drop(table, name(table, event)) + ";\n"));
+        }
+        return sql.toString();
+    }
+
+    private String name(GuardedTable table, RowEvent event) {
+        return GuardName.of(table.name(), event.suffix(), longestName);
+    }
+
+    private String drop(GuardedTable table, String trigger) {
+        return "DROP TRIGGER IF EXISTS " + schema(table) + plain.apply(trigger);
+    }
+
+    private String schema(GuardedTable table) {
+        return table.spelling()
+                .schema()
+                .map(exact)
+                .or(() -> table.name().schema().map(plain))
+                .map(name -> name + ".")
+                .orElse("");
     }
 }

@@ -36,16 +36,15 @@ public final class DatabaseRun {
         List<Migration> all = List.of(new Migration("database", live.sources()));
         FenceChecker checker = new FenceChecker(declarations);
         Schema schema = checker.schemaAfter(all);
-        CheckResult result = checker.history(all).and(new CheckResult(EpochColumns.check(live, schema), List.of()));
+        CheckResult result = checker.history(all)
+                .and(new CheckResult(EpochColumns.check(live, schema), List.of()))
+                .and(new CheckResult(live.hidden(), List.of()));
         return Report.of(result, live.texts(), coverage(declarations, live, schema));
     }
 
     private static Coverage coverage(Declarations declarations, LiveSchema live, Schema schema) {
         List<String> notes = new ArrayList<>(ClaimColumns.unknown(declarations, schema));
-        live.unguarded().stream()
-                .map(table -> table + " has no guards, or not all of them, so sessions that know nothing of epochs can"
-                        + " write it: the goal guards writes a migration with them")
-                .forEach(notes::add);
+        notes.addAll(live.guardProblems());
         return Coverage.ofDatabase(CheckRun.names(declarations), live.sources().size(), live.unread(), notes);
     }
 }

@@ -7,12 +7,17 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 
 /**
  * Opens connections with the JDBC drivers among the plugin's own dependencies, which {@link java.sql.DriverManager}
  * does not see from everywhere in Maven.
  */
 final class JdbcConnector {
+
+    /** PostgreSQL's driver logs a malformed URL, with its password. The field keeps the logger from being collected. */
+    private static final Logger POSTGRESQL = Logger.getLogger("org.postgresql");
 
     private final ClassLoader drivers;
 
@@ -26,6 +31,7 @@ final class JdbcConnector {
      * @throws ConfigurationException if no driver takes the address, or the database does not let the user in
      */
     Connection connect(String url, Optional<String> user, Optional<String> password) {
+        POSTGRESQL.setLevel(Level.OFF);
         Properties login = new Properties();
         user.ifPresent(name -> login.setProperty("user", name));
         password.ifPresent(word -> login.setProperty("password", word));
@@ -37,9 +43,12 @@ final class JdbcConnector {
                     return connection;
                 }
             }
-        } catch (SQLException refused) {
+        } catch (SQLException | RuntimeException refused) {
             throw new ConfigurationException("The database that fencing.url names cannot be reached: "
-                    + String.valueOf(refused.getMessage()).lines().findFirst().orElse("") + ".");
+                    + Secrets.redact(String.valueOf(refused.getMessage()), url, password)
+                            .lines()
+                            .findFirst()
+                            .orElse("") + ".");
         } catch (ServiceConfigurationError broken) {
             throw new ConfigurationException(
                     "A JDBC driver among the plugin's dependencies cannot be loaded: " + broken.getMessage() + ".");

@@ -22,6 +22,7 @@ public final class HelpPage {
             "guards",
             "javac",
             "maven",
+            "non-job-writers",
             "runtime",
             "shared-counter",
             "writes");

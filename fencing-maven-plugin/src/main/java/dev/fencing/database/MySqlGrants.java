@@ -1,0 +1,82 @@
+package dev.fencing.database;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The session's privileges from {@code SHOW GRANTS}, which includes active roles, unlike the information schema. */
+final class MySqlGrants {
+
+    private static final String NAME = "(\\*|`(?:[^`]|``)*`|\"[^\"]*\"|[\\w$]+)";
+    private static final Pattern LINE =
+            Pattern.compile("(GRANT|REVOKE) (.+?) ON " + NAME + "\\." + NAME + " (?:TO|FROM) ");
+
+    /** The server checks no privileges. */
+    private static final int SKIP_GRANT_TABLES = 1290;
+
+    private record Grant(boolean revoked, List<String> privileges, Pattern database, String table) {}
+
+    private final List<Grant> grants = new ArrayList<>();
+
+    private MySqlGrants(List<String> lines) {
+        for (String line : lines) {
+            Matcher parts = LINE.matcher(line);
+            if (parts.lookingAt()) {
+                grants.add(new Grant(
+                        parts.group(1).equals("REVOKE"),
+                        List.of(parts.group(2).split(", ?", -1)),
+                        databases(parts.group(3)),
+                        unquoted(parts.group(4))));
+            }
+        }
+    }
+
+    static MySqlGrants read(Connection connection) throws SQLException {
+        try {
+            return new MySqlGrants(Query.rows(connection, "SHOW GRANTS", row -> row.getString(1)));
+        } catch (SQLException e) {
+            if (e.getErrorCode() == SKIP_GRANT_TABLES) {
+                return new MySqlGrants(List.of("GRANT ALL PRIVILEGES ON *.* TO everyone"));
+            }
+            throw e;
+        }
+    }
+
+    /** Whether the privilege is held on a table; {@code *} asks for all tables, or for all databases. */
+    boolean has(String privilege, String database, String table) {
+        List<Grant> matching = grants.stream()
+                .filter(grant -> grant.privileges().contains(privilege)
+                        || grant.privileges().contains("ALL PRIVILEGES"))
+                .filter(grant -> grant.database().matcher(database).matches())
+                .filter(grant -> grant.table().equals("*") || grant.table().equals(table))
+                .toList();
+        return !matching.isEmpty() && matching.stream().noneMatch(Grant::revoked);
+    }
+
+    /** The database of a grant is a LIKE pattern. It must not match the question for a global privilege. */
+    private static Pattern databases(String written) {
+        if (written.equals("*")) {
+            return Pattern.compile(".*");
+        }
+        String like = unquoted(written);
+        StringBuilder regex = new StringBuilder("(?!\\*$)");
+        for (int i = 0; i < like.length(); i++) {
+            char c = like.charAt(i);
+            if (c == '%' || c == '_') {
+                regex.append(c == '%' ? ".*" : ".");
+            } else {
+                regex.append(Pattern.quote(String.valueOf(c == '\\' && i + 1 < like.length() ? like.charAt(++i) : c)));
+            }
+        }
+        return Pattern.compile(regex.toString());
+    }
+
+    private static String unquoted(String name) {
+        return name.startsWith("`") || name.startsWith("\"")
+                ? name.substring(1, name.length() - 1).replace("``", "`")
+                : name;
+    }
+}

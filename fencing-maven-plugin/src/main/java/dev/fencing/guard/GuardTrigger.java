@@ -1,0 +1,30 @@
+package dev.fencing.guard;
+
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/**
+ * A trigger as it is generated, or as it is read from a database.
+ *
+ * @param name in lower case
+ * @param event when it fires, such as {@code BEFORE DELETE}
+ * @param condition {@code FOR EACH …}, with the {@code WHEN} clause if there is one
+ * @param body the code that it runs
+ */
+public record GuardTrigger(String name, String event, String condition, String body) {
+
+    /** What PostgreSQL changes when it prints a condition: quotes, implicit casts and the case of row names. */
+    private static final Pattern REPRINTED = Pattern.compile("\"|::text|::numeric|\\b(?:new|old)\\.");
+
+    /** Whether two triggers have the same definition, apart from formatting. */
+    public boolean matches(GuardTrigger other) {
+        return normalized().equals(other.normalized());
+    }
+
+    private String normalized() {
+        String head = REPRINTED
+                .matcher(event + " " + condition)
+                .replaceAll(match -> match.group().endsWith(".") ? match.group().toUpperCase(Locale.ROOT) : "");
+        return (name + " " + head + " " + body.strip()).replaceAll("\\s+", " ").replace("( ", "(");
+    }
+}
