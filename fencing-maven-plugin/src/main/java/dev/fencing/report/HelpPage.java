@@ -16,13 +16,23 @@ public final class HelpPage {
     /** The pages that are about no rule. */
     public static final List<String> GUIDES = List.of(
             "annotations",
+            "benchmarks",
             "chaos",
             "claims",
+            "compatibility",
+            "executions",
+            "fenced-transactions",
+            "fenced-writes",
             "gradle",
             "guards",
+            "inputs",
             "javac",
+            "job-tables",
+            "limits",
             "maven",
+            "named-leases",
             "non-job-writers",
+            "operations",
             "runtime",
             "shared-counter",
             "writes");
