@@ -27,6 +27,7 @@ final class FileFindings {
     private final LocalDate today;
     private final Map<String, Finding> findings = new LinkedHashMap<>();
     private final Map<String, WriteSite> sites = new LinkedHashMap<>();
+    private final Set<String> statements = new HashSet<>();
     private final Set<Allowance> used = new HashSet<>();
 
     FileFindings(Module module, SourceFile file, Declarations declarations, LocalDate today) {
@@ -106,6 +107,10 @@ final class FileFindings {
 
     /** Adds a finding that no allowance covers. */
     void put(Finding finding) {
-        findings.putIfAbsent(finding.rule() + "@" + finding.start(), finding);
+        String key = finding.rule() + "@" + finding.start();
+        // One finding represents every SQL string that is possible here, each counted once.
+        if (statements.add(key + finding.statement())) {
+            findings.merge(key, finding, Finding::alsoCovering);
+        }
     }
 }

@@ -194,6 +194,9 @@ public final class Chars implements CharSequence {
     /** Concatenates texts, copying strings and sharing buffers. */
     static final class Builder {
 
+        /** Growing one array and copying it would take three times the memory of the text. */
+        private static final int LONGEST_PENDING = 1 << 20;
+
         private final List<Piece> pieces = new ArrayList<>();
         private final StringBuilder pending = new StringBuilder();
         private int length;
@@ -212,6 +215,9 @@ public final class Chars implements CharSequence {
                 }
             }
             length += text.length;
+            if (pending.length() > LONGEST_PENDING) {
+                flush();
+            }
         }
 
         private void flush() {

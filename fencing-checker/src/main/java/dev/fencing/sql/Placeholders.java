@@ -9,7 +9,7 @@ final class Placeholders {
 
     private static final int NONE = -1;
 
-    /** Longer than any expression somebody writes between braces; keeps the search for the end short. */
+    /** Longer than any name of a placeholder; keeps the search for the end short. */
     private static final int LONGEST = 512;
 
     private final Chars text;
@@ -140,8 +140,8 @@ final class Placeholders {
     /** The end of {@code {…}}, which may hold further braces. */
     private int braces(int from) {
         int depth = 0;
-        int last = Math.min(limit, from + LONGEST);
-        for (int i = from; i < last; i++) {
+        // Every unclosed brace adds a level, so bounding the depth keeps repeated searches linear.
+        for (int i = from; i < limit && depth < LONGEST / 2; i++) {
             char c = text.charAt(i);
             if (c == '{') {
                 depth++;

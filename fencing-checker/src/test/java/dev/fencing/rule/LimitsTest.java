@@ -192,6 +192,11 @@ final class LimitsTest {
     }
 
     @Test
+    void aLongPlaceholderMayStillBeATable() {
+        assertThat(rules(POSTGRESQL, "DELETE FROM ${" + "a".repeat(600) + "}")).containsExactly(Rule.UnverifiableWrite);
+    }
+
+    @Test
     void theBoundsOfForAllHaveNoLimit() {
         assertThat(rules(
                         Examples.in("oracle"),

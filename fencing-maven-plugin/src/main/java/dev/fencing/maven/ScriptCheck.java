@@ -18,6 +18,9 @@ final class ScriptCheck {
     /** Scripts in languages whose drivers bind values. */
     private static final Pattern BINDING = Pattern.compile("\\.(?:py|rb|pl)$");
 
+    /** Longer text is a file of SQL, whatever its name, and must not be copied. */
+    private static final int LONGEST_COMMAND = 100_000;
+
     private ScriptCheck() {}
 
     static CheckResult of(List<SqlSource> scripts, FenceChecker checker) {
@@ -30,7 +33,7 @@ final class ScriptCheck {
         boolean binds =
                 SqlFiles.isOne(script.path()) || BINDING.matcher(script.path()).find();
         CheckResult found = binds ? checker.script(script) : checker.command(script);
-        if (SqlFiles.isOne(script.path())) {
+        if (SqlFiles.isOne(script.path()) || script.text().length() > LONGEST_COMMAND) {
             return found;
         }
         String text = script.text().text();

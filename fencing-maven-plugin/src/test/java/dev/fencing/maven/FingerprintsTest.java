@@ -66,6 +66,9 @@ final class FingerprintsTest {
                         ", {\"sql\": {\"sql\": \"SELECT 1\"}}"),
                 java("Literal", "s.execute(\"DELETE FROM inventory\"\n\n + \" WHERE a = ONE\");"),
                 java("Variable", "String where = \" WHERE a = ONE\"; s.execute(\"DELETE FROM inventory\" + where);"),
+                java(
+                        "Branch",
+                        "String q = \"DELETE FROM inventory\"; if (s.isClosed()) { q += \" WHERE a = 0\"; } else { q += \" WHERE a = ONE\"; } s.execute(q);"),
                 java("Computed", "s.execute(\"DELETE FROM inventory WHERE \" + System.getenv(\";ONE\"));"),
                 java("Unknown", "s.execute(System.getenv(\";ONE\"));"));
     }
