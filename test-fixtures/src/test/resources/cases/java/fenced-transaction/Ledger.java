@@ -107,6 +107,16 @@ class Ledger {
         connection.prepareStatement(ADD).executeUpdate();
     }
 
+    @FencedWrite("ledger")
+    void helperIgnoresTheHandle(FencedTransaction tx) {
+        // expect: UnfencedWrite
+        onThePool(tx, "UPDATE ledger SET total = 2");
+    }
+
+    private void onThePool(FencedTransaction tx, String sql) {
+        jdbc.update(sql);
+    }
+
     record Lookalike(Connection connection) {}
 
     @FencedWrite("ledger")

@@ -16,11 +16,14 @@ import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds the calls in a file that execute on the connection of a {@code FencedTransaction}.
@@ -69,10 +72,18 @@ public final class TransactionFlow {
         Set<Object> connections = aliases.mustComeFrom(sources);
         Set<Object> derived = derivations.mustComeFrom(sources);
         Set<Object> possible = derivations.mayComeFrom(sources);
+        Set<String> ignoring = methodsWithout(calls.stream()
+                .filter(call -> call.receiver().filter(possible::contains).isPresent()
+                        || call.arguments().stream()
+                                .anyMatch(each -> possible.contains(each) || handles.isHandle(each))));
         Set<Object> executed = Collections.newSetFromMap(new IdentityHashMap<>());
         for (Expression.Call call : calls) {
-            boolean passed =
-                    call.arguments().stream().anyMatch(each -> connections.contains(each) || handles.isHandle(each));
+            boolean local = call.receiver().stream()
+                    .allMatch(each ->
+                            each instanceof Expression.Name name && name.name().equals("this"));
+            // A method that receives SQL with the connection is trusted to use it, unless its body shows otherwise.
+            boolean passed = !(local && ignoring.contains(call.name()))
+                    && call.arguments().stream().anyMatch(each -> connections.contains(each) || handles.isHandle(each));
             if (passed || derived.contains(call) || handles.opensTransaction(call)) {
                 fenced.add(call.span());
                 // A nested call has a receiver of its own.
@@ -105,6 +116,22 @@ public final class TransactionFlow {
     /** Returns the calls that may commit a fenced transaction before its claim is checked. */
     public List<Span> commits() {
         return List.copyOf(commits);
+    }
+
+    /** Returns the names of the methods in the file of which no overload contains any of these calls. */
+    private Set<String> methodsWithout(Stream<Expression.Call> calls) {
+        NavigableSet<Integer> positions =
+                calls.map(call -> call.span().start()).collect(Collectors.toCollection(TreeSet::new));
+        Set<String> names = scopes.methods().stream()
+                .filter(method -> method.body().isPresent())
+                .map(Method::name)
+                .collect(Collectors.toCollection(HashSet::new));
+        scopes.methods().stream()
+                .filter(method -> !positions
+                        .subSet(method.span().start(), method.span().end())
+                        .isEmpty())
+                .forEach(method -> names.remove(method.name()));
+        return names;
     }
 
     private static boolean commits(Expression.Call call) {
