@@ -36,7 +36,7 @@ final class Renewal {
     private final ExecutorService workers;
     private final AtomicReference<Deadline> deadline;
 
-    /** The deadline, or later while the row is locked. */
+    /** One lease after the database last showed the claim to be current, whether or not it could be renewed. */
     private final AtomicReference<Deadline> trustedUntil;
 
     private volatile @Nullable Exception lastFailure;
@@ -121,7 +121,7 @@ final class Renewal {
         lastFailure = null;
         token.state().blockedRenewal(answer.isEmpty() ? Optional.of(lease) : Optional.empty());
         if (answer.isEmpty()) {
-            trustedUntil.accumulateAndGet(Deadline.after(interval()), Deadline::orLater);
+            trustedUntil.accumulateAndGet(Deadline.of(asked, lease), Deadline::orLater);
             return Result.ROW_LOCKED;
         }
         if (answer.get().isAccepted()) {

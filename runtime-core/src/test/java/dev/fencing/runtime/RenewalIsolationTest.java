@@ -18,7 +18,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Nothing that one job does, or that happens to its connection, costs a healthy job its lease. */
-@org.junit.jupiter.api.parallel.Execution(ExecutionMode.CONCURRENT)
 @Timeout(120)
 class RenewalIsolationTest {
 
@@ -29,6 +28,7 @@ class RenewalIsolationTest {
 
     @ParameterizedTest
     @EnumSource(names = {"POSTGRESQL", "MARIADB", "MYSQL_DRIVER"})
+    @org.junit.jupiter.api.parallel.Execution(ExecutionMode.CONCURRENT)
     void silentConnectionsTimeOutAndDelayNoOtherRenewal(TestDatabase database) throws Exception {
         JobService service = JobService.on(database);
         String url = Jdbc.inOwnStatement(
@@ -49,6 +49,7 @@ class RenewalIsolationTest {
 
     @ParameterizedTest
     @EnumSource(names = {"POSTGRESQL", "MARIADB", "MYSQL_DRIVER"})
+    @org.junit.jupiter.api.parallel.Execution(ExecutionMode.CONCURRENT)
     void handlersThatExhaustASharedPoolKeepTheirLeases(TestDatabase database) throws Exception {
         JobService service = JobService.on(database);
         try (HikariDataSource pool = service.pool(4)) {
@@ -68,6 +69,7 @@ class RenewalIsolationTest {
 
     @ParameterizedTest
     @EnumSource(names = {"POSTGRESQL", "MARIADB", "MYSQL_DRIVER"})
+    @org.junit.jupiter.api.parallel.Execution(ExecutionMode.CONCURRENT)
     void transactionsThatLockTheirJobsCancelNobody(TestDatabase database) throws Exception {
         JobService service = JobService.on(database);
         service.execute("CREATE TABLE job_log (job_id BIGINT, FOREIGN KEY (job_id) REFERENCES jobs (id))");
@@ -95,6 +97,7 @@ class RenewalIsolationTest {
     }
 
     @Test
+    @org.junit.jupiter.api.parallel.Execution(ExecutionMode.CONCURRENT)
     void aPoolOfOneIsLeftToTheHandler() throws Exception {
         JobService service = JobService.on(TestDatabase.H2);
         try (HikariDataSource pool = service.pool(1);
@@ -108,6 +111,7 @@ class RenewalIsolationTest {
     }
 
     @Test
+    @org.junit.jupiter.api.parallel.Execution(ExecutionMode.CONCURRENT)
     void aTakeoverByTheHolderOfTheLockIsNoticed() throws Exception {
         JobService service = JobService.withJobAndItem(TestDatabase.H2);
         try (LeaseKeeper keeper = LeaseKeeper.of(service.arbiter())) {
@@ -126,6 +130,7 @@ class RenewalIsolationTest {
     }
 
     @Test
+    @org.junit.jupiter.api.parallel.Execution(ExecutionMode.CONCURRENT)
     void aHandlerThatOutlivesItsKeeperIsCancelled() throws Exception {
         JobService service = JobService.withJobAndItem(TestDatabase.H2);
         LeaseKeeper keeper = LeaseKeeper.of(service.arbiter());
