@@ -91,18 +91,45 @@ public final class Execution {
             DataSource dataSource, FencedTransaction.Work<T, X> work) throws SQLException, X {
         throwIfCancelled();
         try {
-            return FencedTransaction.<T, X>run(arbiter, dataSource, token(), transaction -> {
-                T result = work.run(transaction);
-                cancellation.throwIfCancelled();
-                return result;
-            });
+            return FencedTransaction.run(arbiter, dataSource, token(), unlessCancelled(work));
         } catch (FencedOutException refused) {
-            if (token().equals(refused.token())) {
-                cancellation.cancel(refused);
-                cancellation.throwIfCancelled();
-            }
-            throw refused;
+            throw cancelIfOwn(refused);
         }
+    }
+
+    /**
+     * For framework integrations: runs the work in the caller's transaction, then checks the claim and locks it until
+     * that transaction ends. The caller presents the epoch to any guards, commits if this method returns, and <b>must
+     * roll back if it throws</b>. Applications use {@link #inTransaction}.
+     *
+     * @throws ExecutionCancelledException if the claim was lost
+     * @throws IllegalStateException if the connection is in auto-commit mode
+     */
+    public <T extends @Nullable Object, X extends Exception> T joinTransaction(
+            Connection connection, FencedTransaction.Work<T, X> work) throws SQLException, X {
+        throwIfCancelled();
+        try {
+            return FencedTransaction.join(arbiter, connection, token(), unlessCancelled(work));
+        } catch (FencedOutException refused) {
+            throw cancelIfOwn(refused);
+        }
+    }
+
+    private <T extends @Nullable Object, X extends Exception> FencedTransaction.Work<T, X> unlessCancelled(
+            FencedTransaction.Work<T, X> work) {
+        return transaction -> {
+            T result = work.run(transaction);
+            cancellation.throwIfCancelled();
+            return result;
+        };
+    }
+
+    private FencedOutException cancelIfOwn(FencedOutException refused) {
+        if (token().equals(refused.token())) {
+            cancellation.cancel(refused);
+            cancellation.throwIfCancelled();
+        }
+        return refused;
     }
 
     /** As {@link #inTransaction}, for work without a result. */

@@ -110,7 +110,8 @@ public final class FencedRows {
         return table;
     }
 
-    String epochColumn() {
+    /** Returns the name of the epoch column. */
+    public String epochColumn() {
         return epochColumn;
     }
 

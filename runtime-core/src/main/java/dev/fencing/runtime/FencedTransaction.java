@@ -64,12 +64,7 @@ public final class FencedTransaction {
             FencedTransaction transaction = new FencedTransaction(token, own.connection());
             own.present(arbiter.dialect(), token);
             ClaimState.Phase before = token.state().phase();
-            T result;
-            try {
-                result = work.run(transaction);
-            } finally {
-                transaction.connection.end();
-            }
+            T result = transaction.runBody(work);
             boolean endsJob = transaction.checkClaim(arbiter, own.connection(), before);
             own.commit();
             if (endsJob) {
@@ -78,6 +73,28 @@ public final class FencedTransaction {
             return result;
         } catch (SQLException e) {
             throw RetryableFailure.of(e);
+        }
+    }
+
+    static <T extends @Nullable Object, X extends Exception> T join(
+            Arbiter arbiter, Connection connection, FencingToken token, Work<T, X> work) throws SQLException, X {
+        Jdbc.requireTransaction(connection);
+        try {
+            FencedTransaction transaction = new FencedTransaction(token, connection);
+            ClaimState.Phase before = token.state().phase();
+            T result = transaction.runBody(work);
+            transaction.checkClaim(arbiter, connection, before);
+            return result;
+        } catch (SQLException e) {
+            throw RetryableFailure.of(e);
+        }
+    }
+
+    private <T extends @Nullable Object, X extends Exception> T runBody(Work<T, X> work) throws SQLException, X {
+        try {
+            return work.run(this);
+        } finally {
+            connection.end();
         }
     }
 
