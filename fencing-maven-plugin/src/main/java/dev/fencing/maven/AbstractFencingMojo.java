@@ -183,11 +183,7 @@ abstract class AbstractFencingMojo extends AbstractMojo {
         Reactor reactor = Reactor.of(session, builder, searchModules);
         UsedModules used = UsedModules.of(project, reactor.modules());
         // A goal named on the command line runs in every module, whatever their POMs say.
-        if (execution.getSource() != MojoExecution.Source.CLI) {
-            ModulePlaces.unchecked(project, reactor.modules())
-                    .forEach(each -> getLog().warn("Module " + each.getArtifactId()
-                            + " is not checked: add fencing-maven-plugin to its POM."));
-        }
+        boolean everywhere = execution.getSource() == MojoExecution.Source.CLI;
         return new CheckConfig(
                 layout.root(),
                 layout.folder(),
@@ -196,7 +192,7 @@ abstract class AbstractFencingMojo extends AbstractMojo {
                 given(migrations),
                 given(mappers),
                 given(sources),
-                ModulePlaces.of(project, layout.usualPlaces(), reactor.modules()),
+                ModulePlaces.of(project, layout.usualPlaces(), reactor.modules(), everywhere),
                 project.getFile() == null
                         ? Project.none(layout.folder())
                         : PomInputs.of(

@@ -15,8 +15,12 @@ final class ModulePlaces {
 
     private ModulePlaces() {}
 
-    /** The default locations of a project without other modules and build output. */
-    static List<Path> of(MavenProject project, List<Path> places, List<MavenProject> modules) {
+    /**
+ * Returns the default locations of a project without build output and the modules that check themselves.
+ *
+ * @param everywhere whether the goal also runs in modules whose POM does not name the plugin
+ */
+static List<Path> of(MavenProject project, List<Path> places, List<MavenProject> modules, boolean everywhere) {
         if (project.getFile() == null) {
             return places;
         }
@@ -28,7 +32,8 @@ final class ModulePlaces {
             excluded.addAll(
                     List.of(pom.buildFolder(), pom.classes(), pom.folder().resolve("target")));
             if (!folder.startsWith(pom.folder())) {
-                excluded.add(pom.folder());
+                boolean checksItself = everywhere || module.getPlugin("dev.fencing:fencing-maven-plugin") != null;
+excluded.add(checksItself ? pom.folder() : pom.folder().resolve("src/test"));
             }
             inDefaultLocation |= isInDefaultLocation(project, module);
         }
@@ -45,13 +50,7 @@ final class ModulePlaces {
         return List.copyOf(result);
     }
 
-    /** The modules that the project leaves out of its default locations although they do not run the plugin. */
-    static List<MavenProject> unchecked(MavenProject project, List<MavenProject> modules) {
-        return modules.stream()
-                .filter(each -> isInDefaultLocation(each, project)
-                        && each.getPlugin("dev.fencing:fencing-maven-plugin") == null)
-                .toList();
-    }
+    
 
     private static boolean isInDefaultLocation(MavenProject inner, MavenProject outer) {
         return PomInputs.OTHER_PLACES.stream()

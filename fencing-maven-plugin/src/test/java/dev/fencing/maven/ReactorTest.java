@@ -135,10 +135,10 @@ final class ReactorTest {
         write("root/db/schema/out/patch.sql", "");
         write("root/db/schema/src/test/reset.sql", "");
 
-        assertThat(ModulePlaces.of(root, List.of(folder.resolve("root/db")), modules))
+        assertThat(ModulePlaces.of(root, List.of(folder.resolve("root/db")), modules, true))
                 .containsExactly(loose);
-        assertThat(ModulePlaces.of(schema, List.of(), modules)).containsExactly(own);
-        assertThat(ModulePlaces.unchecked(root, modules)).containsExactly(schema);
+        assertThat(ModulePlaces.of(schema, List.of(), modules, true)).containsExactly(own);
+        assertThat(ModulePlaces.of(root, List.of(folder.resolve("root/db")), modules, false)).filteredOn(path -> !path.endsWith("pom.xml")).containsExactlyInAnyOrder(loose, own);
     }
 
     private Declarations declared(MavenProject project) {
