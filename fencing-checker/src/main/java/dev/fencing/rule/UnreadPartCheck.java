@@ -2,6 +2,7 @@ package dev.fencing.rule;
 
 import dev.fencing.sql.Dialects;
 import dev.fencing.sql.SqlText;
+import dev.fencing.sql.StatementDigest;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableName;
 import java.time.LocalDate;
@@ -11,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -25,6 +27,8 @@ public final class UnreadPartCheck {
 
     /** How much of a statement is needed to tell SQL from a label. */
     private static final int SAMPLE = 400;
+
+    private static final Pattern WORD = Pattern.compile("\\S{1,1000}");
 
     private final Guards tables;
     private final LocalDate today;
@@ -132,13 +136,19 @@ public final class UnreadPartCheck {
             }
             return;
         }
-        findings.add(new Finding(
+        Finding finding = new Finding(
                 rule,
                 part.path(),
                 part.start(),
                 part.end(),
                 table.map(TableName::toString),
                 part.reason() + consequence,
-                Optional.of(part.remedy())));
+                Optional.of(part.remedy()));
+        // A baseline entry must lapse when the unread content changes, even if the finding marks only a point in it.
+        findings.add(
+                part.content().length() <= part.end() - part.start()
+                        ? finding
+                        : finding.about(StatementDigest.of(
+                                WORD.matcher(part.content()).results().map(MatchResult::group))));
     }
 }

@@ -74,6 +74,6 @@ final class DamagedText {
                         at,
                         Math.min(at + 1, file.chars().length()),
                         Region.of(file).comments())
-                .unread(UnreadPart.Kind.CORRUPT, reason, remedy);
+                .unread(UnreadPart.Kind.CORRUPT, file.chars(), reason, remedy);
     }
 }

@@ -68,6 +68,8 @@ enum FileKind {
 
     private static final Pattern SHEBANG =
             Pattern.compile("#![^\\n]*?\\b(?:((?:ba|k|z|da|a)?sh)|python[\\d.]*|ruby|perl)\\b");
+    private static final Pattern STARTS_WITH_SQL =
+            Pattern.compile("(?i)\\s*+(?:--|(?:update|delete|insert|merge|truncate|create|alter|begin)\\b)");
     private static final int HEAD_BYTES = 4_096;
 
     private static final Set<String> DATA = Set.of("xml", "yaml", "yml", "json", "properties", "stg");
@@ -91,6 +93,12 @@ enum FileKind {
 
     /** Whether a file without a reader is known to run no SQL. */
     static boolean isInert(Path file) {
+        if (extension(String.valueOf(file.getFileName())).equals("txt")) {
+            // Notes may quote SQL, but do not start with it.
+            return head(file)
+                    .filter(head -> !STARTS_WITH_SQL.matcher(head).lookingAt())
+                    .isPresent();
+        }
         // Text in UTF-16 contains zero bytes too, after a byte order mark.
         return INERT.contains(extension(String.valueOf(file.getFileName())))
                 || !Files.exists(file)

@@ -1,6 +1,7 @@
 package dev.fencing.input;
 
 import dev.fencing.input.config.ConfigSources;
+import dev.fencing.input.config.ConfiguredLocations;
 import dev.fencing.input.config.Setting;
 import dev.fencing.input.file.FileTree;
 import dev.fencing.input.file.InputLedger;
@@ -113,6 +114,7 @@ public final class InputReader {
         List<Map<String, Setting>> config = ConfigSources.read(found.keySet(), ledger);
         FlywayReader flyway = new FlywayReader(config, ledger, dialects);
         flyway.configuredFiles().forEach(file -> add(file, Origin.IN_NAMED_FOLDER));
+        ConfiguredLocations.initScripts(config, ledger).forEach(file -> add(file, Origin.NAMED));
         found.forEach((file, origin) -> classify(file, origin, flyway));
 
         LiquibaseHistories.Result liquibase =
@@ -209,7 +211,7 @@ public final class InputReader {
                 .filter(source -> !source.path().endsWith(".java"))
                 .forEach(pending::add);
         pending.forEach(source -> executed.add(source.path()));
-        List<SqlSource> scripts = new ArrayList<>();
+        List<SqlSource> scripts = new ArrayList<>(flyway.initSql());
         Consumer<TextFile> addScript = file -> {
             if (executed.add(file.path())) {
                 ledger.analysed(file);

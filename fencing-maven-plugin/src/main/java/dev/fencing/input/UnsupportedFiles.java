@@ -5,7 +5,6 @@ import dev.fencing.input.file.Region;
 import dev.fencing.input.format.StatementText;
 import dev.fencing.input.format.TextFile;
 import dev.fencing.rule.UnreadPart;
-import dev.fencing.sql.SqlText;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -44,15 +43,11 @@ final class UnsupportedFiles {
     static void record(Path path, boolean inNamedLocation, boolean namedAsMigration, InputLedger ledger) {
         String name = String.valueOf(path.getFileName());
         if (COMPRESSED_SQL.matcher(name).matches()) {
-            ledger.unread(new UnreadPart(
+            ledger.unopened(
+                    path,
                     UnreadPart.Kind.EXECUTED,
-                    ledger.path(path),
-                    0,
-                    0,
-                    "",
-                    SqlText.of(""),
                     "Compressed SQL is not analysed.",
-                    "Unpack it, or review it and add it to the baseline."));
+                    "Unpack it, or review it and add it to the baseline.");
         } else if (FileKind.isInert(path)) {
             ledger.exclude(ledger.path(path), "documentation, data or a binary file");
         } else {

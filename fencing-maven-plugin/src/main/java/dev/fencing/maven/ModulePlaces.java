@@ -16,11 +16,11 @@ final class ModulePlaces {
     private ModulePlaces() {}
 
     /**
- * Returns the default locations of a project without build output and the modules that check themselves.
- *
- * @param everywhere whether the goal also runs in modules whose POM does not name the plugin
- */
-static List<Path> of(MavenProject project, List<Path> places, List<MavenProject> modules, boolean everywhere) {
+     * Returns the default locations of a project without build output and the modules that check themselves.
+     *
+     * @param everywhere whether the goal also runs in modules whose POM does not name the plugin
+     */
+    static List<Path> of(MavenProject project, List<Path> places, List<MavenProject> modules, boolean everywhere) {
         if (project.getFile() == null) {
             return places;
         }
@@ -33,7 +33,7 @@ static List<Path> of(MavenProject project, List<Path> places, List<MavenProject>
                     List.of(pom.buildFolder(), pom.classes(), pom.folder().resolve("target")));
             if (!folder.startsWith(pom.folder())) {
                 boolean checksItself = everywhere || module.getPlugin("dev.fencing:fencing-maven-plugin") != null;
-excluded.add(checksItself ? pom.folder() : pom.folder().resolve("src/test"));
+                excluded.add(checksItself ? pom.folder() : pom.folder().resolve("src/test"));
             }
             inDefaultLocation |= isInDefaultLocation(project, module);
         }
@@ -49,8 +49,6 @@ excluded.add(checksItself ? pom.folder() : pom.folder().resolve("src/test"));
         }
         return List.copyOf(result);
     }
-
-    
 
     private static boolean isInDefaultLocation(MavenProject inner, MavenProject outer) {
         return PomInputs.OTHER_PLACES.stream()

@@ -110,17 +110,23 @@ public final class PomInputs {
 
     /** Returns the settings of each execution of a tool's plugin, which can also be given as properties. */
     private static Stream<Map<String, String>> settings(Model pom, String tool, Map<String, String> properties) {
-        Map<String, String> shared = new HashMap<>(properties);
-        shared.keySet().removeIf(key -> !key.startsWith(tool + ".") || key.endsWith(".version"));
+        Map<String, String> shared = ofTool(tool, properties);
         List<Map<String, String>> all = new ArrayList<>();
         configurations(pom, tool + "-maven-plugin").forEach(configuration -> {
             Map<String, String> settings = new HashMap<>(shared);
             configuration.forEach((key, value) -> settings.put(tool + "." + key, value));
             all.add(settings);
         });
-        return Stream.concat(all.stream(), Stream.of(shared))
-                .filter(settings -> !settings.isEmpty())
-                .distinct();
+        all.add(shared);
+        pom.getProfiles().forEach(profile -> all.add(ofTool(tool, profile.getProperties())));
+        return all.stream().filter(settings -> !settings.isEmpty()).distinct();
+    }
+
+    private static Map<String, String> ofTool(String tool, Map<?, ?> properties) {
+        Map<String, String> settings = new HashMap<>();
+        properties.forEach((key, value) -> settings.put(String.valueOf(key), String.valueOf(value)));
+        settings.keySet().removeIf(key -> !key.startsWith(tool + ".") || key.endsWith(".version"));
+        return settings;
     }
 
     /** Includes managed plugins and inactive profiles: migrations are often run by a separate command. */

@@ -5,7 +5,9 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * The findings that were there before the check was adopted, and that it holds back.
@@ -39,7 +41,17 @@ public record Baseline(List<BaselineEntry> entries) {
     /** This baseline with what it says of some files replaced by what another says of them. */
     public Baseline replaced(Predicate<String> paths, Baseline other) {
         List<BaselineEntry> all = new ArrayList<>(other.entries);
-        entries.stream().filter(e -> !paths.test(e.path())).forEach(all::add);
+        // Two modules can read the same file. Keeping the entries of both would suppress a new copy of the statement.
+        Set<Key> keys = other.entries.stream().map(Key::of).collect(Collectors.toSet());
+        Set<List<String>> lines = other.entries.stream()
+                .map(e -> List.of(e.path(), e.rule(), e.text()))
+                .collect(Collectors.toSet());
+        entries.stream()
+                .filter(e -> !paths.test(e.path()))
+                .filter(e -> e.version() == BaselineEntry.LEGACY
+                        ? !lines.contains(List.of(e.path(), e.rule(), e.text()))
+                        : !keys.contains(Key.of(e)))
+                .forEach(all::add);
         return new Baseline(all);
     }
 

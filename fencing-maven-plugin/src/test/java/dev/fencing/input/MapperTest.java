@@ -3,6 +3,7 @@ package dev.fencing.input;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fencing.input.file.Location;
+import dev.fencing.input.file.Project;
 import dev.fencing.input.mybatis.MapperStatement;
 import dev.fencing.rule.UnreadPart;
 import dev.fencing.sql.SqlSource;
@@ -12,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -239,5 +241,22 @@ class MapperTest {
 
     private void write(String path, String text) throws IOException {
         Files.writeString(root.resolve(path), text);
+    }
+
+    @Test
+    void aFragmentCanBeInAnotherModule(@TempDir Path build) throws IOException {
+        Path other = Files.createDirectory(build.resolve("other"));
+        Files.writeString(other.resolve("A.xml"), "<mapper namespace='A'><sql id='t'>stock</sql></mapper>");
+        Path own = Files.writeString(
+                build.resolve("B.xml"),
+                "<mapper namespace='B'><delete id='d'>DELETE FROM <include refid='A.t'/></delete></mapper>");
+        Project project = new Project(build, List.of(), List.of(), List.of(other), Map.of(), List.of());
+
+        Inputs inputs = InputReader.read(
+                List.of(new Location(own, true)), project, build, StandardCharsets.UTF_8, new DialectByPath());
+
+        assertThat(inputs.statements().get(0).variants())
+                .extracting(source -> source.text().text())
+                .containsExactly("DELETE FROM stock");
     }
 }

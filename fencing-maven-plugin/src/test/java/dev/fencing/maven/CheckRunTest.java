@@ -12,7 +12,9 @@ import dev.fencing.table.TableOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -1107,5 +1109,17 @@ class CheckRunTest {
     private void write(String path, String text) throws IOException {
         Files.createDirectories(folder.resolve(path).getParent());
         Files.writeString(folder.resolve(path), text);
+    }
+
+    @Test
+    void theFingerprintOfAnUnreadFileChangesWithItsContent() throws IOException {
+        Set<String> fingerprints = new HashSet<>();
+        for (String content : List.of("\0 one", "\0 two")) {
+            write("db/a.sql.gz", content);
+            write("db/b.sql", content);
+            CheckRun.of(config()).findings().forEach(finding -> fingerprints.add(finding.fingerprint()));
+        }
+
+        assertThat(fingerprints).hasSize(4);
     }
 }

@@ -138,7 +138,9 @@ final class ReactorTest {
         assertThat(ModulePlaces.of(root, List.of(folder.resolve("root/db")), modules, true))
                 .containsExactly(loose);
         assertThat(ModulePlaces.of(schema, List.of(), modules, true)).containsExactly(own);
-        assertThat(ModulePlaces.of(root, List.of(folder.resolve("root/db")), modules, false)).filteredOn(path -> !path.endsWith("pom.xml")).containsExactlyInAnyOrder(loose, own);
+        assertThat(ModulePlaces.of(root, List.of(folder.resolve("root/db")), modules, false))
+                .filteredOn(path -> !path.endsWith("pom.xml"))
+                .containsExactlyInAnyOrder(loose, own);
     }
 
     private Declarations declared(MavenProject project) {

@@ -3,6 +3,7 @@ package dev.fencing.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -103,5 +104,13 @@ class BaselineTest {
     void aNewerVersionIsRefused() {
         assertThatThrownBy(() -> BaselineFile.read("{\"version\":3,\"findings\":[]}"))
                 .hasMessageContaining("upgrade the plugin");
+    }
+
+    @Test
+    void aFileThatTwoModulesReadIsCountedOnce() {
+        Baseline found = new Baseline(List.of(
+                new BaselineEntry("db/V2.sql", "UnfencedWrite", "a", 1, "TRUNCATE stock", BaselineEntry.CURRENT)));
+
+        assertThat(found.replaced(path -> path.startsWith("app/"), found)).isEqualTo(found);
     }
 }

@@ -9,11 +9,22 @@ import dev.fencing.input.file.ReportPath;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /** Finds the files in the locations that a setting lists, and reports the locations that do not exist. */
 public final class ConfiguredLocations {
 
     private ConfiguredLocations() {}
+
+    /** Returns the scripts that Spring Boot runs at startup. */
+    public static List<Path> initScripts(List<Map<String, Setting>> documents, InputLedger ledger) {
+        return Settings.of("sql.init", ledger.project().exists() ? documents : List.of()).stream()
+                .flatMap(settings ->
+                        Stream.of("schemaLocations", "dataLocations").flatMap(name -> settings.option(name).stream()))
+                .flatMap(setting -> files(setting, ledger).stream())
+                .toList();
+    }
 
     /** Returns the files. Wildcards are followed, and Spring Boot's {@code {vendor}} matches every database. */
     public static List<Path> files(Setting setting, InputLedger ledger) {

@@ -24,7 +24,7 @@ public final class Settings {
      * Returns one configuration for each document that sets something for a tool, and at least one. What a document
      * leaves open is taken from the first document that sets it, as a profile inherits from the defaults.
      *
-     * @param tool {@code flyway} or {@code liquibase}
+     * @param tool the prefix of its keys, such as {@code flyway}
      */
     public static List<Settings> of(String tool, List<Map<String, Setting>> documents) {
         Pattern prefix = Pattern.compile("(?:spring\\.)?" + tool + "\\.(?:command\\.)?(.+)");

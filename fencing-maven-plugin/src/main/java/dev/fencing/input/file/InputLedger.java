@@ -10,8 +10,11 @@ import dev.fencing.sql.SqlText;
 import dev.fencing.xml.XmlComments;
 import dev.fencing.xml.XmlNode;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.Charset;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,6 +44,11 @@ public final class InputLedger {
         this.root = root.toAbsolutePath().normalize();
         this.encoding = encoding;
         this.project = project;
+    }
+
+    /** Returns an empty ledger for files that are only consulted. */
+    public InputLedger separate() {
+        return new InputLedger(root, encoding, project);
     }
 
     public Path root() {
@@ -143,15 +151,22 @@ public final class InputLedger {
 
     /** Records a file or folder that cannot be opened. */
     public void inaccessible(Path file, String why) {
-        unread(new UnreadPart(
+        unopened(
+                file,
                 UnreadPart.Kind.CORRUPT,
-                path(file),
-                0,
-                0,
-                "",
-                SqlText.of(""),
                 "This file cannot be read: " + why + ".",
-                "Make it readable, split it if it is too large, or move it out of the scanned folders."));
+                "Make it readable, or move it out of the scanned folders.");
+    }
+
+    /** Records a file that is not loaded. Its size and the checksum of its start stand for its content. */
+    public void unopened(Path file, UnreadPart.Kind kind, String reason, String remedy) {
+        String content;
+        try (InputStream bytes = Files.newInputStream(file)) {
+            content = Files.size(file) + " " + Arrays.hashCode(bytes.readNBytes(1 << 20));
+        } catch (IOException e) {
+            content = "";
+        }
+        unread(new UnreadPart(kind, path(file), 0, 0, content, SqlText.of(""), reason, remedy));
     }
 
     /** Parses a changelog or mapper in XML, and records what of it cannot be read. */

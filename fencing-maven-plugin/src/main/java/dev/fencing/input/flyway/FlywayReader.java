@@ -4,6 +4,7 @@ import dev.fencing.input.config.ConfiguredLocations;
 import dev.fencing.input.config.Setting;
 import dev.fencing.input.config.Settings;
 import dev.fencing.input.file.InputLedger;
+import dev.fencing.input.file.Region;
 import dev.fencing.input.file.Step;
 import dev.fencing.input.flyway.FlywayHistories.Named;
 import dev.fencing.input.format.DialectChoice;
@@ -96,6 +97,27 @@ public final class FlywayReader {
                 .toList();
         return FlywayHistories.of(named).stream()
                 .map(runs -> runs.stream().map(run -> step(config, run)).toList())
+                .toList();
+    }
+
+    /** Returns the SQL that Flyway runs on each new connection. */
+    public List<SqlSource> initSql() {
+        return locations.keySet().stream()
+                .flatMap(config -> config.settings().option("initSql").stream())
+                .distinct()
+                // Properties and YAML files are searched for SQL anyway.
+                .filter(setting -> !setting.origin().file().extension().matches("properties|ya?ml"))
+                .map(setting -> {
+                    Region origin = setting.origin();
+                    SqlText text = SqlText.builder()
+                            .append(origin.comments())
+                            .appendAt(setting.value(), origin.start())
+                            .build();
+                    return new SqlSource(
+                            origin.file().path(),
+                            text,
+                            dialects.of(origin.file().path(), text));
+                })
                 .toList();
     }
 

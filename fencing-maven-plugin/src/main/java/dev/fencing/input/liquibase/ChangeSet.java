@@ -46,7 +46,11 @@ record ChangeSet(
             return Migration.Timing.REPEATED;
         }
 
-        return ordered ? Migration.Timing.IN_ORDER : Migration.Timing.OUT_OF_ORDER;
+        // After CONTINUE, Liquibase tries the changeSet again in each later deployment.
+        boolean deferred = node.children("preConditions").stream()
+                .flatMap(conditions -> Stream.of("onFail", "onError").flatMap(name -> conditions.value(name).stream()))
+                .anyMatch("CONTINUE"::equalsIgnoreCase);
+        return ordered && !deferred ? Migration.Timing.IN_ORDER : Migration.Timing.OUT_OF_ORDER;
     }
 
     /** Returns the position of one of its changes, with every comment that can allow it. */

@@ -134,6 +134,15 @@ public final class FormattedSql {
         } else if (name.equals("rollbacksqlfile")) {
             current.children.add(
                     node("rollback", Map.of(), List.of(node("sqlFile", attributes, List.of(), line)), line));
+        } else if (name.equals("preconditions")) {
+            current.children.add(new DocumentNode(
+                    "preConditions",
+                    attributes,
+                    List.of(),
+                    NOTHING,
+                    NOTHING,
+                    line.sourceOffset(0),
+                    line.sourceOffset(line.length())));
         } else if (name.equals("precondition-sql-check")) {
             DocumentNode check =
                     DocumentNode.scalar("sqlCheck", rest.slice(rest.text().indexOf(' ') + 1, rest.length()), NOTHING);

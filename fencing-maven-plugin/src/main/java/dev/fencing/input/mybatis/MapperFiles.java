@@ -1,6 +1,8 @@
 package dev.fencing.input.mybatis;
 
+import dev.fencing.input.file.FileTree;
 import dev.fencing.input.file.InputLedger;
+import dev.fencing.input.file.Location;
 import dev.fencing.input.file.Region;
 import dev.fencing.input.format.DialectChoice;
 import dev.fencing.input.format.TextFile;
@@ -38,6 +40,7 @@ public final class MapperFiles {
     private final Map<String, List<Fragment>> fragments = new HashMap<>();
     private final Set<String> databases = new TreeSet<>(Set.of(""));
     private final List<MapperStatement> statements = new ArrayList<>();
+    private boolean searchedOtherModules;
 
     private record Mapper(TextFile file, Element root, boolean isIbatis) {
 
@@ -51,7 +54,13 @@ public final class MapperFiles {
         }
     }
 
-    private record Fragment(TextFile file, Element element) {}
+    private record Fragment(TextFile file, Element element) {
+
+        Fragment forAnyDatabase() {
+            return new Fragment(
+                    file, new Element(element.name(), Map.of(), element.children(), element.start(), element.end()));
+        }
+    }
 
     private MapperFiles(InputLedger ledger, DialectChoice dialects) {
         this.ledger = ledger;
@@ -82,6 +91,23 @@ public final class MapperFiles {
                 databases.add(database(element));
             }
         }
+    }
+
+    /** Adds the fragments that only other modules define. Those modules report on their own files. */
+    private void collectFromOtherModules() {
+        searchedOtherModules = true;
+        InputLedger theirs = ledger.separate();
+        MapperFiles others = new MapperFiles(theirs, dialects);
+        ledger.project().otherResources().stream()
+                .flatMap(folder -> FileTree.of(new Location(folder, false), theirs).stream())
+                .filter(path -> path.toString().endsWith(".xml"))
+                .flatMap(path -> theirs.load(path).stream())
+                .filter(file -> file.text().contains("<mapper"))
+                .forEach(file -> theirs.xml(file, SqlText.of(file.text()))
+                        .ifPresent(root -> others.collectFragments(new Mapper(file, root, false))));
+        // The databases to check are already fixed, so every variant of such a fragment counts for each of them.
+        others.fragments.forEach((id, found) -> fragments.putIfAbsent(
+                id, found.stream().map(Fragment::forAnyDatabase).toList()));
     }
 
     private void readStatements(Mapper mapper) {
@@ -160,6 +186,11 @@ public final class MapperFiles {
 
     /** Returns the fragments that an include may mean. Projects with a mapper folder per database repeat their ids. */
     private List<Element> fragments(Mapper from, String refid, String database, List<String> runsOn) {
+        if (!searchedOtherModules
+                && !fragments.containsKey(from.namespace() + "." + refid)
+                && !fragments.containsKey(refid)) {
+            collectFromOtherModules();
+        }
         List<Fragment> all =
                 fragments.getOrDefault(from.namespace() + "." + refid, fragments.getOrDefault(refid, List.of()));
         List<Fragment> forDatabase = Stream.concat(Stream.of(database, ""), runsOn.stream())

@@ -1,8 +1,12 @@
 package dev.fencing.input.script;
 
+import dev.fencing.input.file.FileTree;
+import dev.fencing.input.file.Glob;
 import dev.fencing.input.file.IncludedFiles;
 import dev.fencing.input.file.InputLedger;
+import dev.fencing.input.file.Location;
 import dev.fencing.input.file.Region;
+import dev.fencing.input.file.ReportPath;
 import dev.fencing.input.format.TextFile;
 import dev.fencing.sql.SqlFiles;
 import dev.fencing.sql.SqlText;
@@ -11,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -26,8 +31,10 @@ public final class ScriptIncludes {
                     + "(?<path>'[^'\\r\\n]*+'|\"[^\"\\r\\n]*+\"|[^\\s'\";]++)");
 
     private static final Pattern CLIENT = Pattern.compile(
-            "(?m)#[^\\n]*+|\\b(?:psql|mysql|mariadb|sqlcmd|sqlplus|sqlite3)\\s(?:[^\\n|;&]|(?<=\\\\)\\n){0,400}?"
-                    + "(?:-f|--file=?|-i|(?<!<)<|@)[ \\t]*+[\"']?(?<path>[^\\s;<>|]{1,300}\\.sql)\\b");
+            "(?m)#[^\\n]*+|\\b(?:psql|mysql|mariadb|sqlcmd|sqlplus|sqlite3)\\s(?:[^\\n|;&\"']|\"[^\"\\n]{0,400}+\"|'[^'\\n]{0,400}+'|(?<=\\\\)\\n){0,400}?"
+                    + "(?:-f|--file=?|-i|(?<!<)<|@)[ \\t]*+[\"']?(?<path>[^\\s;<>|]{1,300}\\.sql\\b|(?<!@)\\$\\{?\\w++}?)");
+
+    private static final Pattern SQL_FILE = Pattern.compile("[^\\s;<>|=\"']{1,300}+(?<=\\.sql)");
 
     private final InputLedger ledger;
     private final IncludedFiles resolver;
@@ -60,23 +67,48 @@ public final class ScriptIncludes {
     /** The same for the files that a shell script passes to a database client. */
     public List<Path> inShell(TextFile file) {
         List<Path> found = new ArrayList<>();
+        List<String> named = SQL_FILE.matcher(file.chars())
+                .results()
+                .map(MatchResult::group)
+                .distinct()
+                .toList();
         Matcher command = CLIENT.matcher(file.text());
         while (command.find()) {
             String path = command.group("path");
             if (path == null) {
                 continue;
             }
-            Optional<Path> target = find(file, path.replaceFirst("^.*\\$[^/]*/", ""));
-            target.ifPresent(found::add);
-            // A container sees the project's files under other paths.
-            String name = path.substring(path.lastIndexOf('/') + 1);
-            if (target.isEmpty()
-                    && ledger.analysedFiles().stream()
-                            .noneMatch(known -> known.name().equals(name))) {
+            // A variable may hold any SQL file that the script names.
+            List<String> names = path.endsWith(".sql") ? List.of(path) : named;
+            List<Path> targets = names.stream()
+                    .flatMap(name -> matching(file, name).stream())
+                    .toList();
+            found.addAll(targets);
+            if (targets.isEmpty()) {
                 ledger.unread(Region.line(file, command.start(), "#").missing("The script " + path));
             }
         }
         return found;
+    }
+
+    /** Resolves a path that may start with a variable and end in a wildcard. */
+    private List<Path> matching(TextFile from, String written) {
+        String path = written.replaceFirst("^.*\\$[^/]*/", "");
+        String name = path.substring(path.lastIndexOf('/') + 1);
+        if (name.contains("*")) {
+            Glob glob = new Glob(name);
+            return resolver.near(from, path.substring(0, path.length() - name.length())).stream()
+                    .flatMap(folder -> FileTree.of(new Location(folder, true), ledger).stream()
+                            .filter(file -> glob.matches(ReportPath.of(folder, file))))
+                    .toList();
+        }
+        // A container sees the project's files under other paths.
+        return find(from, path)
+                .map(List::of)
+                .orElseGet(() -> ledger.analysedFiles().stream()
+                        .filter(known -> known.name().equals(name))
+                        .map(TextFile::file)
+                        .toList());
     }
 
     private Optional<Path> find(TextFile from, String path) {
