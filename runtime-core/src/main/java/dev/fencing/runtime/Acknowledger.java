@@ -3,6 +3,7 @@ package dev.fencing.runtime;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 import javax.sql.DataSource;
 
 /** Sends acknowledgements, records them in the {@link ClaimState} and reports refusals to the listener. */
@@ -35,7 +36,7 @@ record Acknowledger(DataSource dataSource, JobStatements statements, FencingList
         boolean isFinal = statement.equals(JobStatements.COMPLETE) || statement.equals(JobStatements.FAIL);
         ClaimState.Phase next =
                 connection.getAutoCommit() ? ClaimState.Step.ENDED : new ClaimState.Uncommitted(connection, isFinal);
-        token.state().sending();
+        token.state().sending(connection);
         try {
             return answered(statements.acknowledge(connection, statement, token, values), next);
         } catch (SQLException e) {
@@ -44,7 +45,13 @@ record Acknowledger(DataSource dataSource, JobStatements statements, FencingList
     }
 
     List<Acknowledgement> completeAll(List<FencingToken> tokens) throws SQLException {
-        tokens.forEach(token -> token.state().sending());
+        // All are checked first, so that a refused batch leaves no claim marked as ending.
+        for (FencingToken token : tokens) {
+            token.state().requireNoOtherTransaction(Optional.empty());
+        }
+        for (FencingToken token : tokens) {
+            token.state().sending();
+        }
         List<Acknowledgement> answers = Jdbc.inOwnTransaction(
                 dataSource, connection -> statements.acknowledgeAll(connection, JobStatements.COMPLETE, tokens));
         return answers.stream()

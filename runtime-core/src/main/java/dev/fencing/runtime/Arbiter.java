@@ -32,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  * transactions. Methods with a {@link Connection} take part in the caller's transaction and leave its end to the
  * caller.
  *
+ * <p>While a {@link FencedTransaction} of a claim is open, ending that claim on any other connection throws
+ * {@link IllegalStateException}.
+ *
  * <p>Every method throws {@link java.sql.SQLTransactionRollbackException} where the database gave up on a deadlock, a
  * serialization failure or a lock: nobody knows who is newer then; retry in a fresh transaction. Safe for use by
  * several threads.

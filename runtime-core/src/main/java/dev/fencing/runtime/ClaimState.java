@@ -1,8 +1,11 @@
 package dev.fencing.runtime;
 
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
  * What this process has done to end a claim. It travels with the token, so an execution also learns of an
@@ -27,6 +30,7 @@ final class ClaimState {
      */
     record Uncommitted(Connection connection, boolean isFinal) implements Phase {}
 
+    private final List<RestrictedConnection> openTransactions = new CopyOnWriteArrayList<>();
     private volatile Phase phase = Step.RUNNING;
     private volatile Optional<Duration> blockedRenewal = Optional.empty();
 
@@ -43,8 +47,43 @@ final class ClaimState {
         return current != Step.RUNNING && current != Step.ENDING;
     }
 
-    /** Call before an acknowledgement is sent. */
-    synchronized void sending() {
+    void opened(RestrictedConnection transaction) {
+        openTransactions.add(transaction);
+    }
+
+    void closed(RestrictedConnection transaction) {
+        openTransactions.remove(transaction);
+    }
+
+    /**
+     * Throws if ending the job would make an open fenced transaction fail its claim check: its writes would roll back,
+     * and the job might never run again.
+     *
+     * @param connection where the job is to be ended; empty for a connection of the runtime's own
+     */
+    void requireNoOtherTransaction(Optional<Connection> connection) throws SQLException {
+        for (RestrictedConnection transaction : openTransactions) {
+            if (connection.isEmpty() || !transaction.isReachedBy(connection.get())) {
+                throw new IllegalStateException("The job cannot end outside its open fenced transaction, whose writes"
+                        + " would be lost. Call tx.completeOnCommit() on the outermost transaction, pass its"
+                        + " tx.connection() to this call, or end the job after the transaction.");
+            }
+        }
+    }
+
+    /** Call before an acknowledgement is sent on a connection of the runtime's own. */
+    void sending() throws SQLException {
+        requireNoOtherTransaction(Optional.empty());
+        markEnding();
+    }
+
+    /** Call before an acknowledgement is sent on this connection. */
+    void sending(Connection connection) throws SQLException {
+        requireNoOtherTransaction(Optional.of(connection));
+        markEnding();
+    }
+
+    private synchronized void markEnding() {
         if (phase == Step.RUNNING) {
             phase = Step.ENDING;
         }

@@ -130,7 +130,9 @@ public final class FencedRows {
         }
         if (writers instanceof Writers.Sharing sharing) {
             throw new IllegalArgumentException("rows of " + table + " are written in the order of shared counter "
-                    + sharing.counterName() + ", and " + token + " has no place in it");
+                    + sharing.counterName() + ", and " + token
+                    + " has no place in it. Build the JobTable of its job or named lease with .sharedCounter(\""
+                    + sharing.counterName() + "\").");
         }
         throw new IllegalArgumentException("several jobs may write " + this + ", and their epochs have no order unless"
                 + " they share a counter: name it with .sharedCounter(…), or say .ofOneJob() if each of these rows is"

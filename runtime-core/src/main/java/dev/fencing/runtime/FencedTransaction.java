@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>The claim is checked last, under the lock of the job's row. Renewals therefore continue during the work, and no
- * takeover fits between the check and the commit.
+ * takeover fits between the check and the commit. While the transaction is open, ending the job on another connection
+ * throws {@link IllegalStateException}.
  *
  * <p>The fence does not order the current holders of different jobs. Read a value that you will write back with
  * {@code SELECT … FOR UPDATE}. Not thread-safe.
@@ -27,6 +28,7 @@ public final class FencedTransaction {
     private final FencingToken token;
     private final RestrictedConnection connection;
     private boolean completesJob;
+    private boolean endsJob;
 
     private FencedTransaction(FencingToken token, Connection connection) {
         this.token = token;
@@ -63,16 +65,17 @@ public final class FencedTransaction {
         try (OwnConnection own = OwnConnection.forTransaction(dataSource)) {
             FencedTransaction transaction = new FencedTransaction(token, own.connection());
             own.present(arbiter.dialect(), token);
-            ClaimState.Phase before = token.state().phase();
-            T result = transaction.runBody(work);
-            boolean endsJob = transaction.checkClaim(arbiter, own.connection(), before);
+            T result = transaction.runAndCheck(arbiter, own.connection(), work);
             own.commit();
-            if (endsJob) {
+            if (transaction.endsJob) {
                 token.state().set(ClaimState.Step.ENDED);
             }
             return result;
         } catch (SQLException e) {
             throw RetryableFailure.of(e);
+        } catch (RuntimeException e) {
+            RetryableFailure.throwIfCauseOf(e);
+            throw e;
         }
     }
 
@@ -80,13 +83,23 @@ public final class FencedTransaction {
             Arbiter arbiter, Connection connection, FencingToken token, Work<T, X> work) throws SQLException, X {
         Jdbc.requireTransaction(connection);
         try {
-            FencedTransaction transaction = new FencedTransaction(token, connection);
-            ClaimState.Phase before = token.state().phase();
-            T result = transaction.runBody(work);
-            transaction.checkClaim(arbiter, connection, before);
-            return result;
+            return new FencedTransaction(token, connection).runAndCheck(arbiter, connection, work);
         } catch (SQLException e) {
             throw RetryableFailure.of(e);
+        }
+    }
+
+    /** Until the check has locked the job's row, the claim's state keeps other connections from ending the job. */
+    private <T extends @Nullable Object, X extends Exception> T runAndCheck(
+            Arbiter arbiter, Connection own, Work<T, X> work) throws SQLException, X {
+        ClaimState.Phase before = token.state().phase();
+        token.state().opened(connection);
+        try {
+            T result = runBody(work);
+            endsJob = checkClaim(arbiter, own, before);
+            return result;
+        } finally {
+            token.state().closed(connection);
         }
     }
 

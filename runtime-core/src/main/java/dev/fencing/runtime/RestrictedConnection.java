@@ -7,6 +7,7 @@ import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.sql.Statement;
 import org.jspecify.annotations.Nullable;
 
@@ -16,10 +17,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class RestrictedConnection {
 
+    private final Connection underlying;
     private final Connection view;
     private volatile boolean hasEnded;
 
     RestrictedConnection(Connection connection) {
+        this.underlying = connection;
         this.view = (Connection) wrap(Connection.class, connection);
     }
 
@@ -30,6 +33,16 @@ final class RestrictedConnection {
 
     Connection view() {
         return view;
+    }
+
+    /** Whether statements on the given connection run in this transaction. */
+    boolean isReachedBy(Connection connection) throws SQLException {
+        // A framework's proxy unwraps to itself, but its metadata leads to the connection behind it.
+        return isThis(connection) || isThis(connection.getMetaData().getConnection());
+    }
+
+    private boolean isThis(Connection connection) {
+        return view.equals(connection) || underlying.equals(connection);
     }
 
     void end() {

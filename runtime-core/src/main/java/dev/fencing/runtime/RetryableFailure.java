@@ -2,6 +2,8 @@ package dev.fencing.runtime;
 
 import java.sql.SQLException;
 import java.sql.SQLTransactionRollbackException;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.Set;
 
 /**
@@ -38,5 +40,19 @@ final class RetryableFailure {
         }
         return new SQLTransactionRollbackException(
                 UNKNOWN + " (" + failure.getMessage() + ")", failure.getSQLState(), failure.getErrorCode(), failure);
+    }
+
+    /** Throws the retryable failure that a library such as JdbcTemplate has wrapped in this exception, if any. */
+    static void throwIfCauseOf(RuntimeException wrapper) throws SQLTransactionRollbackException {
+        Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+        for (Throwable cause = wrapper; cause != null && seen.add(cause); cause = cause.getCause()) {
+            if (cause instanceof ExecutionCancelledException) {
+                return; // A lost claim is never retried, whatever led to it.
+            }
+            if (cause instanceof SQLException failure && is(failure)) {
+                throw new SQLTransactionRollbackException(
+                        of(failure).getMessage(), failure.getSQLState(), failure.getErrorCode(), wrapper);
+            }
+        }
     }
 }

@@ -103,6 +103,49 @@ class FencedTransactionTest {
         assertThat(service.text("SELECT status FROM jobs")).isEqualTo("pending");
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void theJobCannotEndOutsideAnOpenTransaction(TestDatabase database) throws Exception {
+        JobService service = JobService.withJobAndItem(database);
+        service.enqueue(8);
+        FencingToken neighbour = service.claim(8).token();
+        Arbiter arbiter = service.arbiter();
+        List<NamedLeases.Task> endings = List.of(
+                Execution::complete,
+                Execution::fail,
+                Execution::release,
+                execution -> execution.retryLater(MINUTE),
+                execution -> execution.completeAndClaimNext("w", MINUTE),
+                execution -> arbiter.complete(execution.token()).orThrow(),
+                execution -> arbiter.completeAll(List.of(neighbour, execution.token()))
+                        .forEach(Acknowledgement::orThrow),
+                execution -> execution.runInTransaction(service.dataSource, FencedTransaction::completeOnCommit),
+                execution ->
+                        execution.runInTransaction(service.dataSource, inner -> execution.complete(inner.connection())),
+                execution -> {
+                    try (Connection other = service.dataSource.getConnection()) {
+                        execution.complete(other);
+                    }
+                });
+        try (LeaseKeeper keeper = LeaseKeeper.of(arbiter)) {
+            keeper.run(service.claim(7), execution -> {
+                for (NamedLeases.Task ending : endings) {
+                    assertThatThrownBy(() -> execution.runInTransaction(service.dataSource, tx -> {
+                                increment(tx, "A");
+                                ending.run(execution);
+                            }))
+                            .isInstanceOf(IllegalStateException.class)
+                            .hasMessageContaining("tx.completeOnCommit()");
+                    assertThat(service.number("SELECT COUNT(*) FROM jobs WHERE status = 'claimed'"))
+                            .isEqualTo(2);
+                }
+                return execution.inTransaction(service.dataSource, tx -> increment(tx, "A"));
+            });
+        }
+        assertThat(service.quantity()).isEqualTo(11);
+        assertThat(service.text("SELECT status FROM jobs WHERE id = 7")).isEqualTo("done");
+    }
+
     @Test
     void aCompletionThatASavepointUndidDoesNotReplaceTheCheck() throws Exception {
         JobService service = JobService.withJobAndItem(TestDatabase.POSTGRESQL);

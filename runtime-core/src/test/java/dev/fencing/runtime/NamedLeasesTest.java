@@ -66,4 +66,29 @@ class NamedLeasesTest {
             assertThat(keeper.arbiter().release(first)).isEqualTo(new Acknowledgement.Superseded(first, 2));
         }
     }
+
+    @ParameterizedTest
+    @EnumSource
+    void rowsOfASharedCounterNeedLeasesFromThatCounter(TestDatabase database) throws Exception {
+        JobService service = JobService.withShippedTables(database);
+        service.execute("CREATE TABLE report (id INT PRIMARY KEY, writer_epoch BIGINT NOT NULL)");
+        service.execute("INSERT INTO report VALUES (1, 0)");
+        FencedStatement stamp = FencedStatement.update(
+                "UPDATE report SET writer_epoch = :epoch WHERE id = 1 AND writer_epoch < :epoch",
+                FencedRows.of("report").sharedCounter("job_epoch").where("id = 1"));
+        NamedLeases.Task write =
+                execution -> stamp.bind(execution).execute(service.dataSource).orThrow();
+        JobTable shared =
+                JobTable.newBuilder("fencing_lease").sharedCounter("job_epoch").build();
+
+        try (LeaseKeeper keeper = LeaseKeeper.of(Arbiter.of(service.dataSource, JobTable.of("fencing_lease")))) {
+            assertThatThrownBy(() -> NamedLeases.of(keeper).runIfFree("own", "w", MINUTE, write))
+                    .hasMessageContaining(".sharedCounter(\"job_epoch\")");
+        }
+        try (LeaseKeeper keeper = LeaseKeeper.of(Arbiter.of(service.dataSource, shared))) {
+            assertThat(NamedLeases.of(keeper).runIfFree("shared", "w", MINUTE, write))
+                    .isTrue();
+        }
+        assertThat(service.number("SELECT writer_epoch FROM report")).isPositive();
+    }
 }
