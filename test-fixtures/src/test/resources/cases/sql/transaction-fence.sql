@@ -119,3 +119,22 @@ VALUES (:id, :total) ON CONFLICT (id) DO UPDATE SET total = :total WHERE EXISTS 
 -- expect: UnfencedWrite
 MERGE INTO ledger l USING (SELECT :id AS id WHERE EXISTS (SELECT 1 FROM jobs WHERE id = :job AND lease_epoch = :epoch FOR SHARE)) s ON l.id = s.id
 WHEN NOT MATCHED BY SOURCE THEN DELETE;
+
+UPDATE ledger SET total = :total WHERE id = :id
+   AND EXISTS (SELECT 1 FROM jobs WHERE queue = :queue AND id = :job AND lease_epoch = :epoch FOR SHARE);
+
+-- expect: UnfencedWrite
+UPDATE ledger SET total = :total WHERE id = :id
+   AND EXISTS (SELECT 1 FROM jobs WHERE queue = :queue AND lease_epoch = :epoch FOR SHARE);
+
+-- expect: UnfencedWrite
+UPDATE ledger SET total = :total WHERE id = :id
+   AND EXISTS (SELECT 1 FROM jobs WHERE id = ANY (:jobs) AND lease_epoch = :epoch FOR SHARE);
+
+-- expect: UnfencedWrite
+UPDATE ledger SET total = :total WHERE id = :id
+   AND EXISTS (SELECT 1 FROM jobs WHERE ledger.id = :job AND lease_epoch = :epoch FOR SHARE);
+
+-- expect: UnfencedWrite
+UPDATE ledger SET total = :total WHERE id = :id
+   AND EXISTS (SELECT 1 FROM jobs WHERE (id = :job OR queue = :queue) AND lease_epoch = :epoch FOR SHARE);

@@ -160,8 +160,11 @@ public final class ClaimCheck {
         if (uses.isEmpty()) {
             return new Flawed("does not require " + table.epochColumn() + " to equal the claim's epoch");
         }
-        if (!selectsJob(LogicReader.read(select.where(), rules.pipesMayBeOr()), scope, table)) {
-            return new Flawed("does not select the job by its key, so another job with the same epoch passes it");
+        Logic where = LogicReader.read(select.where(), rules.pipesMayBeOr());
+        if (!table.keyColumns().stream().allMatch(column -> requiresOneValue(where, scope, column))) {
+            String hint = table.declaredKey().isEmpty() ? "; the option claimTables can declare another" : "";
+            return new Flawed("does not select the job by its key (" + String.join(", ", table.keyColumns()) + hint
+                    + "), so another job with the same epoch passes it");
         }
         String tail = words(select.tail());
         if (LOCK.matcher(tail).matches() || from.get().locked() || rules.writesTakeTurns()) {
@@ -173,15 +176,18 @@ public final class ClaimCheck {
                         : "does not lock the job's row, so the job can be taken over before the commit");
     }
 
-    /** The key column is not declared, so any column without another role is taken for it. */
-    private static boolean selectsJob(Logic logic, Scope scope, ClaimTable table) {
+    /** Whether the condition holds for only one value of the column. */
+    private static boolean requiresOneValue(Logic logic, Scope scope, String column) {
         if (logic instanceof Logic.And and) {
-            return and.parts().stream().anyMatch(part -> selectsJob(part, scope, table));
+            return and.parts().stream().anyMatch(part -> requiresOneValue(part, scope, column));
         }
         if (!(logic instanceof Logic.Comparison comparison) || comparison.operator() != Logic.Operator.EQUAL) {
             return false;
         }
-        List<String> roles = List.of(table.epochColumn(), table.statusColumn(), table.leaseColumn());
+        if (Stream.of("ANY", "SOME", "ALL")
+                .anyMatch(quantifier -> comparison.right().is(0, quantifier))) {
+            return false;
+        }
         List<Term.Column> columns = Stream.of(comparison.left(), comparison.right())
                 .map(new ValueReader(scope)::read)
                 .filter(value -> value.token().isEmpty() && value.term() instanceof Term.Column)
@@ -189,7 +195,7 @@ public final class ClaimCheck {
                 .toList();
         return columns.size() == 1
                 && scope.isTarget(columns.get(0).qualifiers())
-                && !roles.contains(columns.get(0).name());
+                && columns.get(0).name().equals(column);
     }
 
     private static Result any(Stream<Result> results) {

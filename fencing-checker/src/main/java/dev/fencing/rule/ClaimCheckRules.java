@@ -9,7 +9,9 @@ import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableOptions;
 import dev.fencing.write.Surroundings;
 import dev.fencing.write.Write;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The rules for writes that no epoch predicate can fence: those to transaction-fenced tables, and inserts. */
 final class ClaimCheckRules {
@@ -89,9 +91,12 @@ final class ClaimCheckRules {
                 + (declarations.claims().isEmpty() ? " and declare the claim table: " : ": ");
         Optional<ClaimTable> claims = declarations.claims().stream().findFirst();
         String epoch = place.placeholder();
+        List<String> key = claims.map(ClaimTable::keyColumns).orElse(List.of("id"));
+        String job = key.stream()
+                .map(column -> column + " = " + epoch.replace("epoch", key.size() == 1 ? "job" : column))
+                .collect(Collectors.joining(" AND "));
         String exists = "EXISTS (SELECT 1 FROM "
-                + claims.map(table -> table.name().toString()).orElse("jobs") + " WHERE id = "
-                + epoch.replace("epoch", "job") + " AND "
+                + claims.map(table -> table.name().toString()).orElse("jobs") + " WHERE " + job + " AND "
                 + claims.map(ClaimTable::epochColumn).orElse(TableOptions.CLAIM_EPOCH_COLUMN) + " = " + epoch
                 + " FOR SHARE)";
         if (write instanceof Write.Insert) {

@@ -9,11 +9,34 @@ import java.util.List;
  * @param statusColumn in lower case
  * @param claimedStatuses the statuses of a job that somebody holds
  * @param leaseColumn when the lease ends, in lower case
+ * @param declaredKey the columns that identify a job, in lower case; empty if they are not declared
  */
 public record ClaimTable(
-        TableName name, String epochColumn, String statusColumn, List<String> claimedStatuses, String leaseColumn) {
+        TableName name,
+        String epochColumn,
+        String statusColumn,
+        List<String> claimedStatuses,
+        String leaseColumn,
+        List<String> declaredKey) {
+
+    /** A table with the default key. */
+    public ClaimTable(
+            TableName name, String epochColumn, String statusColumn, List<String> claimedStatuses, String leaseColumn) {
+        this(name, epochColumn, statusColumn, claimedStatuses, leaseColumn, List.of());
+    }
 
     public ClaimTable {
+        declaredKey = List.copyOf(declaredKey);
         claimedStatuses = List.copyOf(claimedStatuses);
+    }
+
+    /** Returns the columns that identify a job: the declared ones, or else {@code id}. */
+    public List<String> keyColumns() {
+        return declaredKey.isEmpty() ? List.of("id") : declaredKey;
+    }
+
+    /** Returns the same table with these key columns. */
+    public ClaimTable withKey(List<String> columns) {
+        return new ClaimTable(name, epochColumn, statusColumn, claimedStatuses, leaseColumn, columns);
     }
 }

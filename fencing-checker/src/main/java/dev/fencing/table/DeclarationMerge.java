@@ -53,6 +53,12 @@ final class DeclarationMerge {
                 String.join("|", one.claimedStatuses()),
                 String.join("|", other.claimedStatuses()));
         agree(one.name(), "lease column", one.leaseColumn(), other.leaseColumn());
+        if (one.declaredKey().isEmpty()) {
+            return other;
+        }
+        if (!other.declaredKey().isEmpty()) {
+            agree(one.name(), "key", String.join("|", one.declaredKey()), String.join("|", other.declaredKey()));
+        }
         return one;
     }
 

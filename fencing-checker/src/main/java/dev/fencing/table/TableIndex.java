@@ -29,6 +29,7 @@ public final class TableIndex {
     private static final String QUOTED = "quoted";
     private static final String FENCED = "fenced";
     private static final String CLAIM = "claim";
+    private static final String KEY = "key";
 
     private TableIndex() {}
 
@@ -61,6 +62,9 @@ public final class TableIndex {
                     table.statusColumn(),
                     String.join("\n", table.claimedStatuses()),
                     table.leaseColumn());
+            for (String column : table.declaredKey()) {
+                line(text, KEY, table.name().schema().orElse(""), table.name().name(), column, "", "", "");
+            }
         }
         for (TableName name : quoted) {
             Spelling spelling = declarations.spelling(name);
@@ -90,6 +94,7 @@ public final class TableIndex {
                     + "': it was written by another version, so use the same version of Fencing in all modules.");
         }
         Map<TableName, Spelling> spellings = new HashMap<>();
+        Map<TableName, List<String>> keys = new HashMap<>();
         List<FencedTable> fenced = new ArrayList<>();
         List<ClaimTable> claims = new ArrayList<>();
         for (String line : lines.subList(1, lines.size())) {
@@ -122,9 +127,12 @@ public final class TableIndex {
                             fields.get(4),
                             List.of(fields.get(5).split("\n")),
                             fields.get(6)));
+                case KEY ->
+                    keys.computeIfAbsent(name, table -> new ArrayList<>()).add(fields.get(3));
                 default -> throw unknown(line);
             }
         }
+        claims.replaceAll(table -> table.withKey(keys.getOrDefault(table.name(), List.of())));
         return new Declarations(fenced, claims, spellings);
     }
 

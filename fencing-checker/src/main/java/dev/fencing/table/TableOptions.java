@@ -45,7 +45,7 @@ public final class TableOptions {
 
     private static final Kind FENCED = new Kind("tables", "table:epochColumn:STRICT|REENTRANT:sequenceColumn", 4);
     private static final Kind CLAIM =
-            new Kind("claimTables", "table:epochColumn:statusColumn:claimed|running:leaseColumn", 5);
+            new Kind("claimTables", "table:epochColumn:statusColumn:claimed|running:leaseColumn:keyColumns", 6);
 
     private TableOptions() {}
 
@@ -70,7 +70,7 @@ public final class TableOptions {
         }
         List<ClaimTable> claims = new ArrayList<>();
         for (Entry entry : entries(claimTables, CLAIM)) {
-            claims.add(claim(entry));
+            claims.add(claim(entry).withKey(entry.columns(5)));
             spellings.put(
                     entry.table(),
                     Spelling.of(entry.fields().get(0), entry.field(1).orElse(""), ""));
@@ -182,9 +182,19 @@ public final class TableOptions {
         }
 
         Optional<String> column(int index) {
-            return field(index)
-                    .map(field -> QuotedNames.column(field)
-                            .orElseThrow(() -> wrong("'" + field + "' is no column's name: write " + kind.form())));
+            return field(index).map(this::columnName);
+        }
+
+        List<String> columns(int index) {
+            return field(index).stream()
+                    .flatMap(field -> QuotedNames.split(field, '|').stream())
+                    .map(name -> columnName(name.strip()))
+                    .toList();
+        }
+
+        private String columnName(String written) {
+            return QuotedNames.column(written)
+                    .orElseThrow(() -> wrong("'" + written + "' is no column's name: write " + kind.form()));
         }
 
         DeclarationException wrong(String what) {

@@ -55,4 +55,17 @@ class TableIndexTest {
         assertThatThrownBy(() -> TableIndex.read("fencing-tables 2\n")).isInstanceOf(DeclarationException.class);
         assertThatThrownBy(() -> TableIndex.read("")).isInstanceOf(DeclarationException.class);
     }
+
+    @Test
+    void aDeclaredKeySurvivesTheIndexAndADeclarationWithoutOne() {
+        String jobs = "jobs:lease_epoch:status:claimed:lease_expires_at";
+        Declarations keyed = TableIndex.read(TableIndex.write(TableOptions.parse("", jobs + ":Tenant|job_no")));
+        Declarations plain = TableOptions.parse("", jobs);
+
+        assertThat(keyed.claims().get(0).keyColumns()).containsExactly("tenant", "job_no");
+        assertThat(List.of(plain.and(keyed), keyed.and(plain))).containsOnly(keyed);
+        assertThatThrownBy(() -> keyed.and(TableOptions.parse("", jobs + ":id")))
+                .hasMessageContaining("declared twice");
+        assertThatThrownBy(() -> TableOptions.parse("", jobs + ":tenant|")).hasMessageContaining("no column's name");
+    }
 }
