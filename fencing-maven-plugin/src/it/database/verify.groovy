@@ -23,7 +23,7 @@ assert new File(basedir, 'target/fencing/database.html').exists()
 assert !new File(basedir, 'target/fencing/index.html').exists()
 
 // Each table without guards is named, and is no place that could not be looked into.
-assert log.count('has no guards, or not all of them') == 2
+assert log.count('has no guards, so any session') == 2
 assert !log.contains('ould not look into')
 
 assert log.contains('No database is named: give its JDBC address with -Dfencing.url.')

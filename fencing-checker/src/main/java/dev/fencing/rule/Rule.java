@@ -28,7 +28,8 @@ public enum Rule {
     UnmediatedEffect(Severity.OFF, "An effect outside the arbiter's reach without a key or precondition"),
     UnreadInput(Severity.WARNING, "A file, or a part of one, may write and was not analysed"),
     UnverifiableEpoch(Severity.WARNING, "The origin of a bound epoch cannot be determined"),
-    UnlockedRead(Severity.WARNING, "A fenced write stores a value from a read that neither locked nor stamped the row");
+    UnlockedRead(Severity.WARNING, "A fenced write stores a value from a read that neither locked nor stamped the row"),
+    BrokenGuard(Severity.WARNING, "The guards of a table in a live database are incomplete, disabled or changed");
 
     /** What prints a page of the documentation, for those who have but the artifacts; the page's name follows. */
     public static final String EXPLAIN = "mvn fencing:explain -Dpage=";

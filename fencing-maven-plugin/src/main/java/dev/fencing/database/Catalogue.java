@@ -37,6 +37,6 @@ sealed interface Catalogue permits PostgreSqlCatalogue, MySqlCatalogue, H2Catalo
         return List.of();
     }
 
-    /** Returns a table's enabled triggers, or empty if the user may not read them. */
+    /** Returns a table's triggers, or empty if the user may not read them. */
     Optional<List<GuardTrigger>> triggers(Connection connection, LiveTable table) throws SQLException;
 }

@@ -5,53 +5,88 @@ import dev.fencing.guard.GuardTrigger;
 import dev.fencing.guard.GuardVersion;
 import dev.fencing.guard.GuardedTable;
 import dev.fencing.guard.UnguardedDialectException;
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.Rule;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** Compares the triggers on a table with the guards that its declaration calls for. */
 final class InstalledGuards {
 
-    private static final String REMEDY = ". Apply the migration that fencing:guards generates";
-    private static final String MISSING = "has no guards, or not all of them, so any session can write it unfenced";
+    private static final String REMEDY = "Apply the migration that fencing:guards generates";
 
-    private InstalledGuards() {}
+    private final List<String> notes = new ArrayList<>();
+    private final List<Finding> findings = new ArrayList<>();
 
-    /** Returns what is wrong, as a sentence without its subject, the table. */
-    static Optional<String> problem(GuardedTable table, String dialect, List<GuardTrigger> triggers) {
+    /** Guards are optional, so their absence is only a note. So are intact guards of an earlier release. */
+    List<String> notes() {
+        return List.copyOf(notes);
+    }
+
+    /** Guards that were installed and no longer do what the declaration says. */
+    List<Finding> findings() {
+        return List.copyOf(findings);
+    }
+
+    /** Compares one table. {@code triggers} is empty if the user may not read them. */
+    void compare(GuardedTable declared, LiveTable table, String dialect, Optional<List<GuardTrigger>> triggers) {
+        if (triggers.isEmpty()) {
+            note(table, "may or may not be guarded: this user cannot read its triggers");
+            return;
+        }
         GuardDialect guards;
         try {
             guards = GuardDialect.named(dialect);
         } catch (UnguardedDialectException unsupported) {
-            return Optional.of("has no guards that can be verified on this database");
+            note(table, "has no guards that can be verified on this database");
+            return;
         }
-        List<GuardTrigger> installed = triggers.stream()
+        List<GuardTrigger> installed = triggers.get().stream()
                 .filter(trigger -> trigger.name().contains("fencing_guard_"))
                 .toList();
-        List<GuardTrigger> expected = guards.triggers(table, GuardVersion.CURRENT);
-        if (!installed.stream()
-                .map(GuardTrigger::name)
-                .toList()
-                .containsAll(expected.stream().map(GuardTrigger::name).toList())) {
-            return Optional.of(MISSING + REMEDY);
+        List<String> faults = faults(installed, guards.triggers(declared, GuardVersion.CURRENT));
+        if (faults.isEmpty()) {
+            return;
         }
-        List<String> changed = differing(installed, expected);
-        if (changed.isEmpty()) {
-            return Optional.empty();
+        if (installed.isEmpty()) {
+            note(table, "has no guards, so any session can write it unfenced. " + REMEDY);
+        } else if (faults(installed, guards.triggers(declared, GuardVersion.JOBS_ONLY))
+                .isEmpty()) {
+            note(table, "has the guards of an earlier release, which fence jobs but refuse NonJobWrite. " + REMEDY);
+        } else {
+            findings.add(new Finding(
+                    Rule.BrokenGuard,
+                    table.definition().path(),
+                    0,
+                    0,
+                    Optional.of(declared.name().toString()),
+                    "The guards of " + table.tableName() + " do not match its declaration: " + String.join(", ", faults)
+                            + ".",
+                    Optional.of(REMEDY + ".")));
         }
-        if (differing(installed, guards.triggers(table, GuardVersion.JOBS_ONLY)).isEmpty()) {
-            return Optional.of(
-                    "has the guards of an earlier release, which fence jobs but refuse NonJobWrite" + REMEDY);
-        }
-        return Optional.of(
-                "has guards whose definition differs from its declaration: " + String.join(", ", changed) + REMEDY);
     }
 
-    private static List<String> differing(List<GuardTrigger> installed, List<GuardTrigger> expected) {
-        return installed.stream()
-                .filter(trigger -> expected.stream().noneMatch(trigger::matches))
-                .map(GuardTrigger::name)
-                .distinct()
-                .sorted()
-                .toList();
+    private void note(LiveTable table, String text) {
+        notes.add(table.tableName() + " " + text);
+    }
+
+    private static List<String> faults(List<GuardTrigger> installed, List<GuardTrigger> expected) {
+        Set<String> faults = new TreeSet<>();
+        for (GuardTrigger trigger : expected) {
+            if (installed.stream().map(GuardTrigger::name).noneMatch(trigger.name()::equals)) {
+                faults.add(trigger.name() + " (missing)");
+            }
+        }
+        for (GuardTrigger trigger : installed) {
+            if (!trigger.enabled()) {
+                faults.add(trigger.name() + " (disabled)");
+            } else if (expected.stream().noneMatch(trigger::matches)) {
+                faults.add(trigger.name() + " (definition differs)");
+            }
+        }
+        return List.copyOf(faults);
     }
 }

@@ -14,7 +14,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -27,7 +26,7 @@ public final class LiveSchema {
     private final Map<String, String> texts;
     private final Dialect dialect;
     private final List<String> unread;
-    private final List<String> guardProblems;
+    private final InstalledGuards guards;
     private final List<Hidden> hidden;
 
     private LiveSchema(
@@ -35,13 +34,13 @@ public final class LiveSchema {
             Map<String, String> texts,
             Dialect dialect,
             List<String> unread,
-            List<String> guardProblems,
+            InstalledGuards guards,
             List<Hidden> hidden) {
         this.tables = tables;
         this.texts = texts;
         this.dialect = dialect;
         this.unread = List.copyOf(unread);
-        this.guardProblems = List.copyOf(guardProblems);
+        this.guards = guards;
         this.hidden = List.copyOf(hidden);
     }
 
@@ -55,7 +54,7 @@ public final class LiveSchema {
         TableReader reader = new TableReader(connection);
         Map<GuardedTable, List<LiveTable>> tables = new LinkedHashMap<>();
         List<Definition> definitions = new ArrayList<>();
-        List<String> guardProblems = new ArrayList<>();
+        InstalledGuards guards = new InstalledGuards();
         Set<String> schemas = new HashSet<>();
         for (GuardedTable declared : GuardedTable.of(declarations)) {
             List<LiveTable> found = reader.tables(declared);
@@ -63,12 +62,7 @@ public final class LiveSchema {
             for (LiveTable table : found) {
                 definitions.add(table.definition());
                 schemas.add(table.schema());
-                catalogue
-                        .triggers(connection, table)
-                        .map(triggers -> InstalledGuards.problem(
-                                declared, catalogue.dialect().id(), triggers))
-                        .orElse(Optional.of("may or may not be guarded: this user cannot read its triggers"))
-                        .ifPresent(problem -> guardProblems.add(table.tableName() + " " + problem));
+                guards.compare(declared, table, catalogue.dialect().id(), catalogue.triggers(connection, table));
             }
         }
         definitions.addAll(catalogue.definitions(connection));
@@ -77,7 +71,7 @@ public final class LiveSchema {
                 texts(definitions),
                 catalogue.dialect(),
                 catalogue.unread(connection),
-                guardProblems,
+                guards,
                 catalogue.hidden(connection, schemas));
     }
 
@@ -121,8 +115,13 @@ public final class LiveSchema {
         return hidden.stream().map(Hidden::finding).toList();
     }
 
-    /** Returns a note for each table whose guards are missing, disabled, changed, outdated or unreadable. */
-    public List<String> guardProblems() {
-        return guardProblems;
+    /** Returns a note for each table whose guards are absent, outdated or unreadable. */
+    public List<String> guardNotes() {
+        return guards.notes();
+    }
+
+    /** Returns a finding for each table whose guards are incomplete, disabled or changed. */
+    public List<Finding> brokenGuards() {
+        return guards.findings();
     }
 }

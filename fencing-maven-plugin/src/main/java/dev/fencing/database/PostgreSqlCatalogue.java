@@ -67,14 +67,15 @@ final class PostgreSqlCatalogue implements Catalogue {
              ORDER BY 1, 2
             """;
 
-    /** Those that fire for ordinary sessions: {@code O} and {@code A}. */
+    /** Only the states {@code O} and {@code A} fire in ordinary sessions. */
     private static final String TRIGGERS_OF = """
-            SELECT t.tgname, pg_get_triggerdef(t.oid, true), p.prosrc || COALESCE(p.proconfig::text, '')
+            SELECT t.tgname, pg_get_triggerdef(t.oid, true), p.prosrc || COALESCE(p.proconfig::text, ''),
+                   t.tgenabled IN ('O', 'A')
               FROM pg_trigger t
               JOIN pg_proc p ON p.oid = t.tgfoid
               JOIN pg_class c ON c.oid = t.tgrelid
               JOIN pg_namespace n ON n.oid = c.relnamespace
-             WHERE n.nspname = ? AND c.relname = ? AND t.tgenabled IN ('O', 'A')
+             WHERE n.nspname = ? AND c.relname = ?
             """;
 
     private static final Pattern TRIGGER =
@@ -111,6 +112,10 @@ final class PostgreSqlCatalogue implements Catalogue {
         Matcher parts = TRIGGER.matcher(row.getString(2));
         boolean known = parts.matches();
         return new GuardTrigger(
-                row.getString(1), known ? parts.group(1) : "", known ? parts.group(2) : "", row.getString(3));
+                row.getString(1),
+                known ? parts.group(1) : "",
+                known ? parts.group(2) : "",
+                row.getString(3),
+                row.getBoolean(4));
     }
 }

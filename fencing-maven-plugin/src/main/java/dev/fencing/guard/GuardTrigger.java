@@ -10,11 +10,17 @@ import java.util.regex.Pattern;
  * @param event when it fires, such as {@code BEFORE DELETE}
  * @param condition {@code FOR EACH …}, with the {@code WHEN} clause if there is one
  * @param body the code that it runs
+ * @param enabled whether it fires in ordinary sessions
  */
-public record GuardTrigger(String name, String event, String condition, String body) {
+public record GuardTrigger(String name, String event, String condition, String body, boolean enabled) {
 
     /** What PostgreSQL changes when it prints a condition: quotes, implicit casts and the case of row names. */
     private static final Pattern REPRINTED = Pattern.compile("\"|::text|::numeric|\\b(?:new|old)\\.");
+
+    /** An enabled trigger. */
+    public GuardTrigger(String name, String event, String condition, String body) {
+        this(name, event, condition, body, true);
+    }
 
     /** Whether two triggers have the same definition, apart from formatting. */
     public boolean matches(GuardTrigger other) {

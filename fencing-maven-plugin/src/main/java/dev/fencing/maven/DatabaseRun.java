@@ -38,13 +38,14 @@ public final class DatabaseRun {
         Schema schema = checker.schemaAfter(all);
         CheckResult result = checker.history(all)
                 .and(new CheckResult(EpochColumns.check(live, schema), List.of()))
+                .and(new CheckResult(live.brokenGuards(), List.of()))
                 .and(new CheckResult(live.hidden(), List.of()));
         return Report.of(result, live.texts(), coverage(declarations, live, schema));
     }
 
     private static Coverage coverage(Declarations declarations, LiveSchema live, Schema schema) {
         List<String> notes = new ArrayList<>(ClaimColumns.unknown(declarations, schema));
-        notes.addAll(live.guardProblems());
+        notes.addAll(live.guardNotes());
         return Coverage.ofDatabase(CheckRun.names(declarations), live.sources().size(), live.unread(), notes);
     }
 }
