@@ -52,6 +52,10 @@
         <woodstox.version>7.1.1</woodstox.version>
         <jstachio.version>1.3.7</jstachio.version>
 
+        <!-- The runtime's optional integrations: compiled against the oldest supported Spring Boot -->
+        <spring-boot.version>3.5.16</spring-boot.version>
+        <micrometer.version>1.15.12</micrometer.version>
+
         <!-- Our own build -->
         <jspecify.version>1.0.1</jspecify.version>
         <nullaway.version>0.14.3</nullaway.version>
@@ -91,6 +95,9 @@
         <spring-retry.version>2.0.13</spring-retry.version>
         <hikaricp.version>7.1.0</hikaricp.version>
         <db-scheduler.version>16.12.0</db-scheduler.version>
+        <shedlock.version>6.10.0</shedlock.version>
+        <quartz.version>2.5.2</quartz.version>
+        <jobrunr.version>8.7.0</jobrunr.version>
         <slf4j.version>2.0.17</slf4j.version>
         <flyway.version>13.12.1</flyway.version>
         <liquibase.version>4.33.0</liquibase.version>
@@ -407,6 +414,38 @@
                 <groupId>org.liquibase</groupId>
                 <artifactId>liquibase-core</artifactId>
                 <version>${liquibase.version}</version>
+            </dependency>
+
+            <!-- Spring Boot, metrics and schedulers -->
+            <dependency>
+                <groupId>org.springframework.boot</groupId>
+                <artifactId>spring-boot-autoconfigure</artifactId>
+                <version>${spring-boot.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.micrometer</groupId>
+                <artifactId>micrometer-core</artifactId>
+                <version>${micrometer.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>net.javacrumbs.shedlock</groupId>
+                <artifactId>shedlock-spring</artifactId>
+                <version>${shedlock.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>net.javacrumbs.shedlock</groupId>
+                <artifactId>shedlock-provider-jdbc-template</artifactId>
+                <version>${shedlock.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.quartz-scheduler</groupId>
+                <artifactId>quartz</artifactId>
+                <version>${quartz.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.jobrunr</groupId>
+                <artifactId>jobrunr</artifactId>
+                <version>${jobrunr.version}</version>
             </dependency>
         </dependencies>
     </dependencyManagement>

@@ -1,0 +1,130 @@
+package dev.fencing.runtime.boot;
+
+import dev.fencing.runtime.Arbiter;
+import dev.fencing.runtime.FencingListener;
+import dev.fencing.runtime.LeaseKeeper;
+import dev.fencing.runtime.NamedLeases;
+import dev.fencing.runtime.StartupCheck;
+import dev.fencing.runtime.StartupFinding;
+import dev.fencing.runtime.micrometer.FencingMetrics;
+import dev.fencing.runtime.spring.FencedJobs;
+import dev.fencing.runtime.spring.FencedTransactions;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import javax.sql.DataSource;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Fallback;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
+import org.springframework.transaction.PlatformTransactionManager;
+
+/**
+ * Configures named leases and fenced transactions if {@code fencing.runtime.enabled} is true. It is opt-in because an
+ * application that configures the runtime itself may have no lease table.
+ *
+ * <p>The arbiter and keeper are matched by name, so that leases never end up in an application's own job table.
+ */
+@AutoConfiguration
+@ConditionalOnProperty(name = "fencing.runtime.enabled")
+@EnableConfigurationProperties(FencingProperties.class)
+@Lazy(false)
+public final class FencingAutoConfiguration {
+
+    FencingAutoConfiguration() {}
+
+    @Bean
+    @Fallback
+    @ConditionalOnMissingBean(name = "fencingArbiter")
+    @DependsOnDatabaseInitialization
+    Arbiter fencingArbiter(
+            DataSource dataSource, FencingProperties properties, ObjectProvider<FencingListener> listeners)
+            throws SQLException {
+        check(pool(dataSource), properties);
+        Arbiter arbiter = Arbiter.of(pool(dataSource), properties.table());
+        for (FencingListener listener : listeners.orderedStream().toList()) {
+            arbiter = arbiter.withListener(listener);
+        }
+        return arbiter;
+    }
+
+    @Bean
+    @Fallback
+    @ConditionalOnMissingBean(name = "fencingLeaseKeeper")
+    LeaseKeeper fencingLeaseKeeper(
+            @Qualifier("fencingArbiter") Arbiter arbiter, @Qualifier("fencingRenewals") Optional<DataSource> renewals)
+            throws SQLException {
+        if (renewals.isEmpty()) {
+            return LeaseKeeper.of(arbiter);
+        }
+        for (StartupFinding finding : StartupCheck.run(renewals.get(), arbiter.jobs(), List.of())) {
+            if (finding instanceof StartupFinding.MissingTable) {
+                throw new IllegalStateException(
+                        "The pool fencingRenewals must lead to the lease table, but " + finding.message());
+            }
+        }
+        return LeaseKeeper.of(arbiter, renewals.get());
+    }
+
+    @Bean
+    @ConditionalOnMissingBean
+    NamedLeases fencingNamedLeases(@Qualifier("fencingLeaseKeeper") LeaseKeeper keeper) {
+        return NamedLeases.of(keeper);
+    }
+
+    @Bean
+    @ConditionalOnMissingBean
+    FencedTransactions fencedTransactions(PlatformTransactionManager manager, DataSource dataSource) {
+        return FencedTransactions.of(manager, pool(dataSource));
+    }
+
+    @Bean
+    @ConditionalOnMissingBean
+    FencedJobs fencedJobs(NamedLeases leases, FencedTransactions transactions, FencingProperties properties) {
+        return FencedJobs.of(leases, transactions, properties.workerName(), properties.lease());
+    }
+
+    /** Claims and renewals must not join the caller's transaction. */
+    private static DataSource pool(DataSource dataSource) {
+        return dataSource instanceof TransactionAwareDataSourceProxy proxy
+                ? Objects.requireNonNull(proxy.getTargetDataSource())
+                : dataSource;
+    }
+
+    private static void check(DataSource dataSource, FencingProperties properties) throws SQLException {
+        String problems = StartupCheck.run(dataSource, properties.table(), properties.rows()).stream()
+                .filter(finding -> !properties
+                        .ignoredFindings()
+                        .contains(finding.getClass().getSimpleName()))
+                .map(finding -> "\n  " + finding.getClass().getSimpleName() + ": " + finding.message())
+                .collect(Collectors.joining());
+        if (!problems.isEmpty()) {
+            throw new IllegalStateException("The database is not ready for fencing:" + problems
+                    + "\nThe runtime's jar has the table definitions in dev/fencing/runtime/schema."
+                    + " To accept a finding, add its name to fencing.runtime.ignored-findings.");
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(MeterBinder.class)
+    static class Metrics {
+
+        @Bean
+        @ConditionalOnMissingBean
+        FencingMetrics fencingMetrics() {
+            return new FencingMetrics();
+        }
+    }
+}

@@ -1,0 +1,60 @@
+package dev.fencing.runtime.boot;
+
+import dev.fencing.runtime.FencedRows;
+import dev.fencing.runtime.JobTable;
+import dev.fencing.runtime.StartupFinding;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.boot.convert.DurationUnit;
+
+/** The settings in docs/spring.md. The prefix keeps them apart from the Maven plugin's system properties. */
+@ConfigurationProperties(prefix = "fencing.runtime", ignoreUnknownFields = false)
+record FencingProperties(
+        boolean enabled,
+        @DefaultValue("fencing_lease") String leaseTable,
+
+        @DefaultValue("30s") @DurationUnit(ChronoUnit.SECONDS)
+        Duration lease,
+
+        @Nullable String worker,
+        @Nullable String sharedCounter,
+        @DefaultValue List<String> epochTables,
+        @DefaultValue Set<String> ignoredFindings) {
+
+    FencingProperties {
+        if (lease.toMillis() < 1) {
+            throw new IllegalArgumentException("fencing.runtime.lease must be at least 1ms, but is " + lease + ".");
+        }
+        List<String> known = Arrays.stream(StartupFinding.class.getPermittedSubclasses())
+                .map(Class::getSimpleName)
+                .toList();
+        if (!known.containsAll(ignoredFindings)) {
+            throw new IllegalArgumentException("fencing.runtime.ignored-findings has an unknown name in "
+                    + ignoredFindings + ". Choose from " + known + ".");
+        }
+    }
+
+    JobTable table() {
+        JobTable.Builder table = JobTable.newBuilder(leaseTable);
+        return (sharedCounter == null ? table : table.sharedCounter(sharedCounter)).build();
+    }
+
+    String workerName() {
+        return worker != null ? worker : "pid-" + ProcessHandle.current().pid();
+    }
+
+    List<FencedRows> rows() {
+        return epochTables.stream()
+                .map(entry -> entry.split(":", 2))
+                .map(parts -> parts.length == 1
+                        ? FencedRows.of(parts[0])
+                        : FencedRows.of(parts[0]).epochColumn(parts[1]))
+                .toList();
+    }
+}

@@ -1,0 +1,5 @@
+/** Auto-configuration for Spring Boot. */
+@NullMarked
+package dev.fencing.runtime.boot;
+
+import org.jspecify.annotations.NullMarked;

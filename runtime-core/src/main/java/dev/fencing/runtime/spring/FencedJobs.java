@@ -1,0 +1,98 @@
+package dev.fencing.runtime.spring;
+
+import dev.fencing.runtime.Execution;
+import dev.fencing.runtime.ExecutionCancelledException;
+import dev.fencing.runtime.FencedTransaction;
+import dev.fencing.runtime.NamedLeases;
+import java.sql.SQLException;
+import java.time.Duration;
+
+/**
+ * Runs the body of a scheduled method under a named lease, whichever scheduler calls it. Thread-safe.
+ *
+ * <pre>{@code
+ * jobs.runIfFree("repricing", tx -> prices.reprice(tx));
+ * }</pre>
+ */
+public final class FencedJobs {
+
+    private final NamedLeases leases;
+    private final FencedTransactions transactions;
+    private final String worker;
+    private final Duration lease;
+
+    private FencedJobs(NamedLeases leases, FencedTransactions transactions, String worker, Duration lease) {
+        this.leases = leases;
+        this.transactions = transactions;
+        this.worker = worker;
+        this.lease = lease;
+    }
+
+    /**
+     * Returns a runner for these leases.
+     *
+     * @param worker recorded for diagnosis only
+     * @param lease how long a name stays taken without a renewal
+     */
+    public static FencedJobs of(NamedLeases leases, FencedTransactions transactions, String worker, Duration lease) {
+        return new FencedJobs(leases, transactions, worker, lease);
+    }
+
+    /**
+     * Acquires a name, runs the action in one fenced transaction, and frees the name.
+     *
+     * @return whether the action ran; false if the name is taken
+     * @throws ExecutionCancelledException if the lease was lost; the transaction is rolled back
+     * @see FencedTransactions#inTransaction
+     */
+    public <X extends Exception> boolean runIfFree(String name, FencedTransaction.Action<X> action) throws X {
+        return this.<X>executeIfFree(
+                name,
+                execution -> transactions.<X>runInTransaction(execution, transaction -> {
+                    // Otherwise a takeover just after the commit would report committed work as fenced out.
+                    transaction.completeOnCommit();
+                    action.run(transaction);
+                }));
+    }
+
+    /**
+     * Acquires a name, runs the task without a transaction, and frees the name. The task makes its writes through
+     * {@link FencedTransactions}, in as many transactions as it needs.
+     *
+     * @return whether the task ran; false if the name is taken
+     * @throws ExecutionCancelledException if the lease was lost
+     */
+    public <X extends Exception> boolean executeIfFree(String name, Task<X> task) throws X {
+        FencedTransactions.requireNoTransaction();
+        try {
+            return leases.runIfFree(
+                    name,
+                    worker,
+                    lease,
+                    execution -> FencedTransactions.asJob(execution, () -> {
+                        task.run(execution);
+                        return true;
+                    }));
+        } catch (SQLException e) {
+            throw FencedTransactions.translate(e);
+        } catch (RuntimeException e) {
+            throw e;
+        } catch (Exception e) {
+            @SuppressWarnings("unchecked") // Only the task throws other checked exceptions.
+            X declared = (X) e;
+            throw declared;
+        }
+    }
+
+    /**
+     * The work to do under a lease.
+     *
+     * @param <X> a checked exception that it throws besides {@link SQLException}
+     */
+    @FunctionalInterface
+    public interface Task<X extends Exception> {
+
+        /** Does the work. The thread is interrupted if the lease is lost. */
+        void run(Execution execution) throws SQLException, X;
+    }
+}
