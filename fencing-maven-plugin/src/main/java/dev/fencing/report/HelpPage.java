@@ -28,13 +28,16 @@ public final class HelpPage {
             "inputs",
             "javac",
             "job-tables",
+            "jpa",
             "limits",
             "maven",
             "named-leases",
             "non-job-writers",
             "operations",
             "runtime",
+            "schedulers",
             "shared-counter",
+            "spring",
             "writes");
 
     private static final String RULES = "rules/README";

@@ -1,0 +1,33 @@
+package com.example.shop;
+
+import dev.fencing.annotations.Fence;
+import dev.fencing.annotations.FencedTable;
+import dev.fencing.annotations.UnfencedWriteAllowed;
+import jakarta.persistence.Entity;
+import jakarta.persistence.Id;
+import jakarta.persistence.Version;
+import lombok.Getter;
+import lombok.NoArgsConstructor;
+import lombok.Setter;
+
+@Entity
+@Getter
+@Setter
+@NoArgsConstructor
+@FencedTable(fence = Fence.TRANSACTION)
+@UnfencedWriteAllowed(tables = "product", reason = "guards refuse changes outside a fenced or non-job transaction")
+public class Product {
+
+    @Id
+    private String sku;
+
+    private String name;
+    private int price;
+
+    @Version
+    private Long version;
+
+    public Product(String sku) {
+        this.sku = sku;
+    }
+}
