@@ -39,17 +39,20 @@ public @interface ClaimTable {
 
     /**
      * The column that counts the claims of a row: an integer of 64 bits, {@code NOT NULL}, {@code 0} before the first
-     * claim. It moves on a claim and on nothing else.
+     * claim. Every claim raises it, and it never falls.
      */
     String epochColumn() default "lease_epoch";
 
-    /** The column that says whether a row is held. */
+    /** The column that says whether a row is held, or {@code "-"} if a row is held while its lease runs. */
     String statusColumn() default "status";
 
-    /** The values of {@link #statusColumn()} that mean that somebody holds the row. */
+    /**
+     * The values of {@link #statusColumn()} that mean that somebody holds the row, such as {@code "true"} or
+     * {@code "1"}.
+     */
     String[] claimedStatuses() default {"claimed"};
 
-    /** The column that says when a claim lapses, by the clock of the database. */
+    /** The column that says when a claim lapses, by the clock of the database, or {@code "-"} if it never does. */
     String leaseColumn() default "lease_expires_at";
 
     /** Holds several {@link ClaimTable} declarations on the same element. The compiler makes it. */

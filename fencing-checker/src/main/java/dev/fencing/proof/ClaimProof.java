@@ -11,18 +11,18 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/**
- * Decides whether a write to a claim table keeps the order of the claims: a claim increments the epoch and takes only
- * what nobody holds; whatever else is done to a held job carries the epoch of its claim.
- */
+/** Decides whether a write to a claim table keeps the order of the claims. See {@link Transition} for the rules. */
 public final class ClaimProof {
 
     private final Write.ToTable write;
     private final ClaimTable table;
     private final ProofRules rules;
+    private final ClaimSetting setting;
 
-    private ClaimProof(Write.ToTable write, ClaimTable table, ProofRules rules) {
+    private ClaimProof(Write.ToTable write, ClaimTable table, ProofRules rules, ClaimSetting setting) {
+        this.setting = setting;
         this.write = write;
         this.table = table;
         this.rules = rules;
@@ -34,19 +34,24 @@ public final class ClaimProof {
      * @param table the claim table that it writes
      */
     public static ClaimVerdict judge(Write.ToTable write, ClaimTable table, ProofRules rules) {
-        return new ClaimProof(write, table, rules).verdict();
+        return judge(write, table, rules, ClaimSetting.NONE);
+    }
+
+    /** The same, with what the surrounding code establishes. */
+    public static ClaimVerdict judge(Write.ToTable write, ClaimTable table, ProofRules rules, ClaimSetting setting) {
+        return new ClaimProof(write, table, rules, setting).verdict();
     }
 
     private ClaimVerdict verdict() {
         if (write instanceof Write.Update update) {
-            return new JobChange(
-                            table, scope(update.others()), update.condition().parts())
-                    .update(update.assignments());
+            return changed(
+                    scope(update.others()),
+                    update.assignments(),
+                    update.condition().parts(),
+                    setting.assignsInOrder());
         }
         if (write instanceof Write.Delete delete) {
-            return new JobChange(
-                            table, scope(delete.others()), delete.condition().parts())
-                    .delete();
+            return changed(scope(delete.others()), List.of(), delete.condition().parts(), false);
         }
         if (write instanceof Write.Insert insert) {
             return inserted(insert);
@@ -57,8 +62,7 @@ public final class ClaimProof {
         if (write instanceof Write.NeverFenced never && addsRowsWithoutEpoch(never)) {
             return free();
         }
-        return new ClaimVerdict.UnfencedAcknowledgement("it has no place for a condition on " + table.epochColumn()
-                + ", so that it also reaches jobs that are held");
+        return new ClaimVerdict.UnfencedAcknowledgement("it cannot have a condition on " + table.epochColumn());
     }
 
     private Scope scope(List<TableReference> others) {
@@ -72,49 +76,29 @@ public final class ClaimProof {
                 ? InsertedRows.values(insert.columns().get(), rows.get())
                 : new HashMap<>();
         Scope scope = scope(sources);
-        ClaimVerdict existing = existing(insert.onExisting(), scope, values);
-        boolean mayStartClaimed = existing instanceof ClaimVerdict.Sound sound && sound.claims();
-        if (insert.columns()
-                        .map(columns -> columns.contains(table.epochColumn()))
-                        .orElse(false)
-                && !startsUnclaimed(values, scope, rows.orElse(List.of()), mayStartClaimed)) {
-            return new ClaimVerdict.UnfencedClaim("it gives a new job another " + table.epochColumn()
-                    + " than 0, and only a claim gives an epoch out");
-        }
-        return existing;
+        ClaimVerdict existing = existing(insert, scope, values);
+        return added(insert.columns().orElse(List.of()), rows.orElse(List.of()), scope, existing);
     }
 
-    /** Whether no new job has an epoch that a claim might have given out; rows that are copied bring theirs along. */
-    private boolean startsUnclaimed(
-            Map<String, List<Tokens>> values, Scope scope, List<Select> rows, boolean mayStartClaimed) {
-        List<Tokens> epochs = values.getOrDefault(table.epochColumn(), List.of());
-        boolean copies = rules.newRowsStartAtZero()
-                && rows.stream().anyMatch(row -> !row.from().isEmpty());
-        return !epochs.isEmpty()
-                && epochs.stream()
-                        .map(ExpressionReader::read)
-                        .allMatch(epoch -> StoredEpoch.isZero(epoch)
-                                || epoch instanceof Term.Default
-                                || (mayStartClaimed && epoch.equals(new Term.Numeral("1")))
-                                || (copies
-                                        && epoch instanceof Term.Column column
-                                        && column.name().equals(scope.epoch())));
+    private ClaimVerdict changed(Scope scope, List<Assignment> assignments, List<Tokens> where, boolean inOrder) {
+        return gravest(new ConditionalUpdate(table, scope, setting, inOrder).verdicts(assignments, where));
     }
 
-    private ClaimVerdict existing(Write.OnExisting onExisting, Scope scope, Map<String, List<Tokens>> values) {
-        if (onExisting instanceof Write.OnExisting.Updates updates) {
-            return new JobChange(
-                            table,
-                            scope.with(updates.incoming(), values),
-                            updates.condition().parts())
-                    .update(updates.assignments());
+    private ClaimVerdict existing(Write.Insert insert, Scope scope, Map<String, List<Tokens>> values) {
+        if (insert.onExisting() instanceof Write.OnExisting.Updates updates) {
+            return changed(
+                    scope.with(updates.incoming(), values),
+                    updates.assignments(),
+                    updates.condition().parts(),
+                    false);
         }
-        if (onExisting instanceof Write.OnExisting.Assigns assigns) {
-            Scope incoming = scope.with(Scope.INCOMING, values);
-            List<Assignment> changes = assigns.assignments().stream()
-                    .filter(a -> !scope.isColumn(ExpressionReader.read(a.value()), a.column()))
-                    .toList();
-            return changes.isEmpty() ? free() : new JobChange(table, incoming, List.of()).update(changes);
+        if (insert.onExisting() instanceof Write.OnExisting.Assigns assigns
+                && !assigns.assignments().stream().allMatch(each -> RowChange.keeps(each, scope))) {
+            Scope aliased = assigns.incoming()
+                    .filter(alias -> alias.renamed().isEmpty())
+                    .map(alias -> scope.with(alias.name(), values))
+                    .orElse(scope);
+            return changed(aliased.with(Scope.INCOMING, values), assigns.assignments(), List.of(), true);
         }
         return free();
     }
@@ -125,27 +109,36 @@ public final class ClaimProof {
         List<ClaimVerdict> verdicts = new ArrayList<>();
         for (Write.Branch branch : merge.branches()) {
             if (branch instanceof Write.Branch.Updates updates) {
-                verdicts.add(new JobChange(table, scope, parts(updates.condition(), on)).update(updates.assignments()));
+                verdicts.add(changed(scope, updates.assignments(), parts(updates.condition(), on), false));
             } else if (branch instanceof Write.Branch.Deletes deletes) {
-                verdicts.add(new JobChange(table, scope, parts(deletes.condition(), on)).delete());
-            } else if (branch instanceof Write.Branch.Inserts inserts) {
-                verdicts.add(added(inserts, scope));
+                verdicts.add(changed(scope, List.of(), parts(deletes.condition(), on), false));
             }
         }
-        return gravest(verdicts);
+        ClaimVerdict verdict = gravest(verdicts);
+        Tokens none = write.at().part(0, 0);
+        for (Write.Branch branch : merge.branches()) {
+            if (branch instanceof Write.Branch.Inserts inserts) {
+                verdict = added(
+                        inserts.columns().orElse(List.of()),
+                        List.of(new Select(inserts.values(), none, none, none)),
+                        scope,
+                        verdict);
+            }
+        }
+        return verdict;
     }
 
-    private ClaimVerdict added(Write.Branch.Inserts inserts, Scope scope) {
-        Tokens none = write.at().part(0, 0);
-        Select row = new Select(inserts.values(), none, none, none);
-        boolean epoch = inserts.columns()
-                .map(columns -> columns.contains(table.epochColumn()))
-                .orElse(false);
-        Map<String, List<Tokens>> values = InsertedRows.values(inserts.columns().orElse(List.of()), List.of(row));
-        return !epoch || startsUnclaimed(values, scope, List.of(row), false)
-                ? free()
-                : new ClaimVerdict.UnfencedClaim("it gives a new job another " + table.epochColumn()
-                        + " than 0, and only a claim gives an epoch out");
+    /** @param existing the verdict on what the statement does to a row that exists */
+    private ClaimVerdict added(List<String> columns, List<Select> rows, Scope scope, ClaimVerdict existing) {
+        if (rows.isEmpty() || rows.stream().anyMatch(row -> row.items().size() != columns.size())) {
+            return columns.contains(table.epochColumn())
+                    ? new ClaimVerdict.UnfencedClaim("the " + table.epochColumn() + " of its new rows is unknown")
+                    : existing;
+        }
+        boolean takesOver = existing instanceof ClaimVerdict.Sound sound && sound.claims();
+        NewRow check = new NewRow(write, table, scope, columns, takesOver);
+        return gravest(Stream.concat(Stream.of(existing), rows.stream().map(check::verdict))
+                .toList());
     }
 
     /** {@code COPY jobs (id, status) FROM …} enqueues, as an INSERT does, if it lists its columns. */
@@ -174,17 +167,22 @@ public final class ClaimProof {
     }
 
     private static ClaimVerdict gravest(List<ClaimVerdict> verdicts) {
+        boolean constant = false;
         boolean claims = false;
         boolean acknowledges = false;
         List<Verdict.TokenUse> uses = new ArrayList<>();
         for (ClaimVerdict verdict : verdicts) {
             if (!(verdict instanceof ClaimVerdict.Sound sound)) {
-                return verdict;
+                return verdicts.stream()
+                        .filter(ClaimVerdict.UnfencedClaim.class::isInstance)
+                        .findFirst()
+                        .orElse(verdict);
             }
+            constant |= sound.startsAtConstant();
             claims |= sound.claims();
             acknowledges |= sound.acknowledges();
             uses.addAll(sound.uses());
         }
-        return new ClaimVerdict.Sound(claims, acknowledges, uses);
+        return new ClaimVerdict.Sound(claims, acknowledges && !claims, uses, constant);
     }
 }

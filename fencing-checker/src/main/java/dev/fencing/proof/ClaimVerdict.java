@@ -11,8 +11,14 @@ public sealed interface ClaimVerdict {
      * @param claims whether it obtains work (and so belongs into a {@code @ClaimStatement} method)
      * @param acknowledges whether it carries the epoch of a claim, so that its count says whether that claim still
      *     holds
+     * @param startsAtConstant whether it creates the row for a claim, with an epoch that is the same every time
      */
-    record Sound(boolean claims, boolean acknowledges, List<Verdict.TokenUse> uses) implements ClaimVerdict {
+    record Sound(boolean claims, boolean acknowledges, List<Verdict.TokenUse> uses, boolean startsAtConstant)
+            implements ClaimVerdict {
+        public Sound(boolean claims, boolean acknowledges, List<Verdict.TokenUse> uses) {
+            this(claims, acknowledges, uses, false);
+        }
+
         public Sound {
             uses = List.copyOf(uses);
         }

@@ -62,7 +62,7 @@ final class FactReader {
     }
 
     /** What is known where the condition has the given truth. */
-    private Facts known(Logic logic, boolean truth) {
+    Facts known(Logic logic, boolean truth) {
         if (logic instanceof Logic.And and) {
             return truth ? all(and.parts(), true) : and.certain() ? any(and.parts(), false) : Facts.nothing();
         }

@@ -83,6 +83,14 @@ public final class KeptEpoch {
                         .allMatch(name -> isKnown(name) && !columns.contains(name));
     }
 
+    /** Whether no text that is inserted at run time can add an assignment. */
+    static boolean areKnown(List<Assignment> assignments) {
+        return !assignments.isEmpty()
+                && assignments.stream()
+                        .allMatch(
+                                each -> isKnown(each.column()) && (each.value().size() == 1 || isKnown(each.value())));
+    }
+
     private static boolean isKnown(String column) {
         return !column.isEmpty() && column.indexOf(SqlText.HOLE) < 0;
     }

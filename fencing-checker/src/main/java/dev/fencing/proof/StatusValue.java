@@ -2,61 +2,105 @@ package dev.fencing.proof;
 
 import dev.fencing.sql.Tokens;
 import dev.fencing.table.ClaimTable;
+import java.math.BigDecimal;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** Says whether a value that is stored in a job's status can be a claimed status. */
-final class StatusValue {
+/** What a write stores in the status column, ordered by how much it suggests a claim. */
+enum StatusValue {
+    FREE,
+    KEPT,
+    UNKNOWN,
+    CLAIMED;
 
     private static final int DEEPEST = 8;
 
-    private final ClaimTable table;
-    private final Scope scope;
-
-    StatusValue(ClaimTable table, Scope scope) {
-        this.table = table;
-        this.scope = scope;
+    static StatusValue of(Tokens value, ClaimTable table, Scope scope) {
+        return of(value, table, scope, 0);
     }
 
-    /** Whether storing the value may make a job a claimed one; what comes from outside may. */
-    boolean mayClaim(Tokens value) {
-        return mayClaim(value, 0);
+    private static StatusValue of(Tokens expression, ClaimTable table, Scope scope, int depth) {
+        Tokens value = withoutCast(expression);
+        Optional<String> literal = literal(value);
+        if (literal.isPresent()) {
+            return isClaimed(literal.get(), table) ? CLAIMED : FREE;
+        }
+        Term term = ExpressionReader.read(value);
+        if (term instanceof Term.Null || term instanceof Term.Default) {
+            return FREE;
+        }
+        if (scope.isColumn(term, table.statusColumn())) {
+            return KEPT;
+        }
+        return derived(term, scope)
+                .or(() -> Choices.of(value)
+                        .map(all -> all.stream().map(Choices.Choice::value).toList()))
+                .filter(choices -> depth < DEEPEST)
+                .flatMap(choices -> choices.stream()
+                        .map(each -> of(each, table, scope, depth + 1))
+                        .max(Comparator.naturalOrder()))
+                .orElse(UNKNOWN);
     }
 
-    /** The status that the value is, if the text says which. */
-    static Optional<String> literal(Tokens value) {
+    static boolean isClaimed(String literal, ClaimTable table) {
+        return table.claimedStatuses().stream().map(StatusValue::normalize).anyMatch(literal::equals);
+    }
+
+    /** Returns the normalized status, if the value is a literal. */
+    static Optional<String> literal(Tokens expression) {
+        Tokens value = withoutCast(expression);
+        if (value.size() == 1 && (value.is(0, "TRUE") || value.is(0, "FALSE"))) {
+            return Optional.of(normalize(value.get(0).value()));
+        }
         Term term = ExpressionReader.read(value);
         while (term instanceof Term.Cast cast) {
             term = cast.value();
         }
         if (term instanceof Term.Text text) {
-            return Optional.of(text.value());
+            return Optional.of(normalize(text.value()));
         }
-        return term instanceof Term.Numeral numeral ? Optional.of(numeral.text()) : Optional.empty();
+        return term instanceof Term.Numeral numeral ? Optional.of(normalize(numeral.text())) : Optional.empty();
     }
 
-    private boolean mayClaim(Tokens value, int depth) {
-        Optional<String> literal = literal(value);
-        if (literal.isPresent()) {
-            return table.claimedStatuses().stream().anyMatch(status -> status.equalsIgnoreCase(literal.get()));
-        }
-        Term term = ExpressionReader.read(value);
-        if (term instanceof Term.Null || term instanceof Term.Default || scope.isColumn(term, table.statusColumn())) {
-            return false;
-        }
-        Optional<List<Tokens>> choices = depth < DEEPEST ? choices(value, term) : Optional.empty();
-        return choices.isEmpty() || choices.get().stream().anyMatch(choice -> mayClaim(choice, depth + 1));
+    /** Gives all spellings of a boolean or number one form. */
+    static String normalize(String status) {
+        String lower = status.toLowerCase(Locale.ROOT);
+        return switch (lower) {
+            case "true", "t" -> "1";
+            case "false", "f" -> "0";
+            default ->
+                number(lower)
+                        .map(each -> each.stripTrailingZeros().toPlainString())
+                        .orElse(lower);
+        };
     }
 
-    /** The values of which the expression is one. */
-    private Optional<List<Tokens>> choices(Tokens value, Term term) {
-        if (term instanceof Term.Column column) {
-            return scope.derivedValues(column);
-        }
+    static Optional<BigDecimal> number(String status) {
+        return status.matches("-?\\d{1,30}(\\.\\d{1,30})?") ? Optional.of(new BigDecimal(status)) : Optional.empty();
+    }
+
+    /** Returns the values of a column of an incoming row or a derived table. */
+    static Optional<List<Tokens>> derived(Term term, Scope scope) {
         if (term instanceof Term.Incoming incoming) {
             return scope.derivedValues(Scope.INCOMING, incoming.column());
         }
-        return Choices.of(ExpressionReader.withoutParentheses(value))
-                .map(choices -> choices.stream().map(Choices.Choice::value).toList());
+        return term instanceof Term.Column column ? scope.derivedValues(column) : Optional.empty();
+    }
+
+    static Tokens withoutCast(Tokens expression) {
+        Tokens value = ExpressionReader.withoutParentheses(expression);
+        Groups groups = Groups.of(value);
+        int size = value.size();
+        if (value.is(0, "CAST") && value.is(1, "(") && groups.closeOf(1) == size - 1) {
+            return ExpressionReader.withoutParentheses(value.part(2, groups.find(2, size - 1, "AS")));
+        }
+        int cast = groups.find(0, size, "::");
+        boolean onlyType = value.part(cast, size).list().stream()
+                .allMatch(token ->
+                        token.isName() || Stream.of("::", ".", "[", "]").anyMatch(token::is));
+        return onlyType ? ExpressionReader.withoutParentheses(value.part(0, cast)) : value;
     }
 }

@@ -3,6 +3,7 @@ package dev.fencing.proof;
 import dev.fencing.proof.Facts.Bound;
 import dev.fencing.proof.Verdict.TokenUse;
 import dev.fencing.sql.Tokens;
+import dev.fencing.table.FencedTable;
 import dev.fencing.write.Assignment;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -29,6 +30,15 @@ final class StoredEpoch {
         List<Assignment> epochs =
                 assignments.stream().filter(a -> sets(a, scope.epoch())).toList();
         if (epochs.isEmpty()) {
+            // A row that already has the token was stamped by this execution, so there is nothing to store.
+            Optional<List<TokenUse>> stamped =
+                    fence.facts().equal().values().stream().findFirst();
+            if (stamped.isPresent()
+                    && fence.table().comparison() == FencedTable.Comparison.REENTRANT
+                    && fence.facts().sequence().isEmpty()
+                    && KeptEpoch.areKnown(assignments)) {
+                return new Verdict.Fenced(stamped.get());
+            }
             return notAdvanced("it compares " + scope.epoch() + " and does not store the new one");
         }
         // Databases that take several assignments to one column differ in which of them counts: all must be right.

@@ -5,24 +5,78 @@ import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.write.Write;
+import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
-/** What is said of writes to claim tables: what is wrong, why it matters, what to write instead. */
+/** The messages and fixes for writes to claim tables. */
 final class ClaimWords {
+
+    // These only choose the wording, never the verdict.
+    private static final Pattern CANCELS = Pattern.compile("(?i)cancel|abort|revok|kill|pause|suspend|terminat");
+    private static final Pattern IDENTITY =
+            Pattern.compile("(?i)worker|owner|holder|keeper|^who$|_by$|token|ticket|uuid|nonce|receipt|rand|newid");
+    private static final Pattern COUNTER = Pattern.compile("(?i)attempt|tries|retry");
 
     private ClaimWords() {}
 
     static Fault claim(ClaimTable table, Write write, String why) {
         String epoch = table.epochColumn();
-        String held = "AND " + epoch + " = " + Words.TOKEN;
+        boolean inOrder =
+                write instanceof Write.Insert insert && insert.onExisting() instanceof Write.OnExisting.Assigns;
+        String fix = inOrder
+                ? "Give every assignment the same condition, and assign the column that it tests last: " + epoch
+                        + " = IF(" + free(table) + ", " + epoch + " + 1, " + epoch + ")"
+                : "Raise the epoch and take only a free row: SET " + epoch + " = " + epoch + " + 1 … WHERE … AND ("
+                        + free(table) + ")";
         return Fault.of(
                 Rule.UnfencedClaim,
-                "This claim of " + table.name() + " is not fenced because " + why
-                        + ": two workers could hold the same job under the same epoch.",
-                "Count the claim, and take only what nobody holds: SET " + epoch + " = " + epoch
-                        + " + 1 … WHERE … AND ("
-                        + table.statusColumn() + " = '<a free one>' OR " + table.leaseColumn() + " < CURRENT_TIMESTAMP)"
-                        + (mayEndClaim(table, write) ? ". If it is run by whoever holds the job, add " + held : ""));
+                "This claim of " + table.name() + " is not fenced because " + why + "."
+                        + noOrder(table, List.of(write.at())),
+                fix
+                        + (mayEndClaim(table, write)
+                                ? ". If the holder runs it, add AND " + epoch + " = " + Words.TOKEN
+                                : ""));
+    }
+
+    private static String free(ClaimTable table) {
+        String expired = table.leaseColumn() + " < CURRENT_TIMESTAMP";
+        if (!table.hasStatus()) {
+            return table.leaseColumn() + " IS NULL OR " + expired;
+        }
+        return table.claimedStatuses().stream()
+                        .map(status -> status.matches("(?i)true|false|-?\\d+") ? status : "'" + status + "'")
+                        .collect(Collectors.joining(", ", table.statusColumn() + " NOT IN (", ")"))
+                + (table.hasLease() ? " OR " + expired : "");
+    }
+
+    /** Explains why what the statement uses in place of an epoch is none. */
+    private static String noOrder(ClaimTable table, List<Tokens> clauses) {
+        String change = ": set " + table.epochColumn() + " = " + table.epochColumn()
+                + " + 1 in each claim and compare it afterwards.";
+        if (mentions(clauses, IDENTITY)) {
+            return " An owner name or random ticket gives claims no order" + change;
+        }
+        return mentions(clauses, COUNTER) ? " An attempt counter that can fall gives claims no order" + change : "";
+    }
+
+    private static boolean mentions(List<Tokens> clauses, Pattern words) {
+        return clauses.stream()
+                .flatMap(clause -> clause.list().stream())
+                .anyMatch(token -> words.matcher(token.value()).find());
+    }
+
+    static Fault restart(ClaimTable table) {
+        return Fault.of(
+                Rule.EpochReset,
+                "Deleting this row restarts " + table.name() + "." + table.epochColumn()
+                        + ", because the next claim inserts a constant epoch.",
+                "Keep the row and release it with UPDATE " + table.name() + " SET "
+                        + (table.hasStatus()
+                                ? table.statusColumn() + " = <a free status>"
+                                : table.leaseColumn() + " = CURRENT_TIMESTAMP")
+                        + " WHERE …, or draw every epoch from a sequence.");
     }
 
     /** Whether the status comes from the caller, who may be done with the job. */
@@ -56,13 +110,46 @@ final class ClaimWords {
 
     static Fault acknowledgement(ClaimTable table, Write write, String why) {
         String predicate = table.epochColumn() + " = " + Words.TOKEN;
+        String problem =
+                "This write to " + table.name() + " may change a row that another worker holds because " + why + ".";
+        String onlyFree = "AND (" + free(table) + ")";
+        if (isFromOutside(table, write)) {
+            return Fault.of(
+                    Rule.UnfencedAcknowledgement,
+                    problem,
+                    "Change only a row that nobody holds: " + onlyFree
+                            + ". To stop a running job, record the request in another table for its worker to read.");
+        }
+        String noOrder = noOrder(table, condition(write));
         return Fault.of(
                 Rule.UnfencedAcknowledgement,
-                "This write to " + table.name() + " does not prove that the job is still held because " + why
-                        + ": a worker that lost its claim would change its successor's." + knownBy(table, write),
+                problem + (noOrder.isEmpty() ? " A caller without a claim can add " + onlyFree + "." : noOrder),
                 reachesAll(write)
                         ? "Name the job and its epoch: WHERE <its key> AND " + predicate
                         : "Add to its condition: AND " + predicate);
+    }
+
+    /** Whether the statement looks like a cancellation or a reaper, whose caller has no epoch. */
+    static boolean isFromOutside(ClaimTable table, Write write) {
+        List<Tokens> condition = condition(write);
+        boolean cancels = write instanceof Write.Update update
+                && update.assignments().stream()
+                        .anyMatch(each -> CANCELS.matcher(
+                                        each.column() + " " + each.value().asWritten())
+                                .find());
+        Pattern expiry = Pattern.compile("(?i)\\b" + Pattern.quote(table.leaseColumn()) + "\\s*<");
+        return !mentions(condition, IDENTITY)
+                && (cancels
+                        || condition.stream()
+                                .anyMatch(
+                                        part -> expiry.matcher(part.asWritten()).find()));
+    }
+
+    private static List<Tokens> condition(Write write) {
+        if (write instanceof Write.Update update) {
+            return update.condition().parts();
+        }
+        return write instanceof Write.Delete delete ? delete.condition().parts() : List.of();
     }
 
     /** Whether the statement has no condition; the epoch alone would find the jobs of others, who count as it does. */
@@ -71,17 +158,5 @@ final class ClaimWords {
                         && update.condition().parts().isEmpty())
                 || (write instanceof Write.Delete delete
                         && delete.condition().parts().isEmpty());
-    }
-
-    /** A table that is declared with another status column than it has would show no claims at all. */
-    private static String knownBy(ClaimTable table, Write write) {
-        boolean usual = !(write instanceof Write.Update update)
-                || update.assignments().stream()
-                        .anyMatch(each -> each.column().equals(table.statusColumn())
-                                || each.column().equals(table.leaseColumn()));
-        return usual
-                ? ""
-                : " (If it claims the job, the declaration of the table is wrong: claims are known by the column "
-                        + table.statusColumn() + ", which is not set here.)";
     }
 }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -34,6 +35,9 @@ public final class FenceChecker {
     private final Schema known;
     private final Relevance relevance;
 
+    /** Present only for the duration of {@link #acrossStatements}. */
+    private final Optional<EpochRestarts> restarts;
+
     /** A checker for these tables, on the current day. */
     public FenceChecker(Declarations declarations) {
         this(declarations, LocalDate.now(ZoneId.systemDefault()));
@@ -45,14 +49,37 @@ public final class FenceChecker {
      * @param today the day that the ends of allowances are compared with
      */
     public FenceChecker(Declarations declarations, LocalDate today) {
-        this(new Guards(declarations), today, Schema.unknown());
+        this(new Guards(declarations), today, Schema.unknown(), Optional.empty());
     }
 
-    private FenceChecker(Guards guards, LocalDate today, Schema known) {
+    private FenceChecker(Guards guards, LocalDate today, Schema known, Optional<EpochRestarts> restarts) {
+        this.restarts = restarts;
         this.guards = guards;
         this.today = today;
         this.known = known;
         this.relevance = Relevance.to(names());
+    }
+
+    private FenceChecker(FenceChecker other, EpochRestarts restarts) {
+        this.guards = other.guards;
+        this.today = other.today;
+        this.known = other.known;
+        this.relevance = other.relevance;
+        this.restarts = Optional.of(restarts);
+    }
+
+    /**
+     * Runs checks whose statements belong to one program, so that a claim in one text can make a delete in another an
+     * {@link Rule#EpochReset}. The checks must use the checker that they are given, and may be run twice.
+     */
+    public <T> T acrossStatements(Function<FenceChecker, T> checks) {
+        if (restarts.isPresent()) {
+            return checks.apply(this);
+        }
+        EpochRestarts seen = new EpochRestarts();
+        FenceChecker collecting = new FenceChecker(this, seen);
+        T result = checks.apply(collecting);
+        return seen.needsSecondPass() ? checks.apply(collecting) : result;
     }
 
     /**
@@ -62,7 +89,7 @@ public final class FenceChecker {
      * @param schema as {@link #schemaAfter} gives it
      */
     public FenceChecker knowing(Schema schema) {
-        return new FenceChecker(guards, today, schema);
+        return new FenceChecker(guards, today, schema, restarts);
     }
 
     /** A script that is run by hand: it has no order and no history, every write in it counts. */
@@ -83,9 +110,14 @@ public final class FenceChecker {
      * is a script that runs where the migration has just run: its writes count if the table is protected by then.
      */
     public CheckResult history(List<Migration> migrations) {
+        return acrossStatements(checker -> checker.inOrder(migrations));
+    }
+
+    private CheckResult inOrder(List<Migration> migrations) {
         List<Unit> units = HistoryReader.read(migrations, names());
         Protection protection = Protection.since(guards, migrations, units, known);
-        WriteJudge judge = new WriteJudge(guards, protection, new Place.Migration(), TokenBindings.unknown());
+        WriteJudge judge = new WriteJudge(
+                guards, protection, new Place.Migration(), TokenBindings.unknown(), restarts.orElseThrow());
         HistoryCheck check = new HistoryCheck(guards, protection, judge, known);
         List<CheckResult> results = new ArrayList<>();
         results.add(allowed(units, check.run(units), true));
@@ -158,7 +190,11 @@ public final class FenceChecker {
         return always(source, place, method.map(JavaPlace::bindings).orElseGet(Bindings::unknown), true);
     }
 
-    private CheckResult always(SqlSource source, Place place, Bindings bindings, boolean comments) {
+    private CheckResult always(SqlSource written, Place place, Bindings bindings, boolean comments) {
+        SqlSource source = new SqlSource(
+                written.path(),
+                ConfiguredTables.resolve(written.text(), place.context().configuredTables(), guards.declarations()),
+                written.dialect());
         if (!relevance.mayMatter(source.text().chars())) {
             return CheckResult.empty();
         }
@@ -179,9 +215,11 @@ public final class FenceChecker {
     }
 
     private CheckResult alone(Unit unit, Protection protection, Place place, TokenBindings bindings, boolean comments) {
-        WriteJudge judge = new WriteJudge(guards, protection, place, bindings);
         List<Unit> units = List.of(unit);
-        return allowed(units, new HistoryCheck(guards, protection, judge, known).run(units), comments);
+        return acrossStatements(checker -> {
+            WriteJudge judge = new WriteJudge(guards, protection, place, bindings, checker.restarts.orElseThrow());
+            return allowed(units, new HistoryCheck(guards, protection, judge, known).run(units), comments);
+        });
     }
 
     /** The names by which a statement can write a declared table. */

@@ -34,7 +34,9 @@ public final class Outcomes {
 
     /** The same in a known context. Nothing fences out a writer that is not a job. */
     public boolean matters(SqlText text, WriteContext context) {
-        return isAny(text, (write, table) -> context.nonJobReason(table).isEmpty() && matters(write, table));
+        return isAny(
+                ConfiguredTables.resolve(text, context.configuredTables(), declarations),
+                (write, table) -> context.nonJobReason(table).isEmpty() && matters(write, table));
     }
 
     /** Whether any statement in a text writes a fenced table, be it by a plain insert. */

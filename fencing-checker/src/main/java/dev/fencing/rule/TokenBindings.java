@@ -1,8 +1,10 @@
 package dev.fencing.rule;
 
 import dev.fencing.proof.Verdict.TokenUse;
+import dev.fencing.sql.BoundValue;
 import dev.fencing.sql.Lexer;
 import dev.fencing.sql.SqlSource;
+import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import java.util.HashMap;
 import java.util.List;
@@ -55,6 +57,11 @@ final class TokenBindings {
             stored |= use.role() == TokenUse.Role.STORED;
         }
         return stored;
+    }
+
+    Optional<BoundValue> value(Token parameter, WriteContext context) {
+        return Optional.ofNullable(ordinals.get(parameter.start()))
+                .flatMap(ordinal -> context.values().boundTo(parameter.value(), ordinal));
     }
 
     private Bindings.Source source(TokenUse use) {

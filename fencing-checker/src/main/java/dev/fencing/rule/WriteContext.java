@@ -1,7 +1,9 @@
 package dev.fencing.rule;
 
+import dev.fencing.sql.BoundValue;
 import dev.fencing.table.TableName;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -11,13 +13,35 @@ import java.util.Optional;
  * @param inFencedTransaction whether it is executed on the connection of a {@code FencedTransaction}
  * @param generated whether its text is a placeholder for row writes that a library generates
  * @param nonJobTables the tables that {@code @NonJobWriter} declares here, each with the reason
+ * @param configuredTables the tables that {@code @ConfiguredTable} declares here
+ * @param values what is bound to the parameters
  */
-public record WriteContext(boolean inFencedTransaction, boolean generated, Map<TableName, String> nonJobTables) {
+public record WriteContext(
+        boolean inFencedTransaction,
+        boolean generated,
+        Map<TableName, String> nonJobTables,
+        List<TableName> configuredTables,
+        Values values) {
 
     public static final WriteContext NONE = new WriteContext(false, false, Map.of());
 
     public WriteContext {
         nonJobTables = Map.copyOf(nonJobTables);
+        configuredTables = List.copyOf(configuredTables);
+    }
+
+    public WriteContext(boolean inFencedTransaction, boolean generated, Map<TableName, String> nonJobTables) {
+        this(inFencedTransaction, generated, nonJobTables, List.of(), (name, ordinal) -> Optional.empty());
+    }
+
+    /** Looks up the value of a parameter, which is identified as in {@link Bindings#boundTo}. */
+    @FunctionalInterface
+    public interface Values {
+        Optional<BoundValue> boundTo(String name, int ordinal);
+    }
+
+    public WriteContext with(List<TableName> configured, Values bound) {
+        return new WriteContext(inFencedTransaction, generated, nonJobTables, configured, bound);
     }
 
     /** Returns the declared reason, if the table is written here by a writer that is not a job. */

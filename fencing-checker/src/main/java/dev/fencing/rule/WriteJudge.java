@@ -1,6 +1,7 @@
 package dev.fencing.rule;
 
 import dev.fencing.proof.ClaimProof;
+import dev.fencing.proof.ClaimSetting;
 import dev.fencing.proof.ClaimVerdict;
 import dev.fencing.proof.FenceProof;
 import dev.fencing.proof.ProofRules;
@@ -36,8 +37,10 @@ final class WriteJudge {
     private final Place place;
     private final TokenBindings bindings;
     private final ClaimCheckRules claimChecks;
+    private final ClaimRules claimRules;
 
-    WriteJudge(Guards guards, Protection protection, Place place, TokenBindings bindings) {
+    WriteJudge(Guards guards, Protection protection, Place place, TokenBindings bindings, EpochRestarts restarts) {
+        this.claimRules = new ClaimRules(place, bindings, restarts);
         this.guards = guards;
         this.protection = protection;
         this.place = place;
@@ -235,31 +238,12 @@ final class WriteJudge {
                         table.statusColumn(),
                         table.claimedStatuses(),
                         table.leaseColumn());
-        ClaimVerdict verdict = ClaimProof.judge(write, seen, rules(step, write));
+        Dialect dialect = step.unit().source().dialect();
+        ClaimSetting setting = claimRules.setting(step, write);
+        ClaimVerdict verdict = ClaimProof.judge(write, seen, rules(step, write), setting);
         boolean claims = verdict instanceof ClaimVerdict.UnfencedClaim;
         if (verdict instanceof ClaimVerdict.Sound sound) {
-            if (sound.claims()
-                    && place instanceof Place.Code code
-                    && code.java().moduleHasClaims()
-                    && !code.java().claims()) {
-                return judged(
-                        step,
-                        write,
-                        table.name(),
-                        kind,
-                        ClaimWords.claimOutside(table, code.java().method()));
-            }
-            Optional<String> other = bindings.other(sound.uses());
-            if (other.isPresent()
-                    && bindings.other(sound.uses().stream()
-                                    .filter(use -> use.role() == Verdict.TokenUse.Role.COMPARED)
-                                    .toList())
-                            .isEmpty()) {
-                return judged(step, write, table.name(), kind, ClaimWords.storesOther(table, other.get()));
-            }
-            return other.isPresent()
-                    ? judged(step, write, table.name(), kind, Words.boundToOther(kind, table.name(), other.get()))
-                    : right(step, write, table.name(), kind);
+            return judged(step, write, table.name(), kind, claimRules.check(write, table, sound));
         }
         Fault fault;
         if (verdict instanceof ClaimVerdict.UnfencedClaim claim) {
@@ -269,13 +253,14 @@ final class WriteJudge {
         } else {
             throw new AssertionError("unknown verdict: " + verdict);
         }
-        Dialect dialect = step.unit().source().dialect();
         Supplier<Optional<Remedy>> remedy = () -> Remedy.of(
                 write,
                 step.statement().tokens(),
                 Repairs.of(write, step.statement().tokens(), seen, claims, place, dialect),
                 dialect,
-                repaired -> ClaimProof.judge(repaired, seen, rules(step, write)) instanceof ClaimVerdict.Sound);
+                repaired ->
+                        ClaimProof.judge(repaired, seen, rules(step, write), ClaimSetting.NONE.with(setting.locks()))
+                                instanceof ClaimVerdict.Sound);
         Fault corrected = corrected(step, write, seen, claims, fault, remedy);
         boolean reset = !(place instanceof Place.Code)
                 && setsOnly(write, hit.epochColumn().orElse(""));
@@ -305,6 +290,9 @@ final class WriteJudge {
             boolean claims,
             Fault fault,
             Supplier<Optional<Remedy>> remedy) {
+        if (!claims && step.isBound() && ClaimWords.isFromOutside(table, write)) {
+            return fault;
+        }
         if (!place.showsWhole()) {
             return added(fault, Additions.to(write, table, claims, place));
         }

@@ -103,6 +103,9 @@ public final class Lexer {
 
     /** {@code epoch} for {@code :'epoch'}, {@code #{epoch,jdbcType=BIGINT}} and {@code @epoch}. */
     private static String parameterName(Chars text, int start, int end) {
+        if (text.charAt(start) == '%') {
+            return text.substring(start + 2, end - 2);
+        }
         int from = start;
         int to = end;
         while (from < to && ":@$#&?{('\"`".indexOf(text.charAt(from)) >= 0) {

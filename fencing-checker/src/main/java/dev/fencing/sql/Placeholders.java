@@ -31,7 +31,7 @@ final class Placeholders {
             case '$' -> dollar(from);
             case '#' -> charAt(from + 1) == '{' ? braces(from + 1) : hash(from);
             case '{' -> charAt(from + 1) == '{' ? braces(from) : messageFormat(from);
-            case '%' -> percent(from);
+            case '%' -> charAt(from + 1) == '(' ? pyformat(from) : percent(from);
             case '&' -> ampersand(from);
             default -> NONE;
         };
@@ -40,7 +40,7 @@ final class Placeholders {
     /** What the placeholder at {@code from} is, once {@link #end} has found one. */
     TokenKind kind(int from) {
         char c = text.charAt(from);
-        if (c == '{' || c == '%' || isFiltered(from)) {
+        if (c == '{' || (c == '%' && charAt(from + 1) != '(') || isFiltered(from)) {
             return TokenKind.HOLE;
         }
         boolean serverVariable = c == '@' && charAt(from + 1) == '@';
@@ -181,6 +181,17 @@ final class Placeholders {
         // The first half of "%s%s" is a name in itself.
         boolean format = close == from + 2 && (charAt(from + 1) == 's' || charAt(from + 1) == 'S');
         return charAt(close) == '%' && !format ? close + 1 : NONE;
+    }
+
+    /** {@code %(epoch)s}, the named parameter of Python's database drivers. */
+    private int pyformat(int from) {
+        int close = word(from + 2);
+        return close > from + 2
+                        && charAt(close) == ')'
+                        && charAt(close + 1) == 's'
+                        && !Characters.isWordPart(charAt(close + 2))
+                ? close + 2
+                : NONE;
     }
 
     private int ampersand(int from) {

@@ -97,6 +97,17 @@ final class VariableReader {
         return new AssignedValues(values, branches);
     }
 
+    Set<String> assignedOnce() {
+        Map<String, Integer> counts = new HashMap<>(assigned);
+        values.stream()
+                .filter(value -> value.expression()
+                        .filter(each -> each.size() == 1 && each.is(0, "NULL"))
+                        .isPresent())
+                .forEach(value -> counts.merge(value.name(), -1, Integer::sum));
+        counts.values().removeIf(count -> count != 1);
+        return counts.keySet();
+    }
+
     /** What the variables hold. */
     Variables variables() {
         Set<String> tokens = new HashSet<>(parameters);
@@ -266,7 +277,8 @@ final class VariableReader {
     }
 
     private boolean assignsBefore(int i) {
-        return is(i - 1, "SET") || is(i - 1, "SELECT") || is(i - 1, ",") || is(i - 1, "=");
+        boolean afterTop = is(i - 2, "TOP") || (is(i - 4, "TOP") && is(i - 1, ")"));
+        return afterTop || is(i - 1, "SET") || is(i - 1, "SELECT") || is(i - 1, ",") || is(i - 1, "=");
     }
 
     /** {@code @x bigint = value}: where the value begins; 0 if the declaration has none. */

@@ -57,6 +57,11 @@ public record Variables(
         return VariableReader.read(code, parameters, true).variables();
     }
 
+    /** Returns the variables that only one statement of the code gives a value other than NULL. */
+    public static Set<String> assignedOnce(Tokens code) {
+        return VariableReader.read(code, Set.of(), true).assignedOnce();
+    }
+
     /** What a batch says of its variables, which all have marks ({@code @name}). */
     static Variables inBatch(Tokens batch) {
         return VariableReader.read(batch, Set.of(), false).variables();

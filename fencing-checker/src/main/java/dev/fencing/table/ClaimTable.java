@@ -6,9 +6,9 @@ import java.util.List;
  * The table that serialises the claims: the arbiter.
  *
  * @param epochColumn the counter that each claim increments, in lower case
- * @param statusColumn in lower case
+ * @param statusColumn in lower case; {@link #NONE} if only the lease says whether a row is held
  * @param claimedStatuses the statuses of a job that somebody holds
- * @param leaseColumn when the lease ends, in lower case
+ * @param leaseColumn when the lease ends, in lower case; {@link #NONE} if claims do not expire
  * @param declaredKey the columns that identify a job, in lower case; empty if they are not declared
  */
 public record ClaimTable(
@@ -25,9 +25,22 @@ public record ClaimTable(
         this(name, epochColumn, statusColumn, claimedStatuses, leaseColumn, List.of());
     }
 
+    /** Declares that the table has no such column. An empty name means the same. */
+    public static final String NONE = "-";
+
     public ClaimTable {
         declaredKey = List.copyOf(declaredKey);
-        claimedStatuses = List.copyOf(claimedStatuses);
+        statusColumn = statusColumn.isEmpty() ? NONE : statusColumn;
+        leaseColumn = leaseColumn.isEmpty() ? NONE : leaseColumn;
+        claimedStatuses = statusColumn.equals(NONE) ? List.of() : List.copyOf(claimedStatuses);
+    }
+
+    public boolean hasStatus() {
+        return !statusColumn.equals(NONE) && !claimedStatuses.isEmpty();
+    }
+
+    public boolean hasLease() {
+        return !leaseColumn.equals(NONE);
     }
 
     /** Returns the columns that identify a job: the declared ones, or else {@code id}. */

@@ -18,7 +18,8 @@ import java.util.Set;
  * {@code inventory:writer_epoch:STRICT,app.report_line:writer_epoch:REENTRANT:writer_seq} and
  * {@code jobs:lease_epoch:status:claimed|running:lease_expires_at}.
  *
- * <p>A table that is fenced by the transaction has no epoch column: {@code ledger:-:TRANSACTION}.
+ * <p>A table that is fenced by the transaction has no epoch column: {@code ledger:-:TRANSACTION}. A claim table may
+ * have no status column: {@code locks:epoch:-:-:held_until}.
  *
  * <p>All fields but the table may be left out from the right; then the defaults of the annotations hold. Names may be
  * quoted as in SQL.
@@ -105,12 +106,18 @@ public final class TableOptions {
     }
 
     private static ClaimTable claim(Entry entry) {
+        if (entry.isAbsent(2) && entry.isAbsent(4)) {
+            throw entry.wrong("a claim table needs a status column or a lease column: name one of them");
+        }
+        if (entry.field(3).isPresent() && entry.isAbsent(2) != entry.isAbsent(3)) {
+            throw entry.wrong("write - for both the status column and its claimed values, or for neither");
+        }
         return new ClaimTable(
                 entry.table(),
                 entry.column(1).orElse(CLAIM_EPOCH_COLUMN),
-                entry.column(2).orElse(STATUS_COLUMN),
+                entry.isAbsent(2) ? ClaimTable.NONE : entry.column(2).orElse(STATUS_COLUMN),
                 entry.field(3).map(field -> statuses(entry, field)).orElse(List.of(CLAIMED_STATUS)),
-                entry.column(4).orElse(LEASE_COLUMN));
+                entry.isAbsent(4) ? ClaimTable.NONE : entry.column(4).orElse(LEASE_COLUMN));
     }
 
     private static List<String> statuses(Entry entry, String field) {
@@ -179,6 +186,10 @@ public final class TableOptions {
 
         Optional<String> field(int index) {
             return index < fields.size() ? Optional.of(fields.get(index)) : Optional.empty();
+        }
+
+        boolean isAbsent(int index) {
+            return field(index).filter(ClaimTable.NONE::equals).isPresent();
         }
 
         Optional<String> column(int index) {

@@ -22,6 +22,7 @@ class ClaimProofTest {
                 "id = :id AND status NOT IN ('claimed', 'running')",
                 "id = :id AND status <> 'claimed' AND status <> 'running'",
                 "id = :id AND status IS NULL",
+                "id = :id AND lease_expires_at < :now",
                 "id = :id AND (status = 'pending' OR lease_expires_at < now())",
                 "id = :id AND NOT (status IN ('claimed', 'running') AND lease_expires_at >= clock_timestamp())",
                 "id = :id AND (lease_expires_at IS NULL OR lease_expires_at < CURRENT_TIMESTAMP)",
@@ -45,7 +46,6 @@ class ClaimProofTest {
                 "id = :id AND status IN ('pending', 'running')",
                 "id = :id AND (status = 'pending' OR worker IS NULL)",
                 "id = :id AND worker IS NULL",
-                "id = :id AND lease_expires_at < :now",
                 "id = :id AND lease_expires_at > now()",
                 "id = :id AND lease_expires_at < now() + interval '5 seconds'",
                 "id = (SELECT id FROM jobs WHERE status = 'pending' LIMIT 1)",
@@ -74,6 +74,7 @@ class ClaimProofTest {
             strings = {
                 "lease_epoch + 1",
                 "1 + lease_epoch",
+                "lease_epoch + 2",
                 "jobs.lease_epoch + 1",
                 "COALESCE(lease_epoch, 0) + 1",
                 "LAST_INSERT_ID(lease_epoch + 1)",
@@ -92,7 +93,7 @@ class ClaimProofTest {
                 "DEFAULT",
                 "7",
                 ":epoch",
-                "lease_epoch + 2",
+                "lease_epoch + 0",
                 "lease_epoch - 1",
                 "random()",
                 "now()"

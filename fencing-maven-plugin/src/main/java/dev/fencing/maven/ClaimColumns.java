@@ -40,8 +40,9 @@ final class ClaimColumns {
     /** Many tables have no lease, and some have nothing else: only then may the status be left out. */
     private static Optional<String> missing(ClaimTable claims, Table table) {
         boolean hasLease = table.column(claims.leaseColumn()).isPresent();
-        boolean isLeaseNamed = !claims.leaseColumn().equals(TableOptions.LEASE_COLUMN);
-        if (table.column(claims.statusColumn()).isEmpty() && !(hasLease && isLeaseNamed)) {
+        boolean isLeaseNamed = claims.hasLease()
+                && (!claims.hasStatus() || !claims.leaseColumn().equals(TableOptions.LEASE_COLUMN));
+        if (claims.hasStatus() && table.column(claims.statusColumn()).isEmpty() && !(hasLease && isLeaseNamed)) {
             return Optional.of(withoutStatus(claims, hasLease));
         }
         return hasLease || !isLeaseNamed

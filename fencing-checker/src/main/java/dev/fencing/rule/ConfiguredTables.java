@@ -1,0 +1,63 @@
+package dev.fencing.rule;
+
+import dev.fencing.sql.Dialect;
+import dev.fencing.sql.Dialects;
+import dev.fencing.sql.SqlText;
+import dev.fencing.sql.Statements;
+import dev.fencing.table.Declarations;
+import dev.fencing.table.TableName;
+import dev.fencing.write.Target;
+import dev.fencing.write.Write;
+import dev.fencing.write.WriteFinder;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Substitutes the table that {@code @ConfiguredTable} declares for a name that is only known at run time. */
+final class ConfiguredTables {
+
+    private ConfiguredTables() {}
+
+    /** A name that may be several of the tables, or no declared one, stays unknown and is reported. */
+    static SqlText resolve(SqlText text, List<TableName> configured, Declarations declarations) {
+        if (configured.isEmpty()) {
+            return text;
+        }
+        Dialect dialect = Dialects.detect(text);
+        Guards guards = new Guards(declarations);
+        SqlText resolved = text;
+        for (var statement : Statements.split(text, dialect)) {
+            for (Write write : WriteFinder.writesIn(statement, dialect)) {
+                if (write instanceof Write.ToTable toTable
+                        && toTable.target().name() instanceof Target.Name.Partial partial) {
+                    List<TableName> tables = guards.possible(partial).stream()
+                            .map(Guard::name)
+                            .filter(name -> configured.stream().anyMatch(name::matches))
+                            .distinct()
+                            .toList();
+                    if (tables.size() == 1) {
+                        resolved = replace(resolved, toTable.target().written().asWritten(), tables.get(0));
+                    }
+                }
+            }
+        }
+        return resolved;
+    }
+
+    /** Replaces the name where it is a table or qualifies a column, but not where it is a schema or a value. */
+    private static SqlText replace(SqlText text, String written, TableName table) {
+        String part = "[\\w" + SqlText.HOLE + "]";
+        Pattern name = Pattern.compile("(?i)(\\b(?:UPDATE|INTO|FROM|JOIN|MERGE|ONLY|TABLE|TRUNCATE)\\s+)?(?<!" + part
+                + ")(" + Pattern.quote(written) + ")(?!" + part + ")(\\.)?");
+        Set<Integer> places = name.matcher(text.text())
+                .results()
+                .filter(match -> (match.group(1) == null) != (match.group(3) == null))
+                .map(match -> match.start(2))
+                .collect(Collectors.toSet());
+        return text.replace(
+                Pattern.compile(Pattern.quote(written)),
+                match -> Optional.of(table.toString()).filter(each -> places.contains(match.start())));
+    }
+}
