@@ -1,6 +1,7 @@
 package dev.fencing.code;
 
-import dev.fencing.code.Module.Known;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.table.TableName;
@@ -11,15 +12,16 @@ import java.util.Set;
 /** The tables that the {@code @FencedWrite} annotations of a module name, whether they are declared or not. */
 public final class FencedWriteTables {
 
-    private final Module module;
+    private final ProgramIndex module;
     private final Set<TableName> tables = new LinkedHashSet<>();
 
-    private FencedWriteTables(Module module) {
+    private FencedWriteTables(ProgramIndex module) {
         this.module = module;
     }
 
     /** The tables in the order of the files; what is no table's name is passed over. */
-    public static Set<TableName> in(Module module) {
+    public static Set<TableName> in(Module sources) {
+        ProgramIndex module = sources.index();
         FencedWriteTables found = new FencedWriteTables(module);
         for (SourceFile file : module.files()) {
             file.types().forEach(type -> found.add(new Known(file, type)));

@@ -1,6 +1,17 @@
 package dev.fencing.code;
 
+import dev.fencing.code.checks.FileEvaluator;
+import dev.fencing.code.checks.MemberChecker;
+import dev.fencing.code.checks.Suppressions;
+import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.models.orm.EntityQueries;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.summary.Demand;
+import dev.fencing.code.summary.MethodSummaries;
+import dev.fencing.code.summary.WriteClassifier;
 import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.tree.Span;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.FenceChecker;
 import dev.fencing.rule.Outcomes;
@@ -9,15 +20,17 @@ import dev.fencing.table.Declarations;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Checks Java sources: what is wrong in a file, given all that is compiled with it. */
 public final class JavaChecker {
 
-    private final Module module;
+    private final ProgramIndex module;
     private final Declarations declarations;
     private final FenceChecker checker;
     private final EntityQueries queries;
     private final MethodSummaries summaries;
+    private final Demand demand;
     private final LocalDate today;
     private final boolean suppressions;
     private final Set<String> answering;
@@ -40,19 +53,21 @@ public final class JavaChecker {
      *     result says whether it was fenced out
      */
     public JavaChecker(
-            Module module,
+            Module sources,
             Declarations declarations,
             FenceChecker checker,
             LocalDate today,
             boolean suppressions,
             Set<String> answering) {
+        ProgramIndex module = sources.index();
         this.answering = Set.copyOf(answering);
         this.module = module;
         this.declarations = declarations;
         this.checker = checker;
-        this.queries = EntityQueries.of(module.entities(), declarations, today);
+        this.queries = EntityQueries.of(Entities.of(module), declarations, today);
         this.summaries = new MethodSummaries(
-                module, new Answers(new Outcomes(declarations), new Outcomes(queries.declarations())));
+                module, new WriteClassifier(new Outcomes(declarations), new Outcomes(queries.declarations())));
+        this.demand = new Demand(module, summaries, answering, declarations);
         this.today = today;
         this.suppressions = suppressions;
     }
@@ -60,26 +75,33 @@ public final class JavaChecker {
     /** All findings in a file, in the order in which they stand. */
     public CheckResult check(SourceFile file) {
         if (!declarations.isEmpty()) {
-            return analyse(file);
+            return demand.in(file).map(members -> analyse(file, members)).orElseGet(CheckResult::empty);
         }
         // UnmediatedEffect is the only rule that needs no table, and it applies only to handlers.
         if (!file.text().contains("FencedHandler")) {
             return CheckResult.empty();
         }
         return new CheckResult(
-                analyse(file).findings().stream()
+                checkEveryMember(file).findings().stream()
                         .filter(each -> each.rule() == Rule.UnmediatedEffect)
                         .toList(),
                 List.of());
     }
 
-    private CheckResult analyse(SourceFile file) {
-        SourceReader reader = new SourceReader(module, file, declarations, today, answering);
-        List<Body> bodies = reader.read();
-        Judge judge = new Judge(module, file, declarations, checker, queries, summaries, today);
+    /**
+     * Returns the same as {@link #check}, but slowly: it also evaluates the members that cannot write. For diagnosis.
+     */
+    public CheckResult checkEveryMember(SourceFile file) {
+        return analyse(file, member -> true);
+    }
+
+    private CheckResult analyse(SourceFile file, Predicate<Span> members) {
+        FileEvaluator evaluator = new FileEvaluator(module, file, declarations, today, answering, members);
+        List<MethodState> bodies = evaluator.read();
+        MemberChecker judge = new MemberChecker(module, file, declarations, checker, queries, summaries, today);
         bodies.forEach(judge::judge);
         judge.checkFile(bodies);
-        CheckResult result = judge.found().result(reader.allowances());
+        CheckResult result = judge.found().result(evaluator.allowances());
         return suppressions ? Suppressions.in(file).apply(result) : result;
     }
 }

@@ -1,5 +1,8 @@
 package dev.fencing.code;
 
+import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.models.orm.EntityQueries;
+import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.rule.Bindings;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.JavaPlace;
@@ -26,9 +29,10 @@ public final class MappedQueries {
     private final EntityQueries queries;
     private final Set<String> known;
 
-    public MappedQueries(Module module, Declarations declarations, LocalDate today) {
-        this.queries = EntityQueries.of(module.entities(), declarations, today);
-        this.known = module.entities().all().stream()
+    public MappedQueries(Module sources, Declarations declarations, LocalDate today) {
+        ProgramIndex module = sources.index();
+        this.queries = EntityQueries.of(Entities.of(module), declarations, today);
+        this.known = Entities.of(module).all().stream()
                 .map(entity -> TableName.of(entity.name()).name())
                 .collect(Collectors.toUnmodifiableSet());
     }

@@ -1,6 +1,9 @@
 package dev.fencing.code;
 
-import dev.fencing.code.Entities.Entity;
+import dev.fencing.code.checks.EntityCheck;
+import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.models.mapping.Entities.Entity;
+import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.FenceChecker;
 import dev.fencing.rule.Finding;
@@ -22,11 +25,12 @@ import java.util.Optional;
 /** The relations of mapping files that hand on to fenced entities what is done to others. */
 public final class MappedRelations {
 
-    private final Module module;
+    private final ProgramIndex module;
     private final Declarations declarations;
     private final FenceChecker checker;
 
-    public MappedRelations(Module module, Declarations declarations, LocalDate today) {
+    public MappedRelations(Module sources, Declarations declarations, LocalDate today) {
+        ProgramIndex module = sources.index();
         this.module = module;
         this.declarations = declarations;
         this.checker = new FenceChecker(declarations, today);
@@ -50,7 +54,7 @@ public final class MappedRelations {
     }
 
     /** The type of a field, or that of its elements. */
-    private String target(Module.KnownField field) {
+    private String target(ProgramIndex.KnownField field) {
         List<String> arguments = field.field().arguments();
         String written = arguments.isEmpty() ? field.field().type() : arguments.get(arguments.size() - 1);
         return module.names(field.in().file())
@@ -58,7 +62,7 @@ public final class MappedRelations {
     }
 
     private List<TableName> tables(String type) {
-        return module.entities()
+        return Entities.of(module)
                 .of(type)
                 .map(Entity::tables)
                 .or(() -> module.mapped(type).map(MappedClass::tables))

@@ -1,13 +1,16 @@
 package dev.fencing.code;
 
-import dev.fencing.code.Module.Known;
+import dev.fencing.code.checks.NonJobWriters;
+import dev.fencing.code.checks.StatementParameters;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.state.Permissions;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.Bindings.Source;
 import dev.fencing.rule.JavaPlace;
-import dev.fencing.rule.JavaPlace.InterfaceMethod;
 import dev.fencing.rule.WriteContext;
 import dev.fencing.text.TextExpression;
 import java.util.HashMap;
@@ -18,15 +21,16 @@ import java.util.Set;
 /** The methods of interfaces as places of statements: a mapper file holds the text, the interface what may be done. */
 public final class MapperMethods {
 
-    private final Module module;
+    private final ProgramIndex module;
     private final Map<String, JavaPlace> methods = new HashMap<>();
 
-    private MapperMethods(Module module) {
+    private MapperMethods(ProgramIndex module) {
         this.module = module;
     }
 
     /** Each method's place, by the fully qualified name that a mapper file calls it by. */
-    public static Map<String, JavaPlace> in(Module module) {
+    public static Map<String, JavaPlace> in(Module sources) {
+        ProgramIndex module = sources.index();
         MapperMethods found = new MapperMethods(module);
         for (SourceFile file : module.files()) {
             file.types().forEach(type -> found.add(new Known(file, type)));
@@ -44,23 +48,8 @@ public final class MapperMethods {
         type.types().forEach(inner -> add(new Known(known.file(), inner)));
     }
 
-    /** The method of an interface at which code stands: only annotations stand there. */
-    static Optional<InterfaceMethod> at(Place place) {
-        return place.in().type().kind() == TypeDeclaration.Kind.INTERFACE
-                ? place.method()
-                        .filter(method -> method.body().isEmpty())
-                        .map(method -> named(place.in(), method, place.epochs()))
-                : Optional.empty();
-    }
-
-    /** @param epochs the parameters that carry the epoch of the claim */
-    private static InterfaceMethod named(Known known, Method method, Set<Integer> epochs) {
-        String type = known.type().qualifiedName();
-        return new InterfaceMethod(Names.simple(type) + "." + method.name(), !epochs.isEmpty());
-    }
-
     private JavaPlace place(Known known, Method method) {
-        Helpers.Rights rights = module.helpers(known).rights(method);
+        Permissions.Rights rights = Permissions.of(module, known).rights(method);
         Set<Integer> epochs = module.methods().callee(known, method).epochs();
         SqlUse use = new SqlUse(new TextExpression.Nothing(), method.span(), true, Optional.empty());
         StatementParameters.bind(use, module, known, epochs, method);
@@ -72,7 +61,7 @@ public final class MapperMethods {
                 (name, ordinal) -> use.bound(name, ordinal, method.parameters().size())
                         .map(SqlUse.Bound::source)
                         .orElseGet(Source.Unknown::new),
-                Optional.of(named(known, method, epochs)),
+                Optional.of(StatementParameters.named(known, method, epochs)),
                 new WriteContext(false, false, new NonJobWriters(module).of(known, Optional.of(method))));
     }
 }

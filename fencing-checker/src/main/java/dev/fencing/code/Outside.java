@@ -1,48 +1,34 @@
 package dev.fencing.code;
 
+import dev.fencing.code.resolve.ClasspathLookup;
 import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.value.Callee;
 import java.util.List;
 import java.util.Optional;
 
-/** What is known of classes that are not among the sources being read: those on the class path, if there is one. */
-public interface Outside {
+/** Describes the classes that are not among the sources: those on the class path, if there is one. */
+public interface Outside extends ClasspathLookup {
 
-    /** The value of a constant text field. */
+    @Override
     Optional<String> constant(String type, String field);
 
-    /** The methods of a type, its supertypes' included, that have this name and so many parameters. */
+    @Override
     List<Callee> methods(String type, String name, int arguments);
 
-    /** The qualified names of all types that a type extends or implements, directly or not. */
+    @Override
     List<String> supertypes(String type);
 
-    /** A class that is mapped to a table, or that such classes extend or embed, with its fields and annotations. */
+    @Override
     Optional<TypeDeclaration> mapped(String type);
-
-    /** The declaration of a compiled class: qualified names throughout, and no method bodies. */
-    default Optional<TypeDeclaration> signature(String type) {
-        return mapped(type);
-    }
-
-    /** Whether a class with this qualified name exists. */
-    default boolean exists(String type) {
-        return !supertypes(type).isEmpty();
-    }
-
-    /** The qualified names of compiled entities, which a query can name without an import. */
-    default List<String> entities() {
-        return List.of();
-    }
-
-    /** Whether a class of this module that is not being recompiled has a {@code @ClaimStatement} method. */
-    default boolean hasClaimStatements() {
-        return false;
-    }
 
     /** Nothing is known. */
     static Outside unknown() {
         return new Outside() {
+            @Override
+            public boolean mayUseFencing(String name) {
+                return false;
+            }
+
             @Override
             public Optional<String> constant(String type, String field) {
                 return Optional.empty();

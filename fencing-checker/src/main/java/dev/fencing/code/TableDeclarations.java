@@ -1,6 +1,9 @@
 package dev.fencing.code;
 
-import dev.fencing.code.Module.Known;
+import dev.fencing.code.dataflow.FieldValues;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.SourceFile;
@@ -25,15 +28,15 @@ import java.util.Optional;
  */
 public final class TableDeclarations {
 
-    private final Module module;
-    private final Fields fields;
+    private final ProgramIndex module;
+    private final FieldValues fields;
     private final List<FencedTable> fenced = new ArrayList<>();
     private final List<ClaimTable> claims = new ArrayList<>();
     private final Map<TableName, Spelling> spellings = new HashMap<>();
 
-    private TableDeclarations(Module module) {
+    private TableDeclarations(ProgramIndex module) {
         this.module = module;
-        this.fields = new Fields(module);
+        this.fields = new FieldValues(module);
     }
 
     /**
@@ -42,7 +45,8 @@ public final class TableDeclarations {
      * @throws DeclarationException if a declaration names no table, or two of one table do not agree; the message is
      *     one sentence
      */
-    public static Declarations in(Module module) {
+    public static Declarations in(Module sources) {
+        ProgramIndex module = sources.index();
         TableDeclarations found = new TableDeclarations(module);
         for (SourceFile file : module.files()) {
             Known around = new Known(file, packageOf(file));
@@ -181,7 +185,7 @@ public final class TableDeclarations {
     private String entityTable(Known in) {
         return jpa(in, "Table")
                 .or(() -> jpa(in, "Entity"))
-                .orElseGet(() -> snakeCase(in.type().name()));
+                .orElseGet(() -> Names.snakeCase(in.type().name()));
     }
 
     private Optional<String> jpa(Known in, String type) {
@@ -190,20 +194,5 @@ public final class TableDeclarations {
                 .flatMap(each -> text(each, "name", in).stream())
                 .filter(name -> !name.isBlank())
                 .findFirst();
-    }
-
-    /** {@code PurchaseOrderLine} is {@code purchase_order_line}, {@code SKUPrice} is {@code sku_price}. */
-    static String snakeCase(String name) {
-        StringBuilder snake = new StringBuilder();
-        for (int i = 0; i < name.length(); i++) {
-            char c = name.charAt(i);
-            boolean upper = Character.isUpperCase(c);
-            boolean starts = i > 0
-                    && upper
-                    && (!Character.isUpperCase(name.charAt(i - 1))
-                            || (i + 1 < name.length() && Character.isLowerCase(name.charAt(i + 1))));
-            snake.append(starts ? "_" : "").append(Character.toLowerCase(c));
-        }
-        return snake.toString();
     }
 }

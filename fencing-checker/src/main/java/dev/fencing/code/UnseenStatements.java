@@ -1,8 +1,11 @@
 package dev.fencing.code;
 
+import dev.fencing.code.checks.Suppressions;
 import dev.fencing.code.library.MyBatis;
 import dev.fencing.code.library.MyBatisPlus;
 import dev.fencing.code.library.SqlAnnotations;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.TypeDeclaration;
@@ -29,12 +32,13 @@ public final class UnseenStatements {
             "(?:select|get|find|query|list|count|exist|is|has|search|load|fetch|read|sum|max|min|check|total|page)"
                     + "(?!\\p{Ll}).*|exists.*");
 
-    private final Module module;
+    private final ProgramIndex module;
     private final Set<String> mappers = new HashSet<>();
     private final Set<String> extended = new HashSet<>();
 
     /** @param statements the methods whose statements were read, by their fully qualified names */
-    public UnseenStatements(Module module, Set<String> statements) {
+    public UnseenStatements(Module sources, Set<String> statements) {
+        ProgramIndex module = sources.index();
         this.module = module;
         statements.forEach(method -> mappers.add(method.substring(0, Math.max(0, method.lastIndexOf('.')))));
         for (SourceFile file : module.files()) {

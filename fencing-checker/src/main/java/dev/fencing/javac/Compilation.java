@@ -7,6 +7,10 @@ import com.sun.tools.javac.api.JavacTrees;
 import com.sun.tools.javac.comp.AttrContext;
 import com.sun.tools.javac.comp.Enter;
 import com.sun.tools.javac.comp.Env;
+import com.sun.tools.javac.comp.Modules;
+import com.sun.tools.javac.comp.Todo;
+import com.sun.tools.javac.model.JavacElements;
+import com.sun.tools.javac.model.JavacTypes;
 import com.sun.tools.javac.tree.JCTree;
 import com.sun.tools.javac.util.Context;
 import com.sun.tools.javac.util.JCDiagnostic;
@@ -14,6 +18,7 @@ import com.sun.tools.javac.util.Log;
 import dev.fencing.code.JavaChecker;
 import dev.fencing.code.Module;
 import dev.fencing.code.TableDeclarations;
+import dev.fencing.code.classpath.ClassPath;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.rule.Finding;
 import dev.fencing.table.DeclarationException;
@@ -29,6 +34,8 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
+import javax.lang.model.element.ModuleElement;
 import javax.tools.JavaFileManager;
 
 /**
@@ -46,6 +53,7 @@ final class Compilation {
     private final Symbols symbols;
     private final Set<CompilationUnitTree> units = Collections.newSetFromMap(new IdentityHashMap<>());
     private final IdentityHashMap<CompilationUnitTree, List<Finding>> findings = new IdentityHashMap<>();
+    private final IdentityHashMap<CompilationUnitTree, SourceFile> attributed = new IdentityHashMap<>();
     private Optional<JavaChecker> checker = Optional.empty();
 
     private Compilation(Context context) {
@@ -82,7 +90,10 @@ final class Compilation {
             return List.of();
         }
         JavaChecker known = checker.get();
-        return unlessItFails(unit, () -> known.check(sourceFile(unit)).findings())
+        return unlessItFails(
+                        unit,
+                        () -> known.check(attributed.computeIfAbsent(unit, this::sourceFile))
+                                .findings())
                 .orElse(List.of());
     }
 
@@ -91,9 +102,14 @@ final class Compilation {
         for (Env<AttrContext> entered : Enter.instance(context).getEnvs()) {
             units.add(entered.toplevel);
         }
+        // Under the simple compile policy every tree has its types by now, and need not be converted again.
+        boolean allAttributed = Todo.instance(context).isEmpty();
         List<SourceFile> files = new ArrayList<>();
         for (CompilationUnitTree each : units) {
-            unlessItFails(each, () -> sourceFile(each)).ifPresent(files::add);
+            unlessItFails(
+                            each,
+                            () -> allAttributed ? attributed.computeIfAbsent(each, this::sourceFile) : sourceFile(each))
+                    .ifPresent(files::add);
         }
         checker = files.size() < units.size() ? Optional.empty() : unlessItFails(unit, () -> checker(files, state));
     }
@@ -105,7 +121,18 @@ final class Compilation {
         SearchPaths paths = new SearchPaths(context.get(JavaFileManager.class));
         Dependencies dependencies = Dependencies.read(paths.dependencies());
         RetainedClasses retained = new RetainedClasses(context, sorted);
-        Module module = Module.of(sorted, new ClassPath(context, dependencies, retained));
+        Module module = Module.of(
+                sorted,
+                new ClassPath(
+                        JavacElements.instance(context),
+                        Optional.<ModuleElement>ofNullable(
+                                        Modules.instance(context).getDefaultModule())
+                                .filter(ModuleElement::isUnnamed),
+                        JavacTypes.instance(context),
+                        Stream.concat(retained.entities().stream(), dependencies.entities().stream())
+                                .toList(),
+                        retained.hasClaimStatements(),
+                        name -> true));
         Declarations own = TableDeclarations.in(module)
                 .and(retained.declarations())
                 .and(Options.declared(state.errorProneOptions().getFlags()));

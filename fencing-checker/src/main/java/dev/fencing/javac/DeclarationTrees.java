@@ -59,7 +59,7 @@ final class DeclarationTrees {
     }
 
     private static SourceFile.Import imported(ImportTree each) {
-        String name = String.valueOf(each.getQualifiedIdentifier());
+        String name = StatementTrees.name(each.getQualifiedIdentifier());
         boolean onDemand = name.endsWith(".*");
         return new SourceFile.Import(onDemand ? name.substring(0, name.length() - 2) : name, each.isStatic(), onDemand);
     }

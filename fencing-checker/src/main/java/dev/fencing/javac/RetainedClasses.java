@@ -6,6 +6,7 @@ import com.sun.tools.javac.util.Context;
 import dev.fencing.code.Module;
 import dev.fencing.code.Outside;
 import dev.fencing.code.TableDeclarations;
+import dev.fencing.code.classpath.ClassSignatures;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.DeclarationException;

@@ -15,8 +15,10 @@ import com.sun.source.tree.EnhancedForLoopTree;
 import com.sun.source.tree.ExpressionStatementTree;
 import com.sun.source.tree.ExpressionTree;
 import com.sun.source.tree.ForLoopTree;
+import com.sun.source.tree.IdentifierTree;
 import com.sun.source.tree.IfTree;
 import com.sun.source.tree.LabeledStatementTree;
+import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.ParameterizedTypeTree;
 import com.sun.source.tree.ReturnTree;
 import com.sun.source.tree.StatementTree;
@@ -303,6 +305,14 @@ final class StatementTrees {
                     ? parameterized.getType()
                     : ((AnnotatedTypeTree) at).getUnderlyingType();
         }
-        return at == null ? "var" : at.toString();
+        return at == null ? "var" : name(at);
+    }
+
+    /** Avoids {@code toString}, which starts javac's pretty printer, for simple and qualified names. */
+    static String name(Tree tree) {
+        if (tree instanceof MemberSelectTree select) {
+            return name(select.getExpression()) + "." + select.getIdentifier();
+        }
+        return tree instanceof IdentifierTree simple ? simple.getName().toString() : tree.toString();
     }
 }

@@ -14,6 +14,7 @@ import dev.fencing.rule.Variants;
 import dev.fencing.schema.Schema;
 import dev.fencing.source.JavaFile;
 import dev.fencing.source.JavaSources;
+import dev.fencing.source.ProjectClassPath;
 import dev.fencing.table.DeclarationException;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.MappedClass;
@@ -53,17 +54,19 @@ public final class CheckRun {
 
     /** The same, with nothing held back. */
     static Report withoutBaseline(CheckConfig config) {
-        try {
-            return readAndCheck(config);
+        try (ProjectClassPath classPath = new ProjectClassPath(
+                Stream.concat(config.declaring().built().stream(), config.declaring().others().stream())
+                        .toList())) {
+            return readAndCheck(config, classPath);
         } catch (OutOfMemoryError exhausted) {
             // Everything that was read is unreachable here, so there is room to explain.
             throw HeapLimit.exceeded(config);
         }
     }
 
-    private static Report readAndCheck(CheckConfig config) {
+    private static Report readAndCheck(CheckConfig config, ProjectClassPath classPath) {
         Inputs inputs = inputs(config);
-        JavaSources sources = sources(config, inputs);
+        JavaSources sources = sources(config, inputs, classPath);
         Declarations here = declaredHere(config, sources);
         Declarations declarations = declarations(config, here);
         List<String> notes = new ArrayList<>();
@@ -104,14 +107,14 @@ public final class CheckRun {
                 DialectOption.of(config.dialect()));
     }
 
-    private static JavaSources sources(CheckConfig config, Inputs inputs) {
+    private static JavaSources sources(CheckConfig config, Inputs inputs, ProjectClassPath classPath) {
         Inputs others = read(Locations.there(config.used()), Project.none(config.folder()), config);
         List<JavaFile> telling = javaFiles(others).stream()
                 .filter(file -> TELLS_OTHER_MODULES.matcher(file.text()).find())
                 .toList();
         List<MappedClass> mapped = Stream.concat(inputs.mapped().stream(), others.mapped().stream())
                 .toList();
-        return JavaSources.read(javaFiles(inputs), telling, mapped, config.release());
+        return JavaSources.read(javaFiles(inputs), telling, mapped, config.release(), classPath);
     }
 
     private static List<JavaFile> javaFiles(Inputs inputs) {
@@ -122,7 +125,8 @@ public final class CheckRun {
 
     /** All tables that are declared: by options, by the index of other modules, by annotations in the sources. */
     static Declarations declarations(CheckConfig config) {
-        return declarations(config, declaredHere(config, sources(config, inputs(config))));
+        return declarations(
+                config, declaredHere(config, sources(config, inputs(config), new ProjectClassPath(List.of()))));
     }
 
     private static Declarations declarations(CheckConfig config, Declarations here) {

@@ -19,7 +19,6 @@ import dev.fencing.rule.Rule;
 import dev.fencing.rule.SharedAllowances;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.sql.SqlSource;
-import dev.fencing.table.DeclarationException;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.MappedClass;
 import dev.fencing.table.TableName;
@@ -32,7 +31,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 
 /**
- * The Java source files of a module, read without their class path: the types that they use need not be found.
+ * The Java source files of a module. The types that they use need not be found.
  *
  * <p>The findings are those of the compiler checks wherever the sources say enough to make them. A file that cannot be
  * parsed is a finding, because nothing is known of what it writes.
@@ -58,6 +57,16 @@ public final class JavaSources {
      */
     public static JavaSources read(
             List<JavaFile> files, List<JavaFile> others, List<MappedClass> mapped, OptionalInt release) {
+        return read(files, others, mapped, release, new ProjectClassPath(List.of()));
+    }
+
+    /** The same, with a class path for the types that have no source. */
+    public static JavaSources read(
+            List<JavaFile> files,
+            List<JavaFile> others,
+            List<MappedClass> mapped,
+            OptionalInt release,
+            ProjectClassPath classPath) {
         SourceParser parser = new SourceParser(release);
         List<SourceFile> read = new ArrayList<>();
         List<Finding> unreadable = new ArrayList<>();
@@ -75,7 +84,8 @@ public final class JavaSources {
                 all.add(done.file());
             }
         }
-        return new JavaSources(read, unreadable, Module.of(all, Outside.unknown(), mapped));
+        return new JavaSources(
+                read, unreadable, Module.of(all, read.isEmpty() ? Outside.unknown() : classPath.open(), mapped));
     }
 
     /** How many of the files could not be parsed. */

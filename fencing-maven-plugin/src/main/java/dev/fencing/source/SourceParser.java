@@ -125,10 +125,13 @@ final class SourceParser {
     }
 
     private static ParserConfiguration configuration(LanguageLevel level) {
-        return new ParserConfiguration()
+        ParserConfiguration configuration = new ParserConfiguration()
                 .setLanguageLevel(level)
                 .setAttributeComments(false)
                 .setLexicalPreservationEnabled(false);
+        // The validators take longer than parsing, and rejecting invalid code is the compiler's job.
+        configuration.getProcessors().clear();
+        return configuration;
     }
 
     private static Parsed unreadable(JavaFile file, Optional<Problem> problem) {

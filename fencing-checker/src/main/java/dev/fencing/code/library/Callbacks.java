@@ -49,6 +49,12 @@ public final class Callbacks {
             Set.of("exit", "halt", "fail", "cancel", "abort", "stop", "interrupt", "set", "setRollbackOnly");
     private static final Set<String> LOOKUPS =
             Set.of("getBean", "getInstance", "getService", "getMapper", "lookup", "unwrap", "attach", "onDemand");
+    private static final Set<String> ASSERTIONS =
+            Set.of("state", "isTrue", "checkState", "checkArgument", "verify", "validState", "assertTrue");
+    private static final Set<String> FAILURES = Set.of("error", "failure", "failedFuture", "failedStage");
+    private static final Set<String> SYNCHRONOUS =
+            Set.of("executeWithoutResult", "useTransaction", "useHandle", "transaction", "ifPresent");
+    private static final Set<String> WRAPPERS = Set.of("of", "ofNullable", "just", "completedFuture");
     private static final Set<String> CURSORS = Set.of("next", "hasNext", "hasMoreElements", "poll", "take");
     private static final Set<String> STREAM_SOURCES =
             Set.of("stream", "parallelStream", "range", "rangeClosed", "fromIterable");
@@ -124,5 +130,25 @@ public final class Callbacks {
     /** Whether a method returns an instance of the class that is passed to it. */
     public static boolean looksUpByClass(String method) {
         return LOOKUPS.contains(method);
+    }
+
+    /** Whether a method throws if its argument is false. */
+    public static boolean asserts(String method) {
+        return ASSERTIONS.contains(method);
+    }
+
+    /** Whether a method creates a failed future or publisher. */
+    public static boolean createsFailure(String method) {
+        return FAILURES.contains(method);
+    }
+
+    /** Whether a method has run its callback when it returns. */
+    public static boolean runsInPlace(String method) {
+        return SYNCHRONOUS.contains(method);
+    }
+
+    /** Whether a method puts its argument in a container. */
+    public static boolean wraps(String method) {
+        return WRAPPERS.contains(method);
     }
 }

@@ -159,4 +159,8 @@ public final class Jooq {
     public static List<Operation> onContext(String method) {
         return LIBRARY.operations(CONTEXT, method);
     }
+
+    public static boolean isOwn(String type) {
+        return type.startsWith("org.jooq.");
+    }
 }

@@ -5,6 +5,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -39,6 +41,12 @@ public record Libraries(List<Library> all, Map<String, List<Library>> byType) {
             Effects.LIBRARY,
             Prose.LIBRARY,
             Assertions.LIBRARY));
+
+    private static final Set<String> SINK_NAMES = ALL.all.stream()
+            .flatMap(library -> library.operations().entrySet().stream())
+            .filter(entry -> entry.getValue().stream().anyMatch(Operation::isSink))
+            .map(entry -> entry.getKey().substring(entry.getKey().indexOf('#') + 1))
+            .collect(Collectors.toSet());
 
     public Libraries {
         all = List.copyOf(all);
@@ -115,5 +123,15 @@ public record Libraries(List<Library> all, Map<String, List<Library>> byType) {
             }
         }
         return List.of();
+    }
+
+    /** Whether a method of this name is a sink in any library. */
+    public boolean maySink(String method) {
+        for (int end = 0; end <= method.length(); end++) {
+            if (SINK_NAMES.contains(method.substring(0, end) + "*")) {
+                return true;
+            }
+        }
+        return SINK_NAMES.contains(method);
     }
 }

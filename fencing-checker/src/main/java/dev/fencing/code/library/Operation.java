@@ -5,6 +5,26 @@ import java.util.Optional;
 /** What a method of a library does with SQL. Arguments are counted from 0. */
 public sealed interface Operation {
 
+    /** Whether a write can start here. Code without such a call, SQL or a claim is not evaluated. */
+    default boolean isSink() {
+        return this instanceof Runs
+                || this instanceof RunsFiles
+                || this instanceof RunsPart
+                || this instanceof Prepares
+                || this instanceof Answers
+                || this instanceof Fences
+                || this instanceof BeginsExecution
+                || this instanceof Builds
+                || this instanceof Gathers
+                || this instanceof BeginsClauses
+                || this instanceof AddsClause
+                || this instanceof WritesTable
+                || this instanceof WritesEntity
+                || this instanceof WritesOwn
+                || this instanceof WritesRow
+                || this instanceof WritesTypeArgument;
+    }
+
     /**
      * It runs the text that is its argument.
      *

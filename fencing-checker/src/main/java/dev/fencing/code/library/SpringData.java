@@ -11,6 +11,8 @@ import java.util.Set;
  */
 public final class SpringData {
 
+    public static final String CRUD_REPOSITORY = "org.springframework.data.repository.CrudRepository";
+
     private static final String SPRING = "org.springframework.data.";
     private static final String MICRONAUT = "io.micronaut.data.repository.";
     private static final String JAKARTA = "jakarta.data.repository.";

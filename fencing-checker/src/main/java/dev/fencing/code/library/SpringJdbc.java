@@ -11,9 +11,16 @@ import dev.fencing.code.library.Operation.Runs;
 import dev.fencing.code.library.Operation.RunsFiles;
 import dev.fencing.code.library.Operation.Values;
 import dev.fencing.code.library.Operation.WritesTable;
+import java.util.Set;
 
 /** {@code org.springframework.jdbc}: the templates, the client and the simple insert. */
-final class SpringJdbc {
+public final class SpringJdbc {
+
+    /** What an object gives that keeps its values in another. */
+    public static final Set<String> PARAMETER_SOURCES = Set.of(
+            "java.util.Map",
+            "org.springframework.jdbc.core.namedparam.SqlParameterSource",
+            "org.springframework.jdbc.core.namedparam.MapSqlParameterSource");
 
     private static final String CORE = "org.springframework.jdbc.core.";
 

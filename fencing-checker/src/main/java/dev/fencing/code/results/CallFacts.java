@@ -4,6 +4,7 @@ import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import java.util.Optional;
+import java.util.Set;
 
 /** What is known about the calls, method references and constructor calls of one body. */
 public interface CallFacts {
@@ -39,4 +40,7 @@ public interface CallFacts {
 
     /** Whether the code runs an execution from start to end. */
     boolean runsExecution(Span code);
+
+    /** Analyses a callee with source code, assuming that the callback passed at {@code index} throws. */
+    Optional<ResultAnalysis> withFailingCallback(Expression call, int index, Set<String> thrown);
 }

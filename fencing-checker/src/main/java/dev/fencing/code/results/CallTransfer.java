@@ -1,5 +1,6 @@
 package dev.fencing.code.results;
 
+import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.Callbacks.Flow;
 import dev.fencing.code.results.Fact.Dependence;
 import dev.fencing.code.results.Rejection.Phase;
@@ -93,6 +94,21 @@ final class CallTransfer {
                 arguments = arguments.combine(last);
             }
         }
+        if (Callbacks.asserts(call.name()) && arguments.equals(Fact.FALSE)) {
+            return apply(
+                    call, new ParameterSummary(true, false, RejectionSummary.throwing(Set.of("RuntimeException"))));
+        }
+        if (Callbacks.createsFailure(call.name()) && !calls.logs(call)) {
+            return Fact.FAILURE;
+        }
+        boolean fails =
+                arguments.equals(Fact.COMPLETION) || (last.equals(Fact.FAILURE) && receiver.equals(Fact.OPAQUE));
+        if (receiver.equals(Fact.COMPLETION) || (receiver.isResult() && fails)) {
+            rejection.used = true;
+            rejection.retried |= call.name().equals("retry");
+            rejection.continues |= rejection.retried;
+            return Fact.COMPLETION;
+        }
         if (calls.logs(call) && flow != Flow.MAP) {
             return Fact.UNRELATED;
         }
@@ -175,6 +191,13 @@ final class CallTransfer {
         Fact result;
         if (argument instanceof Expression.Lambda lambda) {
             result = evaluator.lambda(lambda, element, calls.iterates(call));
+            if (evaluator.hidRejection()
+                    && call instanceof Expression.Call named
+                    && Callbacks.runsInPlace(named.name())
+                    && !calls.runsExecution(call.span())
+                    && !calls.claimsPerIteration(lambda.span())) {
+                path.advance(Phase.NOTICED);
+            }
         } else if (argument instanceof Expression.Reference reference) {
             result = reference(reference, element);
         } else {

@@ -43,15 +43,17 @@ final class Decisions {
         }
         applied.forEach(skipped -> markChanged(skipped, path));
         // Two loops expect a count of 0: one that writes until nothing is left, and one that searches for a row.
-        boolean drains = path.phase == Phase.UNTESTED
-                && repeatedLoop(applied, rejection)
-                        .filter(loop -> !visitsElements(loop))
-                        .isPresent();
-        boolean searches = path.phase == Phase.UNTESTED
-                && repeatedLoop(rejected, rejection)
-                        .filter(Decisions::visitsElements)
-                        .isPresent();
-        path.advance(drains || searches ? Phase.HANDLED : Phase.NOTICED);
+        Optional<Statement.Loop> ifApplied = repeatedLoop(applied, rejection);
+        Optional<Statement.Loop> ifRejected = repeatedLoop(rejected, rejection);
+        boolean appliedIsInner = ifApplied
+                .filter(loop -> ifRejected
+                        .map(other -> other.span().contains(loop.span()))
+                        .orElse(true))
+                .isPresent();
+        boolean expected = appliedIsInner
+                ? !visitsElements(ifApplied.orElseThrow())
+                : ifRejected.filter(Decisions::visitsElements).isPresent();
+        path.advance(expected && path.phase == Phase.UNTESTED ? Phase.HANDLED : Phase.NOTICED);
         return List.of(holds ? Kind.TRUE : Kind.FALSE);
     }
 

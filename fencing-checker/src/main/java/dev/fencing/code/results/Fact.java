@@ -32,6 +32,9 @@ public record Fact(Dependence dependence, String constant) {
     /** A {@code Mono<Void>} or similar, which reports the rejection as a failure to whoever uses it. */
     public static final Fact COMPLETION = new Fact(Dependence.DATA, "<completion>");
 
+    /** A failed future or publisher. It becomes a {@link #COMPLETION} where the result selects it. */
+    static final Fact FAILURE = UNRELATED.with(COMPLETION.constant());
+
     boolean isResult() {
         return dependence == Dependence.DATA;
     }

@@ -10,7 +10,6 @@ import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeDeclaration;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -22,8 +21,12 @@ final class FactEvaluator {
 
     private static final Pattern CONSTANT_NAME = Pattern.compile("[A-Z][A-Z0-9_]+");
 
+    private static final Map<String, String> CONSTANTS =
+            Map.of("TRUE", "true", "FALSE", "false", "SUCCESS_NO_INFO", "-2", "EXECUTE_FAILED", "-3");
+
     private final PathState path;
     private final Rejection rejection;
+    private boolean hidRejection;
 
     FactEvaluator(PathState path) {
         this.path = path;
@@ -73,7 +76,7 @@ final class FactEvaluator {
         if (path.variables.containsKey(name) || !CONSTANT_NAME.matcher(name).matches()) {
             return path.get(name);
         }
-        return Fact.UNRELATED.with(name.equals("TRUE") || name.equals("FALSE") ? name.toLowerCase(Locale.ROOT) : name);
+        return Fact.UNRELATED.with(CONSTANTS.getOrDefault(name, name));
     }
 
     private Fact combine(List<Expression> parts) {
@@ -179,7 +182,13 @@ final class FactEvaluator {
             rejection.recorded = true;
             value = value.atLeast(Dependence.CONTROL);
         }
+        boolean held = path.get(name).isResult();
         path.set(name, value);
+        rejection.overwritten |= held
+                && path.phase == Phase.UNTESTED
+                && !rejection.used
+                && assignment.span().contains(rejection.origin)
+                && path.variables.values().stream().noneMatch(Fact::isResult);
         return value;
     }
 
@@ -207,6 +216,7 @@ final class FactEvaluator {
     }
 
     private Fact nested(Span span, Supplier<ControlFlowGraph> graph, Map<String, Fact> parameters, boolean callback) {
+        hidRejection = false;
         if (path.phase == Phase.BEFORE && !(path.rejects && span.contains(rejection.origin))) {
             return Fact.UNRELATED;
         }
@@ -216,9 +226,21 @@ final class FactEvaluator {
         Map<Phase, Map<String, Fact>> exit =
                 flow.solve(path.reacting && !span.contains(rejection.origin) ? Phase.HANDLED : path.phase, entry);
         exit.values().stream().reduce(RejectionFlow::joinVariables).ifPresent(path.variables::putAll);
-        // A callback may be a whole execution, so what it notices does not bind the code around it.
+        hidRejection = exit.containsKey(Phase.NOTICED)
+                && flow.returned().isEmpty()
+                && !rejection.recorded
+                && rejection.attempt.isEmpty();
         path.advance(Phase.UNTESTED);
         path.ended |= !callback && exit.isEmpty();
-        return flow.returned().orElse(Fact.UNRELATED);
+        return flow.returned()
+                .orElse(
+                        exit.isEmpty() && parameters.values().stream().anyMatch(Fact::isResult)
+                                ? Fact.COMPLETION
+                                : Fact.UNRELATED);
+    }
+
+    /** Whether the last lambda noticed the rejection and returned as usual. */
+    boolean hidRejection() {
+        return hidRejection;
     }
 }

@@ -47,6 +47,9 @@ final class Rejection {
     boolean continues;
     boolean retried;
 
+    /** Whether the next iteration of a loop replaces the result before anything has used it. */
+    boolean overwritten;
+
     /** Whether the rejected elements are collected, which is a valid report if the collection is returned. */
     boolean collected;
 

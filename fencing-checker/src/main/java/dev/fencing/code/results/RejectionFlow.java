@@ -64,7 +64,8 @@ final class RejectionFlow implements Analysis<Map<Phase, Map<String, Fact>>> {
         Map<Kind, Map<Phase, Map<String, Fact>>> after = new EnumMap<>(Kind.class);
         before.forEach((phase, variables) -> {
             if (phase == Phase.BEFORE || phase == Phase.UNTESTED) {
-                after.merge(Kind.EXCEPTION, Map.of(phase, variables), this::join);
+                after.merge(
+                        Kind.EXCEPTION, Map.of(phase == Phase.BEFORE ? phase : Phase.HANDLED, variables), this::join);
             }
             boolean atOrigin = phase == Phase.BEFORE
                     && spanOf(node)

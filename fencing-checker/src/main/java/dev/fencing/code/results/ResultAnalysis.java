@@ -7,12 +7,12 @@ import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -35,6 +35,7 @@ public final class ResultAnalysis {
     private final Statement body;
     private final List<Defect> defects = new ArrayList<>();
     private final Set<Rejection.Thrown> thrown = new LinkedHashSet<>();
+    private boolean continuesAfterGeneralCatch;
     private RejectionSummary summary = RejectionSummary.NONE;
 
     private ResultAnalysis(Statement body, CallFacts calls) {
@@ -56,8 +57,14 @@ public final class ResultAnalysis {
             }
         });
         // Inner handlers come first, because outer ones receive what they rethrow.
-        attempts.sort(Comparator.comparingInt(attempt -> attempt.span().end()));
-        attempts.forEach(analysis::handlers);
+        Map<Integer, Runnable> handlers = new TreeMap<>();
+        attempts.forEach(attempt -> handlers.put(attempt.span().end(), () -> analysis.handlers(attempt)));
+        Trees.forEachExpression(body, each -> {
+            if (each instanceof Expression.Call call && !analysis.thrown.isEmpty()) {
+                handlers.put(call.span().end(), () -> analysis.handlersInCallee(call));
+            }
+        });
+        handlers.values().forEach(Runnable::run);
         return analysis;
     }
 
@@ -103,7 +110,7 @@ public final class ResultAnalysis {
                 : call instanceof Expression.Reference reference ? reference.name() : "";
         if (rejection.continues) {
             defects.add(new Defect(rejection.retried ? Kind.RETRIED : Kind.CONTINUED, call.span(), name));
-        } else if (callee.result().isPresent() && rejection.reached && !rejection.used) {
+        } else if (callee.result().isPresent() && rejection.reached && (!rejection.used || rejection.overwritten)) {
             defects.add(new Defect(Kind.IGNORED, call.span(), name));
         }
     }
@@ -123,9 +130,33 @@ public final class ResultAnalysis {
                 Rejection rejection = new Rejection(calls, clause.span(), Optional.of(attempt), exception.get());
                 follow(rejection);
                 if (rejection.continues) {
+                    continuesAfterGeneralCatch |= clause.types().stream().noneMatch(Exceptions::isFencedOut);
                     defects.add(new Defect(Kind.CAUGHT, clause.span(), clause.name()));
                 }
             }
+        }
+    }
+
+    /** A helper that runs a callback may catch or retry what the callback throws. */
+    private void handlersInCallee(Expression.Call call) {
+        for (int i = 0; i < call.arguments().size(); i++) {
+            Expression callback = call.arguments().get(i);
+            if (!(callback instanceof Expression.Lambda || callback instanceof Expression.Reference)
+                    || thrownIn(callback.span()).isEmpty()
+                    || calls.claimsPerIteration(callback.span())) {
+                continue;
+            }
+            calls.withFailingCallback(call, i, thrownIn(callback.span())).ifPresent(callee -> {
+                thrown.removeIf(each -> callback.span().contains(each.at()));
+                callee.summary().thrown().forEach(type -> thrown.add(new Rejection.Thrown(call.span(), type)));
+                Rejection rejection = new Rejection(calls, call.span());
+                if (callee.summary().hides()) {
+                    follow(rejection);
+                }
+                if (rejection.continues || callee.continuesAfterGeneralCatch) {
+                    defects.add(new Defect(Kind.CONTINUED, call.span(), call.name()));
+                }
+            });
         }
     }
 

@@ -194,4 +194,17 @@ public final class Trees {
             rest.push(declare.type());
         }
     }
+
+    /** Whether an expression is the object itself, as it is or as what it extends. */
+    public static boolean isItself(Expression expression) {
+        return isThis(expression)
+                || (expression instanceof Expression.Name name && name.name().equals("super"));
+    }
+
+    public static boolean isThis(Expression expression) {
+        if (expression instanceof Expression.Select select) {
+            return select.name().equals("this");
+        }
+        return expression instanceof Expression.Name name && name.name().equals("this");
+    }
 }

@@ -92,7 +92,8 @@ public final class Lattice {
         } else if (one instanceof Value.Made left && other instanceof Value.Made right) {
             return new Value.Made(left.values().or(right.values()));
         } else if (one instanceof Value.Kept left && other instanceof Value.Kept right) {
-            return new Value.Kept(TextExpression.either(left.text(), right.text()), left.ofHeirs() || right.ofHeirs());
+            return new Value.Kept(
+                    TextExpression.either(left.text(), right.text()), left.ofSubclasses() || right.ofSubclasses());
         }
         // A statement is still checked on the paths on which it exists. The other side is checked where it was created.
         for (Class<?> kind : List.of(Value.Prepared.class, Value.Building.class, Value.Clauses.class)) {

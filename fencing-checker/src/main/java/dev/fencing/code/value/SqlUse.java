@@ -47,10 +47,10 @@ public final class SqlUse {
     private boolean open;
     private boolean told;
     private boolean built;
-    private boolean givenBack;
+    private boolean returned;
     private boolean elsewhere;
-    private boolean ofHeirs;
-    private Optional<String> madeUp = Optional.empty();
+    private boolean ofSubclasses;
+    private Optional<String> generated = Optional.empty();
     private List<TableName> among = List.of();
     private List<TableName> beside = List.of();
     private boolean amongAll;
@@ -165,25 +165,25 @@ public final class SqlUse {
     }
 
     /** The text is judged where it is written; what is bound to it, here. */
-    public void judgeElsewhere() {
+    public void checkElsewhere() {
         elsewhere = true;
     }
 
-    /** The text is any of those that the heirs of a class give. */
-    public void ofHeirs() {
-        ofHeirs = true;
+    /** The text is any of those that the subclasses of a class give. */
+    public void ofSubclasses() {
+        ofSubclasses = true;
     }
 
-    public boolean isOfHeirs() {
-        return ofHeirs;
+    public boolean isOfSubclasses() {
+        return ofSubclasses;
     }
 
     /** Nobody has judged it where it is written. */
-    public void judgeHere() {
+    public void checkHere() {
         elsewhere = false;
     }
 
-    public boolean isJudgedElsewhere() {
+    public boolean isCheckedElsewhere() {
         return elsewhere;
     }
 
@@ -192,17 +192,17 @@ public final class SqlUse {
         told = true;
     }
 
-    public boolean isTold() {
+    public boolean isMessage() {
         return told;
     }
 
     /** The method gives the text to its callers, and does nothing else with it. */
-    public void giveBack() {
-        givenBack = true;
+    public void markReturned() {
+        returned = true;
     }
 
-    public boolean isGivenBack() {
-        return givenBack;
+    public boolean isReturned() {
+        return returned;
     }
 
     /** The text is what a statement comes to that is put together call by call. */
@@ -215,12 +215,12 @@ public final class SqlUse {
     }
 
     /** The text stands for a statement that a library makes up; {@code what} is said of the table instead. */
-    public void madeUp(String what) {
-        madeUp = Optional.of(what);
+    public void generated(String what) {
+        generated = Optional.of(what);
     }
 
-    public Optional<String> madeUp() {
-        return madeUp;
+    public Optional<String> generated() {
+        return generated;
     }
 
     /** The unknown table is one of these. */

@@ -31,9 +31,9 @@ public sealed interface Value {
     /**
      * Text that a constant object or list keeps. A write in it is judged where it is written, and not once more.
      *
-     * @param ofHeirs whether it is any of those that the heirs of a class give
+     * @param ofSubclasses whether it is any of those that the subclasses of a class give
      */
-    record Kept(TextExpression text, boolean ofHeirs) implements Value {
+    record Kept(TextExpression text, boolean ofSubclasses) implements Value {
 
         public Kept(TextExpression text) {
             this(text, false);
@@ -308,7 +308,7 @@ public sealed interface Value {
      * @param helper the helper's name
      * @param call where it is called, if the helper stands in another file, and so does its text
      */
-    default Optional<Value> handedBack(String helper, Optional<Span> call) {
+    default Optional<Value> returnedFrom(String helper, Optional<Span> call) {
         if (this instanceof Plain plain) {
             return Optional.of(new Plain(plain.origin(), number().map(String::valueOf), Optional.empty()));
         }

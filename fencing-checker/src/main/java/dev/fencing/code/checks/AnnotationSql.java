@@ -1,0 +1,159 @@
+package dev.fencing.code.checks;
+
+import dev.fencing.code.dataflow.ExpressionEvaluator;
+import dev.fencing.code.heuristics.MessageNames;
+import dev.fencing.code.library.MyBatis;
+import dev.fencing.code.library.Operation.Language;
+import dev.fencing.code.library.SqlAnnotations;
+import dev.fencing.code.library.SqlAnnotations.Holding;
+import dev.fencing.code.library.SqlAnnotations.Runner;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.state.Problem;
+import dev.fencing.code.tree.Annotation;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Facts;
+import dev.fencing.code.tree.Method;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.code.value.Value;
+import dev.fencing.rule.JavaPlace.Permission;
+import dev.fencing.text.TextExpression;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Finds the SQL in annotations. */
+final class AnnotationSql {
+
+    private final ProgramIndex module;
+    private final ExpressionEvaluator evaluator;
+
+    AnnotationSql(ProgramIndex module, ExpressionEvaluator evaluator) {
+        this.module = module;
+        this.evaluator = evaluator;
+    }
+
+    /** The text in annotations of a place, which must be allowed to write what the text writes. */
+    void read(List<Annotation> annotations, Optional<Method> method) {
+        for (Annotation annotation : annotations) {
+            String type = evaluator.body().qualified(annotation.type());
+            Optional<Holding> holding = holding(annotation);
+            boolean elsewhere =
+                    holding.filter(each -> each.runner() != Runner.METHOD).isPresent();
+            method.filter(declared -> MyBatis.isProvider(type))
+                    .ifPresent(declared -> provided(type, annotation, declared));
+            if (SqlAnnotations.isFree(type) || elsewhere) {
+                continue;
+            }
+            if (SqlAnnotations.isLocated(type)
+                    && annotation
+                            .value("value")
+                            .filter(AnnotationSql::isStatement)
+                            .isEmpty()) {
+                TextExpression anything = TextExpression.hole(annotation.span().start());
+                evaluator.body().uses().add(new SqlUse(anything, annotation.span(), true, Optional.empty()));
+                continue;
+            }
+            for (Map.Entry<String, Expression> value : annotation.values().entrySet()) {
+                boolean told = holding.isEmpty()
+                        && (MessageNames.isOne(Names.simple(type)) || MessageNames.isOne(value.getKey()));
+                for (SqlUse use : uses(value.getValue(), holding)) {
+                    if (told) {
+                        use.tell();
+                    }
+                    method.ifPresent(declared -> StatementParameters.bind(
+                            use,
+                            module,
+                            evaluator.body().place().in(),
+                            evaluator.body().place().epochs(),
+                            declared));
+                    if (holding.isPresent() && method.filter(Method::isVoid).isPresent()) {
+                        use.discardCount(annotation.span());
+                    }
+                }
+            }
+        }
+    }
+
+    /** Whether a value is more than the one word by which a statement is found in a file. */
+    private static boolean isStatement(Expression value) {
+        return !(value instanceof Expression.Text text)
+                || text.text().text().strip().contains(" ")
+                || text.text().text().strip().contains("\n");
+    }
+
+    /** The text that another method gives is judged there; whether the write was fenced out is for this one to say. */
+    private void provided(String provider, Annotation annotation, Method method) {
+        boolean writes = evaluator.body().place().permission() instanceof Permission.FencedWrite;
+        if (writes && method.isVoid() && !MyBatis.givesNoCount(provider)) {
+            evaluator.body().problems().add(Problem.resultIgnored(annotation.span(), method.name()));
+        }
+    }
+
+    /** The text that runs wherever it is asked for, or whenever the provider writes: the place allows nothing. */
+    void readElsewhere(List<Annotation> annotations) {
+        for (Annotation annotation : annotations) {
+            Optional<Holding> holding = holding(annotation);
+            if (holding.filter(each -> each.runner() != Runner.METHOD).isPresent()) {
+                for (Expression value : annotation.values().values()) {
+                    List<SqlUse> uses = uses(value, holding);
+                    uses.forEach(SqlUse::delegateBindings);
+                    if (holding.get().runner() == Runner.PROVIDER) {
+                        uses.forEach(SqlUse::ofProvider);
+                    }
+                }
+            } else {
+                annotation.values().values().forEach(this::contained);
+            }
+        }
+    }
+
+    private void contained(Expression value) {
+        if (value instanceof Expression.Array array) {
+            array.elements().forEach(this::contained);
+        } else if (value instanceof Expression.Annotated inner) {
+            readElsewhere(List.of(inner.annotation()));
+        }
+    }
+
+    Optional<Holding> holding(Annotation annotation) {
+        boolean isNative = annotation
+                .value("nativeQuery")
+                .filter(value -> value instanceof Expression.Value literal
+                        && literal.asWritten().equals("true"))
+                .isPresent();
+        return SqlAnnotations.holding(evaluator.body().qualified(annotation.type()), isNative);
+    }
+
+    /** The uses of the text in a value. */
+    private List<SqlUse> uses(Expression value, Optional<Holding> holding) {
+        List<Expression> parts =
+                value instanceof Expression.Array array && holding.isEmpty() ? array.elements() : List.of(value);
+        List<SqlUse> found = new ArrayList<>();
+        for (Expression part : parts) {
+            Value read = holding.isPresent() ? joined(part) : evaluator.read(part);
+            if (read instanceof Value.Text text) {
+                Language language = holding.map(Holding::language).orElse(Language.UNKNOWN);
+                found.add(new SqlUse(text.text(), part.span(), holding.isPresent(), Optional.empty(), language));
+            }
+        }
+        evaluator.body().uses().addAll(found);
+        return found;
+    }
+
+    /** The lines of an annotation's text are one statement. */
+    private Value joined(Expression value) {
+        if (!(value instanceof Expression.Array array)) {
+            return evaluator.read(value);
+        }
+        List<Expression> parts = new ArrayList<>();
+        for (Expression line : array.elements()) {
+            if (!parts.isEmpty()) {
+                parts.add(new Expression.Value(line.span(), " "));
+            }
+            parts.add(line);
+        }
+        return evaluator.read(new Expression.Concatenation(array.span(), parts, Facts.NONE));
+    }
+}

@@ -1,0 +1,116 @@
+package dev.fencing.code.checks;
+
+import dev.fencing.code.library.FencingRuntime;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.state.Problem;
+import dev.fencing.code.summary.MethodSummaries;
+import dev.fencing.code.tree.Annotation;
+import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.value.Callee;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.mapper.MapperSql;
+import dev.fencing.rule.Rule;
+import dev.fencing.rule.WriteSite;
+import dev.fencing.sql.Dialect;
+import dev.fencing.sql.Dialects;
+import dev.fencing.sql.SqlText;
+import dev.fencing.sql.Statements;
+import dev.fencing.table.Declarations;
+import dev.fencing.text.Expansion;
+import dev.fencing.write.Target;
+import dev.fencing.write.Write;
+import dev.fencing.write.WriteFinder;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** Reports a {@code @ClaimStatement} method that claims nothing, because its result is trusted as an epoch. */
+final class ClaimMethodCheck {
+
+    private final ProgramIndex module;
+    private final Declarations declarations;
+    private final MethodSummaries summaries;
+    private final Map<Callee, Boolean> claiming = new HashMap<>();
+
+    ClaimMethodCheck(ProgramIndex module, Declarations declarations, MethodSummaries summaries) {
+        this.module = module;
+        this.declarations = declarations;
+        this.summaries = summaries;
+    }
+
+    void check(MethodState body, FileFindings findings) {
+        Optional<Method> method = body.place().method();
+        Optional<Annotation> annotation =
+                method.flatMap(each -> body.names().ours(each.annotations(), "ClaimStatement"));
+        if (annotation.isEmpty()) {
+            return;
+        }
+        Span at = annotation.get().span();
+        String arbiter = annotation
+                .get()
+                .value("externalArbiter")
+                .map(value -> String.join("", module.strings(value, body.place().in())))
+                .orElse("");
+        if (!arbiter.isBlank()) {
+            declarations
+                    .fenced()
+                    .forEach(table -> findings.add(new WriteSite(
+                            table.name().toString(),
+                            "EXTERNAL CLAIM",
+                            body.file().path(),
+                            at.start(),
+                            WriteSite.Status.ALLOWED,
+                            arbiter)));
+            return;
+        }
+        boolean visible = !body.code().isEmpty() || !body.uses().isEmpty();
+        if (visible
+                && !mayClaim(body)
+                && body.calls().values().stream()
+                        .flatMap(site -> site.callee().stream())
+                        .noneMatch(callee -> summaries.reaches(callee, claiming, this::mayClaim))) {
+            body.problems()
+                    .add(
+                            new Problem(
+                                    Rule.UnfencedClaim,
+                                    at,
+                                    Optional.empty(),
+                                    method.orElseThrow().name()
+                                            + " claims nothing, so a stale worker could call it to get the newest epoch.",
+                                    Optional.of(
+                                            "Return the epoch from the statement that takes the lease. If a lock service or stored routine issues it, declare that with @ClaimStatement(externalArbiter = \"...\").")));
+        }
+    }
+
+    /** A method that a framework implements may have its statement in a mapper file, where it is checked. */
+    private boolean mayClaim(Callee callee) {
+        return callee.claims()
+                || summaries
+                        .body(callee)
+                        .map(this::mayClaim)
+                        .orElseGet(() -> module.methods().declaration(callee).isPresent());
+    }
+
+    private boolean mayClaim(MethodState body) {
+        return body.calls().values().stream().anyMatch(site -> FencingRuntime.ARBITERS.contains(site.owner()))
+                || body.uses().stream()
+                        .anyMatch(use -> Expansion.of(use.text()).stream()
+                                .anyMatch(
+                                        sql -> (sql.isUnknown() && use.isRun()) || writesClaimTable(sql.atUse(), use)));
+    }
+
+    private boolean writesClaimTable(SqlText sql, SqlUse use) {
+        Dialect dialect = Dialects.detect(sql);
+        boolean anyTable = declarations.claims().isEmpty() || use.language() == Operation.Language.ENTITIES;
+        return MapperSql.isScript(sql)
+                || Statements.split(sql, dialect).stream()
+                        .flatMap(statement -> WriteFinder.writesIn(statement, dialect).stream())
+                        .anyMatch(write -> anyTable
+                                || !(write instanceof Write.ToTable toTable
+                                        && toTable.target().name() instanceof Target.Name.Known known)
+                                || declarations.claim(known.table()).isPresent());
+    }
+}

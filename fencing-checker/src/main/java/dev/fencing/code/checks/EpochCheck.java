@@ -1,0 +1,64 @@
+package dev.fencing.code.checks;
+
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.state.Permissions;
+import dev.fencing.code.state.Problem;
+import dev.fencing.code.summary.MethodSummaries;
+import dev.fencing.code.tree.Span;
+import dev.fencing.rule.Bindings.Source;
+import dev.fencing.rule.Rule;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Checks the origin of the arguments of {@code @FencingEpoch} parameters. */
+final class EpochCheck {
+
+    static final String FIX =
+            "Pass the epoch of a FencingToken, a @FencingEpoch parameter or the result of a @ClaimStatement method.";
+
+    private EpochCheck() {}
+
+    static List<Problem> check(MethodState body, MethodSummaries summaries) {
+        List<Problem> problems = new ArrayList<>();
+        for (MethodState.Passed passed : body.passed()) {
+            if (passed.source() instanceof Source.Other other) {
+                problems.add(problem(
+                        Rule.EpochNotFromClaim,
+                        passed.at(),
+                        "The epoch passed to " + passed.to() + " is " + other.what()
+                                + ", which does not come from the claim."));
+            } else if ((passed.source() instanceof Source.Unknown
+                            || body.budget().isExhausted())
+                    && reportsUnknown(body)
+                    && !body.place().claims()) {
+                problems.add(problem(
+                        Rule.UnverifiableEpoch,
+                        passed.at(),
+                        "The origin of the epoch passed to " + passed.to() + " cannot be determined."));
+            }
+        }
+        body.unfollowed().forEach((call, callee) -> {
+            if (reportsUnknown(body) && (summaries.hasEffect(callee) || summaries.mayWrite(callee))) {
+                problems.add(problem(
+                        Rule.UnverifiableEpoch,
+                        call,
+                        "The epoch that " + callee.name()
+                                + " binds was not checked, because the limit on nested calls was reached."));
+            }
+        });
+        return problems;
+    }
+
+    /** In a private helper, unknown origins are resolved or reported when its callers are checked. */
+    static boolean reportsUnknown(MethodState body) {
+        return body.place()
+                .method()
+                .filter(Permissions.of(body.module(), body.place().in())::isCheckedAtCallers)
+                .isEmpty();
+    }
+
+    private static Problem problem(Rule rule, Span at, String message) {
+        return new Problem(rule, at, Optional.empty(), message, Optional.of(FIX));
+    }
+}

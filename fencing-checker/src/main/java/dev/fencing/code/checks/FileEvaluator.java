@@ -1,0 +1,324 @@
+package dev.fencing.code.checks;
+
+import dev.fencing.code.dataflow.ExpressionEvaluator;
+import dev.fencing.code.dataflow.FieldValues;
+import dev.fencing.code.dataflow.StringTemplates;
+import dev.fencing.code.heuristics.MessageLists;
+import dev.fencing.code.heuristics.SqlShapes;
+import dev.fencing.code.library.Callbacks;
+import dev.fencing.code.models.mapping.SqlProviders;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.state.Allowance;
+import dev.fencing.code.state.EnclosingMember;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.state.Permissions;
+import dev.fencing.code.state.Permissions.Rights;
+import dev.fencing.code.state.Problem;
+import dev.fencing.code.state.Receiver;
+import dev.fencing.code.summary.Demand;
+import dev.fencing.code.tree.Annotation;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Field;
+import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Statement;
+import dev.fencing.code.tree.TypeDeclaration;
+import dev.fencing.code.tree.WrittenType;
+import dev.fencing.code.value.Callee;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.code.value.Value;
+import dev.fencing.rule.Bindings;
+import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.FenceChecker;
+import dev.fencing.rule.JavaPlace;
+import dev.fencing.rule.JavaPlace.Permission;
+import dev.fencing.sql.Dialects;
+import dev.fencing.sql.SqlSource;
+import dev.fencing.sql.SqlText;
+import dev.fencing.table.Declarations;
+import dev.fencing.table.MappedClass;
+import dev.fencing.text.Expansion;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Evaluates the fields, initializers, methods and annotations of a file. */
+public final class FileEvaluator {
+
+    private static final Pattern CLASS_MODIFIER =
+            Pattern.compile("(\\babstract\\s+(?:[\\w-]+\\s+){0,3})?(?<![.\\w])class\\s");
+
+    private final ProgramIndex module;
+    private final SourceFile file;
+    private final Declarations declarations;
+    private final Predicate<Span> demanded;
+    private final LocalDate today;
+    private final Set<String> answering;
+    private final List<MethodState> bodies = new ArrayList<>();
+    private final List<Allowance> allowances = new ArrayList<>();
+
+    /**
+     * {@code answering} is the methods of which mapper files hold the text, and whose result says whether it was fenced
+     * out.
+     */
+    public FileEvaluator(
+            ProgramIndex module,
+            SourceFile file,
+            Declarations declarations,
+            LocalDate today,
+            Set<String> answering,
+            Predicate<Span> demanded) {
+        this.demanded = demanded;
+        this.answering = answering;
+        this.module = module;
+        this.file = file;
+        this.declarations = declarations;
+        this.today = today;
+    }
+
+    /** What was read in each place. */
+    public List<MethodState> read() {
+        for (TypeDeclaration type : file.types()) {
+            type(type, List.of());
+        }
+        return bodies;
+    }
+
+    /** All allowances in the file, in the order of the source. */
+    public List<Allowance> allowances() {
+        return allowances;
+    }
+
+    private void type(TypeDeclaration type, List<Allowance> around) {
+        Known known = new Known(file, type);
+        List<Allowance> here = with(around, type.annotations(), known);
+        EnclosingMember nowhere = place(known, Optional.empty(), new Rights(new Permission.None(), false, false), here);
+        body(nowhere, evaluator -> annotations(evaluator, type.annotations(), Optional.empty()));
+        mapping(known, here);
+        Set<Span> words = MessageLists.words(type);
+        for (Field field : type.fields()) {
+            if (!demanded.test(field.span())
+                    || (field.annotations().isEmpty()
+                            && field.initializer()
+                                    .filter(value -> !(value instanceof Expression.Value))
+                                    .isEmpty())) {
+                continue;
+            }
+            // Finding the users of a field scans the module, and only matters if it can hold a write.
+            Rights rights = field.initializer().filter(Demand::mayWrite).isPresent()
+                    ? Permissions.of(module, known).rights(field)
+                    : new Rights(new Permission.None(), false, false);
+            List<Allowance> ofField = with(here, field.annotations(), known);
+            EnclosingMember place = place(known, Optional.empty(), rights, ofField);
+            ofProvider(known, field.annotations(), ofField);
+            body(place, evaluator -> {
+                annotations(evaluator, field.annotations(), Optional.empty());
+                new EntityCheck(module, declarations)
+                        .relation(evaluator.body(), field.annotations(), field.type(), field.arguments());
+                field(evaluator, new KnownField(known, field));
+                MessageLists.tell(words, evaluator.body().uses());
+            });
+        }
+        for (Statement.Block block : type.initializers()) {
+            body(nowhere, evaluator -> evaluator.code().initializer(block));
+        }
+        for (Method method : type.methods()) {
+            if (!demanded.test(method.span())) {
+                continue;
+            }
+            Rights rights = Permissions.of(module, known).rights(method);
+            List<Allowance> ofMethod = with(here, method.annotations(), known);
+            EnclosingMember place = place(known, Optional.of(method), rights, ofMethod);
+            ofProvider(known, method.annotations(), ofMethod);
+            body(place, evaluator -> {
+                annotations(evaluator, method.annotations(), Optional.of(method));
+                method.parameters().forEach(each -> annotations(evaluator, each.annotations(), Optional.empty()));
+                if (method.isVoid() && answering.contains(type.qualifiedName() + "." + method.name())) {
+                    evaluator.body().problems().add(Problem.resultIgnored(method.span(), method.name()));
+                }
+
+                evaluator.code().method(method, StringTemplates.parameters(module, known, method, place));
+                SqlProviders.of(module)
+                        .usersOf(known, method)
+                        .forEach(user -> evaluator.body().uses().forEach(use -> provided(use, user)));
+                if (Permissions.of(module, known).handles(method)) {
+                    EffectCheck.check(evaluator.body(), method);
+                }
+            });
+        }
+        type.types().forEach(inner -> type(inner, here));
+    }
+
+    /** What a mapper's method is given is what the text that it runs is given. */
+    private void provided(SqlUse use, SqlProviders.User user) {
+        Set<Integer> epochs = module.methods().callee(user.in(), user.method()).epochs();
+        StatementParameters.bind(use, module, user.in(), epochs, user.method());
+    }
+
+    private void body(EnclosingMember place, Consumer<ExpressionEvaluator> code) {
+        MethodState general = evaluate(place, Optional.empty(), code);
+        boolean perSubclass = general.receiver().isNeeded()
+                && general.uses().stream()
+                        .anyMatch(use -> use.isRun() || SqlShapes.isWrite(new Value.Text(use.text())));
+        List<Known> receivers = perSubclass
+                ? Stream.concat(Stream.of(place.in()), module.implementations().subclasses(place.className()).stream())
+                        .filter(FileEvaluator::isConcrete)
+                        .toList()
+                : List.of();
+        if (receivers.isEmpty()) {
+            bodies.add(general);
+        }
+        receivers.stream()
+                .filter(type -> inherits(type, place))
+                .forEach(type -> bodies.add(evaluate(place, Optional.of(type), code)));
+    }
+
+    private static boolean isConcrete(Known type) {
+        Matcher modifier =
+                CLASS_MODIFIER.matcher(type.file().written(type.type().span()));
+        return type.type().kind() != TypeDeclaration.Kind.INTERFACE && !(modifier.find() && modifier.group(1) != null);
+    }
+
+    /**
+     * Whether the code can run for a subclass: it is not overridden, or the subclass calls it through {@code super}.
+     */
+    private static boolean inherits(Known type, EnclosingMember place) {
+        return type.isSame(place.in())
+                || place.method()
+                        .filter(method -> !method.isPrivate()
+                                && !method.name().equals("<init>")
+                                && !type.file().text().contains("super." + method.name())
+                                && type.type().methods().stream()
+                                        .anyMatch(each -> each.name().equals(method.name())
+                                                && each.parameters().stream()
+                                                        .map(Parameter::type)
+                                                        .toList()
+                                                        .equals(method.parameters().stream()
+                                                                .map(Parameter::type)
+                                                                .toList())))
+                        .isEmpty();
+    }
+
+    private MethodState evaluate(EnclosingMember place, Optional<Known> receiver, Consumer<ExpressionEvaluator> code) {
+        MethodState body = new MethodState(module, place, new Receiver(receiver));
+        ExpressionEvaluator evaluator = new ExpressionEvaluator(body, new FieldValues(module));
+        code.accept(evaluator);
+        evaluator.assignedTexts().end();
+        return body;
+    }
+
+    private EnclosingMember place(Known in, Optional<Method> method, Rights rights, List<Allowance> here) {
+        Set<Integer> epochs = new HashSet<>();
+        Set<Integer> given = new HashSet<>();
+        if (method.isPresent()) {
+            Callee itself = module.methods().callee(in, method.get());
+            Optional<Callee> declared = module.methods().declared(in, method.get());
+            epochs.addAll(itself.epochs());
+            declared.ifPresent(each -> epochs.addAll(each.epochs()));
+            given.addAll(itself.texts());
+            declared.ifPresent(each -> given.addAll(each.texts()));
+            given.addAll(StringTemplates.runs(module, itself));
+            given.addAll(StringTemplates.parts(module, itself));
+        }
+        boolean helper = method.filter(Method::isPrivate).isPresent() && rights.lent();
+        return new EnclosingMember(in, method, rights.permission(), rights.claims(), epochs, given, helper, here);
+    }
+
+    private List<Allowance> with(List<Allowance> around, List<Annotation> annotations, Known in) {
+        List<Allowance> own = Allowance.in(annotations, in, module, declarations, today);
+        allowances.addAll(own);
+        List<Allowance> all = new ArrayList<>(own);
+        all.addAll(around);
+        return all;
+    }
+
+    /** A constant, and a private field of which all texts are known, is judged for those that use it. */
+    private void field(ExpressionEvaluator evaluator, KnownField field) {
+        if (field.field().initializer().isEmpty()) {
+            return;
+        }
+        Expression initializer = field.field().initializer().get();
+        evaluator
+                .body()
+                .code()
+                .add(
+                        Callbacks.returnsNothing(field.field().type())
+                                ? new Statement.Run(initializer.span(), initializer)
+                                : new Statement.Return(initializer.span(), Optional.of(initializer)));
+        Value value = evaluator.readAs(
+                new WrittenType(field.field().type(), field.field().arguments()), initializer);
+        boolean usedElsewhere = field.field().isPrivate()
+                || field.field().isPublic()
+                || (FieldValues.isText(field) && module.mentions(field));
+        boolean allowed = module.names(file)
+                .ours(field.field().annotations(), "UnfencedWriteAllowed")
+                .isPresent();
+        boolean kept =
+                FieldValues.isText(field) || evaluator.fields().given(field).isPresent();
+        if (!kept || !usedElsewhere || allowed) {
+            evaluator.consume(value, initializer.span(), field.field().name());
+        }
+    }
+
+    private void annotations(ExpressionEvaluator evaluator, List<Annotation> annotations, Optional<Method> method) {
+        new AnnotationSql(module, evaluator).read(annotations, method);
+    }
+
+    /** Reads what a class is mapped to, and the statements that run in its name. */
+    private void mapping(Known known, List<Allowance> here) {
+        body(anywhere(known, here), evaluator -> {
+            new AnnotationSql(module, evaluator).readElsewhere(known.type().annotations());
+            boolean flushed = evaluator.body().uses().stream()
+                            .filter(SqlUse::isOfProvider)
+                            .anyMatch(this::isFenced)
+                    || module.mapped(known.type().qualifiedName())
+                            .flatMap(MappedClass::update)
+                            .filter(this::isFenced)
+                            .isPresent();
+            EntityCheck check = new EntityCheck(module, declarations);
+            check.type(evaluator.body(), known, flushed);
+            for (Method method : known.type().methods()) {
+                check.relation(evaluator.body(), method.annotations(), method.result(), method.resultArguments());
+                check.derived(evaluator, known, method);
+            }
+        });
+    }
+
+    /** The statements that the provider runs for what a property holds, in place of those that it would make up. */
+    private void ofProvider(Known known, List<Annotation> annotations, List<Allowance> here) {
+        if (!annotations.isEmpty()) {
+            body(anywhere(known, here), evaluator -> new AnnotationSql(module, evaluator).readElsewhere(annotations));
+        }
+    }
+
+    /** No place is there to be judged: the provider runs it. */
+    private EnclosingMember anywhere(Known known, List<Allowance> here) {
+        Permission all = new Permission.FencedWrite(List.of(), known.type().qualifiedName());
+        return place(known, Optional.empty(), new Rights(all, false, false), here);
+    }
+
+    private boolean isFenced(SqlUse use) {
+        return Expansion.of(use.text()).stream().allMatch(each -> isFenced(each.atUse()));
+    }
+
+    private boolean isFenced(SqlText update) {
+        JavaPlace anywhere =
+                new JavaPlace(new Permission.FencedWrite(List.of(), ""), false, false, true, Bindings.unknown());
+        CheckResult found = new FenceChecker(declarations, today)
+                .java(new SqlSource(file.path(), update, Dialects.detect(update)), anywhere);
+        return found.isAccepted()
+                && found.sites().stream().anyMatch(site -> site.kind().equals("UPDATE"));
+    }
+}

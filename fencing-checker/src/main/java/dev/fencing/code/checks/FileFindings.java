@@ -1,0 +1,121 @@
+package dev.fencing.code.checks;
+
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.state.Allowance;
+import dev.fencing.code.state.EnclosingMember;
+import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.tree.Span;
+import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.Rule;
+import dev.fencing.rule.WriteSite;
+import dev.fencing.table.Declarations;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** What was found in a file, less what is allowed there, and what is wrong with the allowances themselves. */
+public final class FileFindings {
+
+    private final ProgramIndex module;
+    private final SourceFile file;
+    private final Declarations declarations;
+    private final LocalDate today;
+    private final Map<String, Finding> findings = new LinkedHashMap<>();
+    private final Map<String, WriteSite> sites = new LinkedHashMap<>();
+    private final Set<String> statements = new HashSet<>();
+    private final Set<Allowance> used = new HashSet<>();
+
+    FileFindings(ProgramIndex module, SourceFile file, Declarations declarations, LocalDate today) {
+        this.module = module;
+        this.file = file;
+        this.declarations = declarations;
+        this.today = today;
+    }
+
+    /** Adds a write; what is violated in one of several texts is violated. */
+    public void add(WriteSite site) {
+        sites.merge(
+                site.table() + "@" + site.start(),
+                site,
+                (one, other) -> one.status() == WriteSite.Status.VIOLATING ? one : other);
+    }
+
+    /**
+     * Adds a finding, unless it is allowed where it stands or where a constant of the text is declared.
+     *
+     * @return what allows it; not an allowance that is itself reported
+     */
+    public Optional<Allowance> add(
+            EnclosingMember place, Set<String> constants, Optional<String> table, Finding finding) {
+        List<Allowance> here = new ArrayList<>(place.allowances());
+        constants.forEach(name -> here.addAll(ofField(name)));
+        for (Allowance allowance : here) {
+            if (table.isPresent() && allowance.covers(Names.table(table.get()))) {
+                used.add(allowance);
+                return Optional.of(allowance).filter(each -> each.problem().isEmpty());
+            }
+        }
+        put(finding);
+        return Optional.empty();
+    }
+
+    /** The allowances at the declaration of a constant. */
+    private List<Allowance> ofField(String qualified) {
+        int dot = qualified.lastIndexOf('.');
+        return module.field(qualified.substring(0, Math.max(0, dot)), qualified.substring(dot + 1))
+                .map(field -> Allowance.in(field.field().annotations(), field.in(), module, declarations, today))
+                .orElse(List.of());
+    }
+
+    Finding finding(Rule rule, Span at, String message, @Nullable String remedy) {
+        return new Finding(
+                rule, file.path(), at.start(), at.end(), Optional.empty(), message, Optional.ofNullable(remedy));
+    }
+
+    /** All of it, with what is wrong with the allowances themselves. */
+    public CheckResult result(List<Allowance> allowances) {
+        for (Allowance allowance : allowances) {
+            if (allowance.problem().isPresent()) {
+                put(finding(
+                        Rule.InvalidAllowance,
+                        allowance.at(),
+                        allowance.problem().get(),
+                        null));
+            } else if (!used.contains(allowance)) {
+                put(finding(
+                        Rule.UnusedAllowance,
+                        allowance.at(),
+                        "The allowance allows nothing: no unfenced write to the tables that it names stands here.",
+                        "Remove it."));
+            }
+        }
+        List<Finding> all = new ArrayList<>(findings.values());
+        all.removeIf(this::isSaidOfKnownTable);
+        all.sort(Comparator.comparingInt(Finding::start));
+        return new CheckResult(all, List.copyOf(sites.values()));
+    }
+
+    /** That a write may be of a fenced table says nothing more where it is known to be of one. */
+    private boolean isSaidOfKnownTable(Finding finding) {
+        return finding.rule() == Rule.UnverifiableWrite
+                && findings.containsKey(Rule.UnfencedWrite + "@" + finding.start());
+    }
+
+    /** Adds a finding that no allowance covers. */
+    void put(Finding finding) {
+        String key = finding.rule() + "@" + finding.start();
+        // One finding represents every SQL string that is possible here, each counted once.
+        if (statements.add(key + finding.statement())) {
+            findings.merge(key, finding, Finding::alsoCovering);
+        }
+    }
+}

@@ -1,0 +1,335 @@
+package dev.fencing.code.checks;
+
+import dev.fencing.code.dataflow.StringTemplates;
+import dev.fencing.code.heuristics.SqlShapes;
+import dev.fencing.code.library.FencingRuntime;
+import dev.fencing.code.models.mybatis.MapperScripts;
+import dev.fencing.code.models.orm.EntityNames;
+import dev.fencing.code.models.orm.EntityQueries;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.state.Allowance;
+import dev.fencing.code.state.CallSite;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.state.Problem;
+import dev.fencing.code.summary.BodyCalls;
+import dev.fencing.code.summary.MethodSummaries;
+import dev.fencing.code.summary.WriteClassifier;
+import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.value.Callee;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.code.value.Value;
+import dev.fencing.rule.Bindings;
+import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.FenceChecker;
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.Notation;
+import dev.fencing.rule.Rule;
+import dev.fencing.rule.Sentences;
+import dev.fencing.rule.WriteContext;
+import dev.fencing.rule.WriteSite;
+import dev.fencing.table.Declarations;
+import dev.fencing.table.FencedTable;
+import dev.fencing.text.Alternative;
+import dev.fencing.text.Expansion;
+import dev.fencing.text.TextExpression;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Applies the rules to an evaluated member. */
+public final class MemberChecker {
+
+    private final ProgramIndex module;
+    private final SourceFile file;
+    private final Declarations declarations;
+    private final SqlCheck findings;
+    private final WriteClassifier answers;
+    private final MethodSummaries summaries;
+    private final ClaimMethodCheck claimMethods;
+    private final UnlockedReadCheck unlockedReads;
+    private final TemplateSites completions;
+    private final FileFindings inFile;
+    private final MessageStrings told;
+    private final EntityQueries queries;
+    private final FencedTransactions transactions;
+    private final NonJobWriters nonJobWriters;
+
+    public MemberChecker(
+            ProgramIndex module,
+            SourceFile file,
+            Declarations declarations,
+            FenceChecker checker,
+            EntityQueries queries,
+            MethodSummaries summaries,
+            LocalDate today) {
+        this.module = module;
+        this.file = file;
+        this.declarations = declarations;
+        this.inFile = new FileFindings(module, file, declarations, today);
+        this.queries = queries;
+        this.transactions = new FencedTransactions(module, file);
+        this.nonJobWriters = new NonJobWriters(module);
+        this.findings = new SqlCheck(module, file, declarations, checker, queries, transactions);
+        this.told = new MessageStrings(module);
+        this.completions = new TemplateSites(module, checker);
+        this.summaries = summaries;
+        this.claimMethods = new ClaimMethodCheck(module, declarations, summaries);
+        this.unlockedReads = new UnlockedReadCheck(declarations, summaries);
+        this.answers = summaries.sql();
+    }
+
+    public FileFindings found() {
+        return inFile;
+    }
+
+    /** Runs the checks that look at the whole file. */
+    public void checkFile(List<MethodState> bodies) {
+        transactions.earlyCommits(bodies).forEach(inFile::put);
+        file.types()
+                .forEach(type -> nonJobWriters
+                        .validate(new ProgramIndex.Known(file, type), declarations)
+                        .forEach(inFile::put));
+    }
+
+    /** A fenced transaction throws when the claim is lost, so only an epoch predicate makes a result significant. */
+    private boolean isFencedByTransaction(CallSite call, Span at) {
+        return transactions.covers(at)
+                && call.callee()
+                        .filter(Callee::isFencedWrite)
+                        .filter(callee -> {
+                            List<String> named = callee.fencedTables().orElseThrow();
+                            List<FencedTable> tables = named.isEmpty()
+                                    ? declarations.fenced()
+                                    : named.stream()
+                                            .flatMap(name -> declarations.fenced(Names.table(name)).stream())
+                                            .toList();
+                            return tables.stream().noneMatch(FencedTable::hasEpochColumn)
+                                    || (!FencingRuntime.ANSWERS.contains(callee.result())
+                                            && !summaries.mayWrite(callee));
+                        })
+                        .isPresent();
+    }
+
+    public void judge(MethodState body) {
+        body.problems()
+                .addAll(nonJobWriters.callsFromJobs(
+                        body, callee -> summaries.hasEffect(callee) || summaries.mayWrite(callee)));
+        Set<SqlUse> counted = new HashSet<>();
+        for (SqlUse use : body.uses()) {
+            if (use(body, use)) {
+                counted.add(use);
+            }
+        }
+        body.handed().forEach(handed -> handed(body, handed));
+        claimMethods.check(body, inFile);
+        body.problems().addAll(unlockedReads.check(body));
+        body.problems().addAll(EpochCheck.check(body, summaries));
+        body.problems()
+                .addAll(ResultCheck.check(
+                        body, new BodyCalls(body, summaries, counted::contains, this::isFencedByTransaction)));
+        for (Problem problem : body.problems()) {
+            boolean elsewhere = problem.query().filter(this::readsOtherTables).isPresent();
+            boolean unconcerned = problem.rule() == Rule.UnparsableSql && !mentionsTable(file.written(problem.at()));
+            if (elsewhere || unconcerned) {
+                continue;
+            }
+            inFile.add(
+                    body.place(),
+                    Set.of(),
+                    problem.table(),
+                    new Finding(
+                            problem.rule(),
+                            file.path(),
+                            problem.at().start(),
+                            problem.at().end(),
+                            problem.table(),
+                            problem.message(),
+                            problem.remedy()));
+        }
+    }
+
+    /** Whether all of a query is known, and a declared table is not in it. */
+    private boolean readsOtherTables(TextExpression query) {
+        return Expansion.of(query).stream()
+                .allMatch(each ->
+                        !each.atUse().hasHoles() && !mentionsTable(each.atUse().text()));
+    }
+
+    private boolean mentionsTable(String text) {
+        String lower = text.toLowerCase(Locale.ROOT);
+        return declarations.fenced().stream()
+                        .anyMatch(each -> lower.contains(each.name().name()))
+                || declarations.claims().stream()
+                        .anyMatch(each -> lower.contains(each.name().name()));
+    }
+
+    /** Checks one use of SQL, and returns whether its update count must be tested. */
+    private boolean use(MethodState body, SqlUse use) {
+        boolean right = true;
+        boolean counts = false;
+        boolean leftToCallers = completions.isLeftToCallers(body.place(), use.text(), use.isRun());
+        Expansion.Values values = Expansion.all(use.text());
+        if (!values.complete() || body.budget().isExhausted()) {
+            use.markIncomplete();
+        }
+        List<Alternative> texts = values.alternatives().stream()
+                .flatMap(each -> new EntityNames(module).filledIn(each, body.place()).stream())
+                .toList();
+        if (use.isRun() && use.isCheckedElsewhere() && texts.stream().anyMatch(each -> told.has(each, body))) {
+            use.checkHere();
+        }
+        boolean isMessage = use.isMessage()
+                || (!use.isRun()
+                        && texts.stream()
+                                .anyMatch(each -> Sentences.isOne(each.atUse().text())));
+        for (Alternative each : texts) {
+            if (each.isUnknown()) {
+                if (!use.isCheckedElsewhere()) {
+                    unknown(body, use, each);
+                }
+                continue;
+            }
+            boolean isWords = isMessage && !SqlShapes.hasClause(each);
+            if (isWords || (leftToCallers && !each.parameters().isEmpty())) {
+                continue;
+            }
+            boolean rightElsewhere = isRightElsewhere(body, use, each);
+            if (use.isOfSubclasses() && !rightElsewhere) {
+                unknown(body, use, each);
+            }
+            right &= text(body, use, each, false) && rightElsewhere;
+            WriteContext context = findings.context(body, use);
+            counts |= answers.matters(use, each, context, queries.inEntities(context));
+        }
+        if (right && counts) {
+            use.discardedCounts().forEach(at -> body.problems().add(Problem.resultIgnored(at, "")));
+        }
+        return right && counts;
+    }
+
+    /** What is said of a text where it is written is not said again, and yet tells whether its outcome matters. */
+    private boolean isRightElsewhere(MethodState body, SqlUse use, Alternative text) {
+        return !use.isCheckedElsewhere()
+                || findings.check(
+                                body,
+                                use,
+                                text.atUse(),
+                                MapperScripts.notation(text, use.language()),
+                                Bindings.unknown())
+                        .isAccepted();
+    }
+
+    private void unknown(MethodState body, SqlUse use, Alternative text) {
+        boolean given = !text.parameters().isEmpty() && body.place().given().containsAll(text.parameters());
+        if (use.isRun() && !given) {
+            inFile.add(
+                    body.place(),
+                    Set.of(),
+                    Optional.empty(),
+                    inFile.finding(
+                            Rule.UnverifiableSql,
+                            use.at(),
+                            "Nothing is known about the text that is run here, so it may write a fenced table.",
+                            "Run text that is written in the source, or mark the parameter that brings it with @ExecutesSql, so that the callers are checked."));
+        }
+    }
+
+    /** Text that a method makes of what is passed to it, judged where it is passed. */
+    private void handed(MethodState body, MethodState.Handed handed) {
+        Optional<ProgramIndex.Known> known = module.type(handed.callee().owner());
+        if (known.isEmpty() || handed.arguments().isEmpty()) {
+            return;
+        }
+        StringTemplates helpers = StringTemplates.of(module, known.get());
+        List<TextExpression> arguments = new ArrayList<>();
+        for (int i = 0; i < handed.arguments().size(); i++) {
+            arguments.add(
+                    handed.arguments().get(i) instanceof Value.Text text
+                            ? text.text()
+                            : TextExpression.hole(handed.spans().get(i).start()));
+        }
+        for (StringTemplates.Template template : helpers.templates(handed.callee())) {
+            boolean elsewhere = (template.given() && handed.inPlace())
+                    || helpers.method(handed.callee())
+                            .filter(method -> completions.isOfCallers(helpers, method, template))
+                            .isEmpty();
+            if (elsewhere) {
+                continue;
+            }
+            SqlUse use = new SqlUse(
+                    new TextExpression.Applied(
+                            template.text(), arguments, handed.spans().get(0).start()),
+                    handed.call(),
+                    template.run(),
+                    Optional.empty());
+            use.delegateBindings();
+            for (Alternative each : Expansion.of(use.text())) {
+                boolean tellsMore = helpers.isPrivate(handed.callee()) || !each.isUnknown();
+                if (tellsMore) {
+                    text(body, use, each, !helpers.isPrivate(handed.callee()));
+                }
+            }
+        }
+    }
+
+    /**
+     * Judges one text.
+     *
+     * @param knownTableOnly whether a table that only the caller's caller knows has been reported already
+     * @return whether nothing is wrong with it
+     */
+    private boolean text(MethodState body, SqlUse use, Alternative text, boolean knownTableOnly) {
+        Optional<List<Alternative>> variants = MapperScripts.of(text, use.language());
+        if (variants.isEmpty()) {
+            return broken(body, use, text);
+        }
+        Notation notation = MapperScripts.notation(text, use.language());
+        List<CheckResult> results = variants.get().stream()
+                .map(variant -> findings.of(body, use, variant, notation, knownTableOnly))
+                .toList();
+        CheckResult found = MapperScripts.merged(text, results);
+        Map<String, Allowance> allowed = new HashMap<>();
+        for (Finding finding : found.findings()) {
+            inFile.add(body.place(), text.constants(), finding.table(), finding)
+                    .ifPresent(allowance -> allowed.put(finding.table().orElse(""), allowance));
+        }
+        for (WriteSite each : found.sites()) {
+            WriteSite site = Optional.ofNullable(allowed.get(each.table()))
+                    .filter(allowance -> each.status() == WriteSite.Status.VIOLATING)
+                    .map(allowance -> each.allowed(allowance.reason()))
+                    .orElse(each);
+            inFile.add(site);
+        }
+        return new CheckResult(
+                        found.findings().stream()
+                                .filter(each -> each.rule() != Rule.UnverifiableEpoch)
+                                .toList(),
+                        List.of())
+                .isAccepted();
+    }
+
+    /** A script that nobody can read. */
+    private boolean broken(MethodState body, SqlUse use, Alternative text) {
+        if (!mentionsTable(text.atUse().text())) {
+            return true;
+        }
+        inFile.add(
+                body.place(),
+                text.constants(),
+                Optional.empty(),
+                inFile.finding(
+                        Rule.UnparsableSql,
+                        use.at(),
+                        "This script is no well-formed XML, so that it cannot be read, and it mentions a declared table.",
+                        "Close each element, and write &lt; and &amp; for < and & outside of <![CDATA[ ]]>."));
+        return false;
+    }
+}

@@ -1,0 +1,78 @@
+package dev.fencing.code.checks;
+
+import dev.fencing.code.dataflow.ExpressionEvaluator;
+import dev.fencing.code.dataflow.FieldValues;
+import dev.fencing.code.heuristics.MessageLists;
+import dev.fencing.code.heuristics.MessageNames;
+import dev.fencing.code.heuristics.SqlShapes;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.state.EnclosingMember;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.text.Alternative;
+import dev.fencing.text.Expansion;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Strings classified as non-SQL at their declaration and therefore not checked there. */
+final class MessageStrings {
+
+    private final ProgramIndex module;
+    private final Map<String, Set<String>> ofFields = new HashMap<>();
+
+    MessageStrings(ProgramIndex module) {
+        this.module = module;
+    }
+
+    /** Whether a text that comes from elsewhere is among them. */
+    boolean has(Alternative text, MethodState body) {
+        if (SqlShapes.hasClause(text)) {
+            return false;
+        }
+        String words = text.atUse().text();
+        return text.constants().isEmpty()
+                ? in(body.uses()).contains(words)
+                : text.constants().stream().anyMatch(name -> isMessage(name, words));
+    }
+
+    private static Set<String> in(Collection<SqlUse> uses) {
+        Set<String> told = new HashSet<>();
+        uses.stream()
+                .filter(SqlUse::isMessage)
+                .flatMap(use -> Expansion.of(use.text()).stream())
+                .forEach(each -> told.add(each.atUse().text()));
+        return told;
+    }
+
+    /** @param name of a constant field, or of a method of another file */
+    private boolean isMessage(String name, String words) {
+        int dot = Math.max(0, name.lastIndexOf('.'));
+        Optional<KnownField> field = module.field(name.substring(0, dot), Names.simple(name));
+        return field.isPresent() ? in(field.get()).contains(words) : MessageNames.isOne(Names.simple(name));
+    }
+
+    private Set<String> in(KnownField field) {
+        Set<String> known = ofFields.get(field.qualifiedName());
+        if (known == null) {
+            known = field.field().initializer().map(value -> in(field, value)).orElse(Set.of());
+            ofFields.put(field.qualifiedName(), known);
+        }
+        return known;
+    }
+
+    private Set<String> in(KnownField field, Expression initializer) {
+        MethodState body = new MethodState(module, EnclosingMember.toRead(field.in(), Optional.empty(), Set.of()));
+        ExpressionEvaluator evaluator = new ExpressionEvaluator(body, new FieldValues(module));
+        evaluator.consume(
+                evaluator.read(initializer), initializer.span(), field.field().name());
+        MessageLists.tell(MessageLists.words(field.in().type()), body.uses());
+        return in(body.uses());
+    }
+}

@@ -1,0 +1,63 @@
+package dev.fencing.code.checks;
+
+import dev.fencing.code.models.effects.Retries;
+import dev.fencing.code.results.ResultAnalysis;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.state.Problem;
+import dev.fencing.code.summary.BodyCalls;
+import dev.fencing.code.tree.Statement;
+import dev.fencing.rule.Rule;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Reports {@code FencedResultIgnored} and {@code FencedOutSwallowed}. */
+final class ResultCheck {
+
+    private static final String STOP = "End the execution when no row was written.";
+
+    private ResultCheck() {}
+
+    static List<Problem> check(MethodState body, BodyCalls calls) {
+        List<Problem> problems = new ArrayList<>();
+        for (Statement code : body.code()) {
+            ResultAnalysis analysis = ResultAnalysis.of(code, calls);
+            Stream.concat(analysis.defects().stream(), calls.defectsInCallees().stream())
+                    .map(defect -> describe(defect, body))
+                    .forEach(problems::add);
+            if (!analysis.summary().thrown().isEmpty()) {
+                problems.addAll(Retries.check(body, analysis::thrownIn));
+            }
+        }
+        return problems;
+    }
+
+    private static Problem describe(ResultAnalysis.Defect defect, MethodState body) {
+        boolean executesSql = body.calls().keySet().stream()
+                .anyMatch(call -> call.span().equals(defect.at())
+                        && !body.executedBy(call).isEmpty());
+        return switch (defect.kind()) {
+            case IGNORED -> Problem.resultIgnored(defect.at(), executesSql ? "" : defect.name());
+            case RETRIED ->
+                swallowed(
+                        defect,
+                        "This write runs again after it changed no row, although the worker may have lost its claim.",
+                        STOP);
+            case CONTINUED ->
+                swallowed(
+                        defect,
+                        "The worker continues after this write changed no row, although it may have lost its claim.",
+                        STOP);
+            case CAUGHT ->
+                swallowed(
+                        defect,
+                        "The fenced-out signal is caught here and the worker continues, although it has lost its claim.",
+                        "throw " + defect.name() + "; or return from the method.");
+        };
+    }
+
+    private static Problem swallowed(ResultAnalysis.Defect defect, String message, String fix) {
+        return new Problem(Rule.FencedOutSwallowed, defect.at(), Optional.empty(), message, Optional.of(fix));
+    }
+}

@@ -1,0 +1,276 @@
+package dev.fencing.code.checks;
+
+import dev.fencing.code.library.Library;
+import dev.fencing.code.models.builders.BuilderAdvice;
+import dev.fencing.code.models.jdk.WrapperArguments;
+import dev.fencing.code.models.orm.EntityQueries;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.state.EnclosingMember;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.state.Permissions;
+import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.rule.Bindings;
+import dev.fencing.rule.Bindings.Source;
+import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.FenceChecker;
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.JavaPlace;
+import dev.fencing.rule.Notation;
+import dev.fencing.rule.Rule;
+import dev.fencing.rule.WriteContext;
+import dev.fencing.rule.WriteSite;
+import dev.fencing.sql.Dialects;
+import dev.fencing.sql.SqlSource;
+import dev.fencing.sql.SqlText;
+import dev.fencing.table.Declarations;
+import dev.fencing.table.FencedTable;
+import dev.fencing.text.Alternative;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Checks one SQL string with its bindings, and positions the findings in the Java source. */
+final class SqlCheck {
+
+    /** What is wrong with a text wherever it is used, rather than with the place that uses it. */
+    private static final Set<Rule> OF_THE_TEXT = EnumSet.of(
+            Rule.MissingEpochPredicate,
+            Rule.EpochNotFromClaim,
+            Rule.EpochNotAdvanced,
+            Rule.UnparsableSql,
+            Rule.UnfencedAcknowledgement);
+
+    private final ProgramIndex module;
+    private final SourceFile file;
+    private final Declarations declarations;
+    private final FenceChecker checker;
+    private final EntityQueries queries;
+    private final FencedTransactions transactions;
+
+    SqlCheck(
+            ProgramIndex module,
+            SourceFile file,
+            Declarations declarations,
+            FenceChecker checker,
+            EntityQueries queries,
+            FencedTransactions transactions) {
+        this.transactions = transactions;
+        this.module = module;
+        this.file = file;
+        this.declarations = declarations;
+        this.checker = checker;
+        this.queries = queries;
+    }
+
+    /**
+     * What is wrong with a text, each finding where it is to be reported.
+     *
+     * @param knownTableOnly whether a table that only the caller's caller knows has been reported already
+     */
+    CheckResult of(MethodState body, SqlUse use, Alternative text, Notation notation, boolean knownTableOnly) {
+        List<SqlUse.Bound> others = new ArrayList<>();
+        Set<Integer> unknown = new HashSet<>();
+        Bindings bindings = (name, ordinal) -> {
+            Optional<SqlUse.Bound> bound = use.bound(name, ordinal, WrapperArguments.parameters(text.atUse()));
+            if (bound.isEmpty() || bound.get().source() instanceof Source.Unknown) {
+                unknown.add(ordinal);
+            }
+            bound.filter(each -> each.source() instanceof Bindings.Source.Other).ifPresent(others::add);
+            return bound.map(SqlUse.Bound::source).orElse(new Bindings.Source.Unknown());
+        };
+        CheckResult found = check(body, use, text.atUse(), notation, bindings);
+        CheckResult home = text.constants().isEmpty() || found.findings().isEmpty()
+                ? found
+                : check(body, use, text.atHome(), notation, bindings);
+        List<Finding> all = new ArrayList<>();
+        for (int i = 0; i < found.findings().size(); i++) {
+            Finding finding = found.findings().get(i);
+            if (knownTableOnly
+                    && (finding.rule() == Rule.UnverifiableWrite || finding.rule() == Rule.UnverifiableSql)) {
+                continue;
+            }
+            boolean ofBinding = finding.rule() == Rule.EpochNotFromClaim && !others.isEmpty();
+            boolean elsewhere = use.isCheckedElsewhere() && !ofBinding;
+            if (elsewhere || isBeyond(use, finding)) {
+                continue;
+            }
+            Finding placed =
+                    OF_THE_TEXT.contains(finding.rule()) && i < home.findings().size()
+                            ? home.findings().get(i)
+                            : finding;
+            if (ofBinding) {
+                placed = finding.at(
+                        others.get(0).at().start(), others.get(0).at().end());
+            }
+            if (use.isOfProvider() && finding.rule() != Rule.UnfencedInsert) {
+                placed = placed.as(Rule.UnfencedWrite);
+            }
+            if (use.isOpen() && finding.rule() == Rule.EpochNotAdvanced) {
+                placed = unread(placed);
+            }
+            if (use.isBuilt() && OF_THE_TEXT.contains(placed.rule())) {
+                placed = inItsTerms(placed, use, text.atUse().text(), body.place());
+            }
+            if (use.generated().isPresent()) {
+                placed = generated(placed, use.generated().get(), context(body, use));
+            }
+            all.add(placed);
+        }
+        if (found.isAccepted() && found.sites().stream().anyMatch(site -> site.status() == WriteSite.Status.FENCED)) {
+            if (use.isIncomplete()) {
+                return unproved(
+                        found,
+                        Rule.UnverifiableSql,
+                        "Not every value of this SQL string could be checked.",
+                        "Build it with fewer optional parts, and only by appending or formatting.");
+            }
+            if (!unknown.isEmpty() && use.needsBindings() && EpochCheck.reportsUnknown(body)) {
+                return unproved(
+                        found,
+                        Rule.UnverifiableEpoch,
+                        "The origin of the epoch bound to this statement cannot be determined.",
+                        "Bind the claim's epoch in this method, by name or at a constant index.");
+            }
+        }
+        boolean elsewhere = all.isEmpty() && (use.isMessage() || use.isCheckedElsewhere());
+        return new CheckResult(all, elsewhere ? List.of() : found.sites());
+    }
+
+    /** What is wrong with a text in the place of its use. */
+    CheckResult check(MethodState body, SqlUse use, SqlText text, Notation notation, Bindings bindings) {
+        EnclosingMember place = body.place();
+        Permissions.Rights own = body.rights(use);
+        CheckResult found = check(body, own, use, text, notation, bindings);
+        if (!use.isReturned() || own.isSome() || found.findings().isEmpty()) {
+            return found;
+        }
+        // What a method only gives to its callers is run by them.
+        return place.method()
+                .map(Permissions.of(module, place.in())::ofCallers)
+                .filter(Permissions.Rights::isSome)
+                .map(callers -> check(body, callers, use, text, notation, bindings))
+                .orElse(found);
+    }
+
+    private CheckResult check(
+            MethodState body,
+            Permissions.Rights rights,
+            SqlUse use,
+            SqlText text,
+            Notation notation,
+            Bindings bindings) {
+        JavaPlace place = new JavaPlace(
+                rights.permission(),
+                rights.claims(),
+                module.hasClaims(),
+                use.isRun(),
+                bindings,
+                StatementParameters.at(body.place()),
+                context(body, use));
+        SqlSource source = new SqlSource(file.path(), text, Dialects.detect(text));
+        return switch (use.language()) {
+            case SQL, MAPPER -> checker.java(source, place, notation);
+            case ENTITIES -> queries.check(source, place);
+            case UNKNOWN -> queries.inEither(source, place, checker.java(source, place, notation));
+        };
+    }
+
+    WriteContext context(MethodState body, SqlUse use) {
+        // The provider runs its statements for any caller, and an open statement may store any column.
+        boolean unseen = use.isOfProvider() || use.isOpen();
+        return new WriteContext(
+                transactions.covers(body.place(), use),
+                use.generated().isPresent(),
+                unseen ? Map.of() : new NonJobWriters(module).at(body, use));
+    }
+
+    /** Whether a finding is of a statement that a library makes up, and nothing here says that it concerns us. */
+    private boolean isBeyond(SqlUse use, Finding finding) {
+        if (use.generated().isEmpty() || use.isAmongAll()) {
+            return false;
+        }
+        if (!use.among().isEmpty()) {
+            return use.among().stream()
+                            .allMatch(table -> declarations.fenced(table).isEmpty())
+                    || use.beside().stream()
+                            .anyMatch(table -> declarations.fenced(table).isPresent());
+        }
+        return finding.table()
+                .map(table -> declarations.fenced(Names.table(table)).isEmpty())
+                .orElse(queries.declarations().isEmpty());
+    }
+
+    /** The finding with what to do about it in the terms of the library that the statement is put together with. */
+    private Finding inItsTerms(Finding finding, SqlUse use, String statement, EnclosingMember place) {
+        Optional<FencedTable> table = finding.table().map(Names::table).flatMap(declarations::fenced);
+        if (table.filter(FencedTable::hasEpochColumn).isEmpty() || finding.rule() == Rule.UnparsableSql) {
+            return finding;
+        }
+        BuilderAdvice advice = new BuilderAdvice(table.get(), place);
+
+        Optional<String> attribute = queries.epoch(BuilderAdvice.entity(statement));
+        String written = file.written(use.at());
+        String library = use.library().map(Library::name).orElse("");
+        String said = advice.describe(library, statement, attribute, written);
+        return finding.saying(finding.message(), said);
+    }
+
+    private static Finding unread(Finding finding) {
+        return finding.as(Rule.UnverifiableWrite)
+                .saying(
+                        "What is stored in " + finding.table().orElse("a fenced table")
+                                + " is put together where it cannot be read, and may leave out the epoch of the claim.",
+                        "Store the epoch by a set(column, value) of its own, or put the values together in this method.");
+    }
+
+    private Finding generated(Finding finding, String by, WriteContext context) {
+        String table = finding.table()
+                .map(name -> "The fenced table " + name + " is written by ")
+                .orElse("What is written here may be a row of a fenced table, by ");
+        Optional<FencedTable> declared = finding.table().map(Names::table).flatMap(declarations::fenced);
+        if (declared.filter(each -> !each.hasEpochColumn()).isPresent()) {
+            return finding.saying(
+                    table + by + ", and is not known to run in a fenced transaction.",
+                    "Write it in a @FencedWrite method, on tx.connection() of a FencedTransaction.");
+        }
+        if (declared.flatMap(each -> context.nonJobReason(each.name())).isPresent()) {
+            return finding.saying(
+                    table + by + ", which may write back an old epoch.",
+                    "Use a statement that leaves out the epoch column.");
+        }
+        String message = table + by + ", which cannot carry the epoch of the claim.";
+        return finding.saying(
+                message, "Write the statement out, with the epoch of the claim, in a @FencedWrite method.");
+    }
+
+    /** Reports writes that look correct but are not proved, and withdraws their classification as fenced. */
+    private CheckResult unproved(CheckResult found, Rule rule, String message, String fix) {
+        List<Finding> findings = found.sites().stream()
+                .map(site -> new Finding(
+                        rule,
+                        file.path(),
+                        site.start(),
+                        site.start() + site.kind().length(),
+                        Optional.of(site.table()),
+                        message,
+                        Optional.of(fix)))
+                .toList();
+        return new CheckResult(
+                findings,
+                found.sites().stream()
+                        .map(site -> new WriteSite(
+                                site.table(),
+                                site.kind(),
+                                site.path(),
+                                site.start(),
+                                WriteSite.Status.VIOLATING,
+                                rule.id()))
+                        .toList());
+    }
+}

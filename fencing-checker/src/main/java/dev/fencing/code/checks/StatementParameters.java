@@ -1,0 +1,151 @@
+package dev.fencing.code.checks;
+
+import dev.fencing.code.dataflow.BeanProperties;
+import dev.fencing.code.library.SqlAnnotations;
+import dev.fencing.code.models.jdk.ValueListModel;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.state.EnclosingMember;
+import dev.fencing.code.tree.Annotation;
+import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.tree.TypeDeclaration;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.rule.Bindings.Source;
+import dev.fencing.rule.JavaPlace.InterfaceMethod;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** What the parameters of a method are to the statement that a library runs for it: an annotation's or a mapper's. */
+public final class StatementParameters {
+
+    private final SqlUse use;
+    private final ProgramIndex module;
+    private final ProgramIndex.Known in;
+    private final Names names;
+    private final BeanProperties properties;
+
+    private StatementParameters(SqlUse use, ProgramIndex module, ProgramIndex.Known in) {
+        this.use = use;
+        this.module = module;
+        this.in = in;
+        this.names = module.names(in.file());
+        this.properties = new BeanProperties(module);
+    }
+
+    /** {@code epochs} is which parameters carry the epoch. */
+    public static void bind(
+            SqlUse use, ProgramIndex module, ProgramIndex.Known in, Set<Integer> epochs, Method method) {
+        StatementParameters parameters = new StatementParameters(use, module, in);
+        boolean alone = method.parameters().size() == 1;
+        for (int i = 0; i < method.parameters().size(); i++) {
+            parameters.bind(method.parameters().get(i), i + 1, epochs.contains(i), alone);
+        }
+        method.parameters().forEach(parameters::bindEach);
+    }
+
+    /** @param alone whether it is the only parameter, so that the statement may ask it for what it holds */
+    private void bind(Parameter parameter, int place, boolean epoch, boolean alone) {
+        Optional<String> given = name(parameter, SqlAnnotations::names);
+        String name = given.orElse(parameter.name());
+        String type = qualified(parameter.type());
+        boolean token = Names.isToken(type);
+        Source source = epoch || token ? new Source.Claim() : new Source.Other(parameter.name());
+        SqlUse.Bound bound = new SqlUse.Bound(source, use.at());
+        use.bind(name, bound);
+        use.bind(parameter.name(), bound);
+        use.bind("param" + place, bound);
+        use.positions().set(place, bound);
+        if (token) {
+            use.bind(name + ".epoch", bound);
+        }
+        if (epoch) {
+            if (alone && given.isEmpty()) {
+                use.bindOthers(asked -> Optional.of(bound));
+            }
+            return;
+        }
+        Optional<String> spread = name(parameter, SqlAnnotations::spreads);
+        String prefix = spread.filter(written -> !written.isEmpty())
+                .or(() -> Optional.of(name).filter(any -> spread.isEmpty()))
+                .map(written -> written + ".")
+                .orElse("");
+        use.bindOthers(asked -> asked.startsWith(prefix)
+                ? property(parameter, type, asked.substring(prefix.length()))
+                : Optional.empty());
+        if (alone && given.isEmpty() && spread.isEmpty()) {
+            use.bindOthers(asked -> isOne(type) ? Optional.of(bound) : property(parameter, type, asked));
+        }
+    }
+
+    /** What a loop in the statement calls one of many is for the statement to say. */
+    private void bindEach(Parameter parameter) {
+        String type = qualified(parameter.type());
+        if (isMany(parameter, type)) {
+            use.bindOthers(asked -> asked.contains(".")
+                    ? property(parameter, type, asked.substring(asked.indexOf('.') + 1))
+                    : Optional.empty());
+        }
+    }
+
+    private static boolean isMany(Parameter parameter, String type) {
+        return ValueListModel.isList(type) || parameter.type().endsWith("[]");
+    }
+
+    private Optional<SqlUse.Bound> property(Parameter parameter, String type, String path) {
+        String holder = parameter.arguments().size() == 1
+                ? qualified(parameter.arguments().get(0))
+                : type;
+        return properties
+                .get(holder, path, parameter.name() + "." + path)
+                .map(source -> new SqlUse.Bound(source, use.at()));
+    }
+
+    /** Whether a type is that of one value, which a mapper takes under any name. */
+    private static boolean isOne(String type) {
+        return (!type.isEmpty() && Character.isLowerCase(type.charAt(0)) && !type.contains("."))
+                || (type.startsWith("java.lang.") && !type.equals("java.lang.Object"));
+    }
+
+    private String qualified(String type) {
+        String one = type.endsWith("[]") ? type.substring(0, type.length() - 2) : type;
+        return names.qualified(one, in.type().qualifiedName());
+    }
+
+    /** What an annotation of this kind calls a parameter; empty text if it gives no name. */
+    private Optional<String> name(Parameter parameter, Predicate<String> kind) {
+        return parameter.annotations().stream()
+                .filter(each -> kind.test(names.qualified(each.type(), "")))
+                .map(this::value)
+                .findFirst();
+    }
+
+    private String value(Annotation annotation) {
+        return annotation
+                .value("value")
+                .map(value -> module.strings(value, in))
+                .map(List::stream)
+                .orElse(Stream.empty())
+                .findFirst()
+                .orElse("");
+    }
+
+    /** The method of an interface at which code stands: only annotations stand there. */
+    static Optional<InterfaceMethod> at(EnclosingMember place) {
+        return place.in().type().kind() == TypeDeclaration.Kind.INTERFACE
+                ? place.method()
+                        .filter(method -> method.body().isEmpty())
+                        .map(method -> named(place.in(), method, place.epochs()))
+                : Optional.empty();
+    }
+
+    /** {@code epochs} is the parameters that carry the epoch of the claim. */
+    public static InterfaceMethod named(Known known, Method method, Set<Integer> epochs) {
+        String type = known.type().qualifiedName();
+        return new InterfaceMethod(Names.simple(type) + "." + method.name(), !epochs.isEmpty());
+    }
+}

@@ -1,0 +1,5 @@
+/** Turns the results of the analysis into findings. */
+@NullMarked
+package dev.fencing.code.checks;
+
+import org.jspecify.annotations.NullMarked;

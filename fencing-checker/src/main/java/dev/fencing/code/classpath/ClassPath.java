@@ -1,0 +1,232 @@
+package dev.fencing.code.classpath;
+
+import dev.fencing.code.Outside;
+import dev.fencing.code.library.FencingRuntime;
+import dev.fencing.code.tree.Annotation;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.TypeDeclaration;
+import dev.fencing.code.value.Callee;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javax.lang.model.element.Element;
+import javax.lang.model.element.ElementKind;
+import javax.lang.model.element.ExecutableElement;
+import javax.lang.model.element.ModuleElement;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.element.VariableElement;
+import javax.lang.model.type.DeclaredType;
+import javax.lang.model.util.ElementFilter;
+import javax.lang.model.util.Elements;
+import javax.lang.model.util.Types;
+
+/** The classes on a class path. */
+public final class ClassPath implements Outside {
+
+    private final Elements elements;
+    private final Optional<ModuleElement> module;
+    private final Types types;
+    private final List<String> entities;
+    private final boolean hasClaimStatements;
+    private final Predicate<String> mayUseFencing;
+    private final Map<String, Optional<TypeElement>> known = new HashMap<>();
+    private final Map<String, List<String>> supertypes = new HashMap<>();
+    private final Map<String, Map<String, List<Element>>> members = new HashMap<>();
+
+    /**
+     * Creates a lookup. Without a {@code module} to look from, javac searches every module of the JDK for each name.
+     */
+    public ClassPath(
+            Elements elements,
+            Optional<ModuleElement> module,
+            Types types,
+            List<String> entities,
+            boolean hasClaimStatements,
+            Predicate<String> mayUseFencing) {
+        this.elements = elements;
+        this.module = module;
+        this.types = types;
+        this.entities = List.copyOf(entities);
+        this.hasClaimStatements = hasClaimStatements;
+        this.mayUseFencing = mayUseFencing;
+    }
+
+    /** Returns nothing if the lookup needs a missing class. The exception that javac throws then is not exported. */
+    static <T> Optional<T> unlessMissing(Supplier<T> lookup) {
+        try {
+            return Optional.ofNullable(lookup.get());
+        } catch (RuntimeException e) {
+            for (Class<?> type = e.getClass(); type != null; type = type.getSuperclass()) {
+                if (type.getSimpleName().equals("CompletionFailure")) {
+                    return Optional.empty();
+                }
+            }
+            throw e;
+        }
+    }
+
+    private Optional<TypeElement> type(String name) {
+        return known.computeIfAbsent(
+                name,
+                key -> unlessMissing(() -> module.isPresent()
+                        ? elements.getTypeElement(module.get(), name)
+                        : elements.getTypeElement(name)));
+    }
+
+    private List<Element> members(String type, String name) {
+        return members.computeIfAbsent(
+                        type,
+                        key -> type(type).flatMap(found -> unlessMissing(found::getEnclosedElements)).stream()
+                                .<Element>flatMap(List::stream)
+                                .collect(Collectors.groupingBy(
+                                        each -> each.getSimpleName().toString())))
+                .getOrDefault(name, List.of());
+    }
+
+    @Override
+    public Optional<String> constant(String type, String field) {
+        return ElementFilter.fieldsIn(members(type, field)).stream()
+                .map(VariableElement::getConstantValue)
+                .filter(String.class::isInstance)
+                .map(String.class::cast)
+                .findFirst();
+    }
+
+    @Override
+    public List<String> supertypes(String type) {
+        return supertypes.computeIfAbsent(type, key -> {
+            Set<String> all = new LinkedHashSet<>();
+            Deque<TypeElement> pending = new ArrayDeque<>(type(type).stream().toList());
+            while (!pending.isEmpty()) {
+                TypeElement next = pending.pop();
+                if (all.add(next.getQualifiedName().toString())) {
+                    unlessMissing(() -> ClassSignatures.supertypes(next))
+                            .orElse(List.of())
+                            .forEach(each -> pending.add((TypeElement) ((DeclaredType) each).asElement()));
+                }
+            }
+            if (!all.isEmpty()) {
+                all.add("java.lang.Object");
+            }
+            return List.copyOf(all);
+        });
+    }
+
+    @Override
+    public List<Callee> methods(String type, String name, int arguments) {
+        List<Callee> found = new ArrayList<>();
+        for (Element member : members(type, name)) {
+            if (member instanceof ExecutableElement method
+                    && (method.isVarArgs()
+                            ? arguments >= method.getParameters().size() - 1
+                            : arguments == method.getParameters().size())) {
+                unlessMissing(() -> callee(type, method)).ifPresent(found::add);
+            }
+        }
+        return found;
+    }
+
+    @Override
+    public Optional<TypeDeclaration> mapped(String type) {
+        return type(type)
+                .filter(found ->
+                        unlessMissing(() -> ClassSignatures.isMapped(found)).orElse(false))
+                .flatMap(found -> signature(type));
+    }
+
+    @Override
+    public Optional<TypeDeclaration> signature(String type) {
+        return type(type).flatMap(found -> unlessMissing(() -> ClassSignatures.of(found)));
+    }
+
+    @Override
+    public boolean exists(String type) {
+        return type(type).isPresent();
+    }
+
+    @Override
+    public List<String> entities() {
+        return entities;
+    }
+
+    @Override
+    public boolean hasClaimStatements() {
+        return hasClaimStatements;
+    }
+
+    @Override
+    public boolean mayUseFencing(String name) {
+        return mayUseFencing.test(name);
+    }
+
+    private Callee callee(String owner, ExecutableElement method) {
+        List<String> parameters = method.getParameters().stream()
+                .map(each -> ClassSignatures.name(each.asType()))
+                .toList();
+        return new Callee(
+                owner,
+                method.getSimpleName().toString(),
+                parameters.size(),
+                annotation(method, "FencedWrite").map(ClassPath::tables),
+                annotation(method, "ClaimStatement").isPresent(),
+                ClassSignatures.name(types.erasure(method.getReturnType())),
+                marked(method, "FencingEpoch"),
+                parameters.contains(FencingRuntime.TOKEN),
+                marked(method, "ExecutesSql"),
+                method.getThrownTypes().stream()
+                        .map(ClassSignatures::name)
+                        .anyMatch("dev.fencing.runtime.FencedOutException"::equals),
+                parameters);
+    }
+
+    private static Set<Integer> marked(ExecutableElement method, String annotation) {
+        return IntStream.range(0, method.getParameters().size())
+                .filter(i ->
+                        annotation(method.getParameters().get(i), annotation).isPresent())
+                .boxed()
+                .collect(Collectors.toSet());
+    }
+
+    private static Optional<Annotation> annotation(Element element, String name) {
+        return element.getAnnotationMirrors().isEmpty()
+                ? Optional.empty()
+                : ClassSignatures.annotations(element).stream()
+                        .filter(each -> each.type().equals("dev.fencing.annotations." + name))
+                        .findFirst();
+    }
+
+    private static List<String> tables(Annotation annotation) {
+        return annotation.value("value").stream()
+                .flatMap(
+                        value -> value instanceof Expression.Array array ? array.elements().stream() : Stream.of(value))
+                .map(each -> ((Expression.Text) each).text().text())
+                .toList();
+    }
+
+    @Override
+    public boolean mayHoldEpoch(String type) {
+        for (Element member : type(type)
+                .flatMap(found -> unlessMissing(found::getEnclosedElements))
+                .orElse(List.of())) {
+            if (member instanceof ExecutableElement constructor
+                    && member.getKind() == ElementKind.CONSTRUCTOR
+                    && unlessMissing(() -> callee(type, constructor))
+                            .filter(each -> each.takesToken() || !each.epochs().isEmpty())
+                            .isPresent()) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

@@ -1,0 +1,186 @@
+package dev.fencing.code.classpath;
+
+import dev.fencing.code.library.EntityMapping;
+import dev.fencing.code.tree.Annotation;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Facts;
+import dev.fencing.code.tree.Field;
+import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.TypeDeclaration;
+import dev.fencing.code.tree.TypeParameter;
+import dev.fencing.code.tree.WrittenType;
+import dev.fencing.sql.SqlText;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javax.lang.model.element.AnnotationMirror;
+import javax.lang.model.element.AnnotationValue;
+import javax.lang.model.element.Element;
+import javax.lang.model.element.ExecutableElement;
+import javax.lang.model.element.Modifier;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.element.TypeParameterElement;
+import javax.lang.model.element.VariableElement;
+import javax.lang.model.type.ArrayType;
+import javax.lang.model.type.DeclaredType;
+import javax.lang.model.type.TypeMirror;
+import javax.lang.model.type.TypeVariable;
+import javax.lang.model.type.WildcardType;
+
+/** Converts compiled classes to declarations with qualified names and without method bodies. */
+public final class ClassSignatures {
+
+    private static final Span NOWHERE = new Span(0, 0);
+
+    private ClassSignatures() {}
+
+    /** Whether the class is mapped to a table, or is extended or embedded by such classes. */
+    static boolean isMapped(TypeElement type) {
+        return annotations(type).stream()
+                .anyMatch(each -> EntityMapping.isKnown(each.type()) || each.is("MappedSuperclass"));
+    }
+
+    public static TypeDeclaration of(TypeElement type) {
+        List<Field> fields = new ArrayList<>();
+        List<Method> methods = new ArrayList<>();
+        for (Element member : type.getEnclosedElements()) {
+            if (member instanceof ExecutableElement method) {
+                methods.add(method(method));
+            } else if (member instanceof VariableElement
+                    && member.getKind().isField()
+                    && !member.getModifiers().contains(Modifier.STATIC)) {
+                fields.add(new Field(
+                        NOWHERE,
+                        name(member.asType()),
+                        arguments(member.asType()),
+                        member.getSimpleName().toString(),
+                        Field.Visibility.PACKAGE,
+                        member.getModifiers().contains(Modifier.FINAL),
+                        Optional.empty(),
+                        annotations(member)));
+            }
+        }
+        return new TypeDeclaration(
+                NOWHERE,
+                type.getKind().isInterface() ? TypeDeclaration.Kind.INTERFACE : TypeDeclaration.Kind.CLASS,
+                type.getSimpleName().toString(),
+                type.getQualifiedName().toString(),
+                variables(type.getTypeParameters()),
+                written(supertypes(type)),
+                annotations(type),
+                fields,
+                methods,
+                List.of(),
+                List.of());
+    }
+
+    static List<TypeMirror> supertypes(TypeElement type) {
+        return Stream.<TypeMirror>concat(Stream.of(type.getSuperclass()), type.getInterfaces().stream())
+                .filter(DeclaredType.class::isInstance)
+                .toList();
+    }
+
+    private static Method method(ExecutableElement method) {
+        List<Parameter> parameters = new ArrayList<>();
+        for (VariableElement each : method.getParameters()) {
+            boolean many = method.isVarArgs()
+                    && parameters.size() == method.getParameters().size() - 1;
+            parameters.add(new Parameter(
+                    NOWHERE,
+                    name(each.asType()),
+                    arguments(each.asType()),
+                    each.getSimpleName().toString(),
+                    many,
+                    annotations(each)));
+        }
+        return new Method(
+                NOWHERE,
+                method.getSimpleName().toString(),
+                variables(method.getTypeParameters()),
+                name(method.getReturnType()),
+                arguments(method.getReturnType()),
+                parameters,
+                method.getThrownTypes().stream().map(ClassSignatures::name).toList(),
+                method.getModifiers().contains(Modifier.PRIVATE),
+                annotations(method),
+                Optional.empty());
+    }
+
+    private static List<TypeParameter> variables(List<? extends TypeParameterElement> variables) {
+        return variables.stream()
+                .map(each -> new TypeParameter(each.getSimpleName().toString(), written(each.getBounds())))
+                .toList();
+    }
+
+    /** Supertypes or bounds as source code lists them, without the implicit {@code Object}. */
+    private static List<WrittenType> written(List<? extends TypeMirror> types) {
+        return types.stream()
+                .filter(each -> !name(each).equals("java.lang.Object"))
+                .map(each -> new WrittenType(name(each), arguments(each)))
+                .toList();
+    }
+
+    private static List<String> arguments(TypeMirror type) {
+        return type instanceof DeclaredType declared
+                ? ClassPath.unlessMissing(() -> declared.getTypeArguments().stream()
+                                .map(ClassSignatures::name)
+                                .toList())
+                        .orElse(List.of())
+                : List.of();
+    }
+
+    static String name(TypeMirror type) {
+        if (type instanceof WildcardType wildcard) {
+            return Optional.ofNullable(wildcard.getExtendsBound())
+                    .or(() -> Optional.ofNullable(wildcard.getSuperBound()))
+                    .map(ClassSignatures::name)
+                    .orElse(WrittenType.ANY);
+        } else if (type instanceof ArrayType array) {
+            return name(array.getComponentType()) + "[]";
+        } else if (type instanceof DeclaredType declared) {
+            return ((TypeElement) declared.asElement()).getQualifiedName().toString();
+        }
+        return type instanceof TypeVariable variable
+                ? variable.asElement().getSimpleName().toString()
+                : type.getKind().name().toLowerCase(Locale.ROOT);
+    }
+
+    public static List<Annotation> annotations(Element element) {
+        return element.getAnnotationMirrors().stream()
+                .map(ClassSignatures::annotation)
+                .toList();
+    }
+
+    private static Annotation annotation(AnnotationMirror mirror) {
+        Map<String, Expression> values = new LinkedHashMap<>();
+        mirror.getElementValues()
+                .forEach((element, value) -> values.put(element.getSimpleName().toString(), value(value.getValue())));
+        return new Annotation(NOWHERE, name(mirror.getAnnotationType()), values);
+    }
+
+    private static Expression value(Object value) {
+        if (value instanceof List<?> array) {
+            return new Expression.Array(
+                    NOWHERE,
+                    array.stream()
+                            .map(each -> value(((AnnotationValue) each).getValue()))
+                            .toList(),
+                    true);
+        } else if (value instanceof AnnotationMirror inner) {
+            return new Expression.Annotated(NOWHERE, annotation(inner));
+        } else if (value instanceof VariableElement constant) {
+            return new Expression.Name(NOWHERE, constant.getSimpleName().toString(), Facts.NONE);
+        } else if (value instanceof TypeMirror literal) {
+            return new Expression.ClassLiteral(NOWHERE, name(literal));
+        }
+        return value instanceof String text
+                ? new Expression.Text(NOWHERE, SqlText.of(text))
+                : new Expression.Value(NOWHERE, String.valueOf(value));
+    }
+}

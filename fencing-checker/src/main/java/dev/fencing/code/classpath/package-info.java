@@ -1,0 +1,5 @@
+/** Describes compiled classes through the compiler's language model, for both front ends. */
+@NullMarked
+package dev.fencing.code.classpath;
+
+import org.jspecify.annotations.NullMarked;

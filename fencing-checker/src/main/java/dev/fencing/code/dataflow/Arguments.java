@@ -1,0 +1,119 @@
+package dev.fencing.code.dataflow;
+
+import dev.fencing.code.heuristics.SqlShapes;
+import dev.fencing.code.library.QueryDsl;
+import dev.fencing.code.models.jdk.StringListModel;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.types.LambdaParameters.Purpose;
+import dev.fencing.code.value.Callee;
+import dev.fencing.code.value.Sequences;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.code.value.Value;
+import dev.fencing.rule.Bindings.Source;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Evaluates the arguments of calls that no library model handles. */
+final class Arguments {
+
+    /**
+     * How a parameter takes what it is given.
+     *
+     * @param run whether its text is run
+     * @param named whether it is called as a statement, so that a verb put before it begins one
+     * @param told whether people read it, by what it is called
+     */
+    record Taking(boolean run, boolean named, boolean told) {}
+
+    private final MethodState body;
+    private final ExpressionEvaluator evaluator;
+    private final StringListModel listed;
+    private final MethodReferences references;
+
+    Arguments(MethodState body, ExpressionEvaluator evaluator, StringListModel listed, MethodReferences references) {
+        this.body = body;
+        this.evaluator = evaluator;
+        this.listed = listed;
+        this.references = references;
+    }
+
+    /** @param first what a lambda gets, where that is known: the epoch that the receiver holds, a statement */
+    Value read(
+            Expression argument,
+            Taking taking,
+            Optional<Expression> receiver,
+            Optional<Value> first,
+            Supplier<Purpose> made) {
+        if (argument instanceof Expression.Lambda lambda) {
+            ClosureEvaluator lent = evaluator.closures();
+            Value given = first.orElse(null) instanceof Value.Prepared statement
+                    ? lent.bind(lambda, statement, made.get())
+                    : lent.lambda(lambda, first, made.get());
+            boolean kept = Sequences.isList(given)
+                    || given instanceof Value.Named
+                    || given instanceof Value.Made
+                    || given.isClaim();
+            return kept ? given : Value.unknown();
+        }
+        if (argument instanceof Expression.Reference reference) {
+            return references.read(reference, receiver);
+        }
+        Value value = evaluator.read(argument);
+        open(value, argument);
+        if (value instanceof Value.Text || value instanceof Value.Building || value instanceof Value.Clauses) {
+            boolean run = taking.run() || (taking.named() && SqlShapes.isVerb(value));
+            int before = body.uses().size();
+            evaluator.consume(value, argument.span(), run);
+            if (!run && taking.told()) {
+                body.uses().subList(before, body.uses().size()).forEach(SqlUse::tell);
+            }
+        } else if (taking.run() && (value instanceof Value.Plain || value instanceof Value.Made)) {
+            body.uses()
+                    .add(new SqlUse(evaluator.text(value, argument.span()), argument.span(), true, Optional.empty()));
+        }
+        return value;
+    }
+
+    /** Whoever is given what gathers values or conditions may put something into it. */
+    private void open(Value value, Expression argument) {
+        if (value instanceof Value.Named given) {
+            given.values().open();
+        } else if (value instanceof Value.Listed list) {
+            listed.open(list, argument);
+        } else if (value instanceof Value.Wrapped gathered) {
+            evaluator.consume(gathered, argument.span(), false);
+            gathered.wrapper().widen();
+        } else if (value instanceof Value.Fragment && argument instanceof Expression.Name name) {
+            body.variables()
+                    .find(name.name())
+                    .filter(variable -> variable.type().equals(QueryDsl.BUILDER))
+                    .ifPresent(variable -> variable.set(Value.Fragment.unknown(argument.span())));
+        }
+    }
+
+    /** What is passed to parameters that carry the epoch. */
+    void passed(Callee callee, String name, List<Expression> arguments, List<Value> values) {
+        for (int epoch : callee.epochs()) {
+            if (epoch < values.size()) {
+                Span at = evaluator
+                        .bound(values.get(epoch), arguments.get(epoch).span())
+                        .at();
+                body.passed()
+                        .add(new MethodState.Passed(name, at, values.get(epoch).origin(evaluator.written(at))));
+            }
+        }
+    }
+
+    /** Whoever is given a map or an object together with the epoch may put that into it. */
+    static void mayHoldClaim(Value value, Span at) {
+        SqlUse.Bound any = new SqlUse.Bound(new Source.Unknown(), at);
+        if (value instanceof Value.Named named) {
+            named.values().put(any);
+        } else if (value instanceof Value.Made made) {
+            made.values().put(any);
+        }
+    }
+}

@@ -1,0 +1,118 @@
+package dev.fencing.code.dataflow;
+
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.value.Value;
+import dev.fencing.code.value.Variable;
+import dev.fencing.text.TextExpression;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Tracks the strings that one member assigns or appends to fields. */
+public final class AssignedFields {
+
+    private record Given(Expression.Assignment at, Value value) {
+
+        private boolean grows() {
+            return at.operator().equals("+=");
+        }
+    }
+
+    /**
+     * What one field holds.
+     *
+     * @param now a variable, so that each way through the code has its own
+     * @param given what it was given and may still hold, the last first
+     */
+    private record Held(KnownField field, Variable now, Deque<Given> given) {}
+
+    private final MethodState body;
+    private final ExpressionEvaluator evaluator;
+    private final Map<String, Held> fields = new LinkedHashMap<>();
+    private final Map<String, Variable> builders = new LinkedHashMap<>();
+
+    AssignedFields(MethodState body, ExpressionEvaluator evaluator) {
+        this.body = body;
+        this.evaluator = evaluator;
+    }
+
+    void assign(Expression.Assignment assignment, KnownField field, Value value) {
+        Held held = fields.computeIfAbsent(field.qualifiedName(), name -> begin(field, assignment));
+
+        Value now = value;
+        if (assignment.operator().equals("+=")) {
+            TextExpression before =
+                    evaluator.text(held.now().value(), assignment.target().span());
+            now = new Value.Text(
+                    before.then(evaluator.text(value, assignment.value().span())));
+            forgetBeginnings(held);
+        }
+        held.now().set(now);
+        held.given().push(new Given(assignment, now));
+    }
+
+    private Held begin(KnownField field, Expression.Assignment assignment) {
+        Value first = evaluator
+                .fields()
+                .initial(field)
+                .<Value>map(Value.Text::new)
+                .orElse(assignment.operator().equals("=") ? Value.nothing() : Value.unknown());
+        Variable now = body.memory().preexisting(field.field().name(), first, assignment.span());
+        return new Held(field, now, new ArrayDeque<>());
+    }
+
+    /** What a builder holds that is a field: what it was made with, to which other code may have put something. */
+    Value built(KnownField field, Expression use) {
+        Variable cell = builders.computeIfAbsent(field.qualifiedName(), name -> {
+            TextExpression any = TextExpression.hole(use.span().start());
+            TextExpression first = evaluator.fields().initial(field).orElse(any);
+            return body.memory()
+                    .preexisting(
+                            field.field().name(), new Value.Text(new TextExpression.Choice(first, any)), use.span());
+        });
+        return cell.value().in(List.of(cell));
+    }
+
+    /** Back to where the text was begun anew. */
+    private void forgetBeginnings(Held held) {
+        boolean begun = false;
+        while (!begun && !held.given().isEmpty()) {
+            Given before = held.given().pop();
+            add(held, before, Value.nothing());
+            begun = !before.grows()
+                    && before.value() instanceof Value.Text start
+                    && held.now().value() instanceof Value.Text now
+                    && TextExpression.growth(start.text(), now.text()).isPresent();
+        }
+    }
+
+    /** The code has been read: what the fields hold leaves it, to be judged here or where they are used. */
+    public void end() {
+        for (Held held : fields.values()) {
+            boolean last = true;
+            for (Given each : held.given()) {
+                Value value = last && each.grows() ? held.now().value() : each.value();
+                last = false;
+                add(held, each, value);
+                if (evaluator.fields().given(held.field()).isEmpty()) {
+                    evaluator.consume(
+                            value,
+                            each.at().value().span(),
+                            held.field().field().name());
+                }
+            }
+        }
+        fields.clear();
+        builders.values().forEach(builder -> evaluator.consume(builder.value(), builder.declared(), builder.name()));
+        builders.clear();
+    }
+
+    private void add(Held held, Given given, Value value) {
+        body.assigned().add(new MethodState.Assigned(given.at(), Optional.of(held.field()), value));
+    }
+}

@@ -1,0 +1,139 @@
+package dev.fencing.code.dataflow;
+
+import dev.fencing.code.models.jdk.ValueListModel;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.value.Indexes;
+import dev.fencing.code.value.Lattice;
+import dev.fencing.code.value.Sequences;
+import dev.fencing.code.value.Value;
+import dev.fencing.code.value.Variable;
+import dev.fencing.rule.Bindings.Source;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/** Evaluates assignments to variables, fields and array elements. */
+final class Assignments {
+
+    private static final int MAX_TRACKED_ELEMENTS = 256;
+
+    private final MethodState body;
+    private final ExpressionEvaluator evaluator;
+
+    Assignments(MethodState body, ExpressionEvaluator evaluator) {
+        this.body = body;
+        this.evaluator = evaluator;
+    }
+
+    Value read(Expression.Assignment assignment) {
+        Optional<Variable> assigned = assignment.target() instanceof Expression.Name target
+                ? body.variables().find(target.name())
+                : Optional.empty();
+        Value before = assigned.map(Variable::value).orElseGet(Value::unknown);
+        Value value = evaluator.read(assignment.value());
+        if (assigned.isEmpty()) {
+            if (assignment.target() instanceof Expression.Element element) {
+                store(
+                        element,
+                        assignment.operator().equals("=") ? value : Value.other(evaluator.written(assignment.span())));
+            }
+            Optional<KnownField> field = fieldOf(assignment.target());
+            boolean plain = assignment.operator().equals("=");
+            boolean isText =
+                    field.filter(each -> Names.isTextType(each.field().type())).isPresent();
+            if (isText && (plain || assignment.operator().equals("+="))) {
+                evaluator.assignedTexts().assign(assignment, field.get(), value);
+                return value;
+            }
+            Value given = plain ? value : Value.other(evaluator.written(assignment.span()));
+            body.assigned().add(new MethodState.Assigned(assignment, field, given));
+            evaluator.consume(
+                    value,
+                    assignment.value().span(),
+                    field.map(each -> each.field().name()).orElse(""));
+            return value;
+        }
+        Variable variable = assigned.get();
+        evaluator.closures().remember(variable, assignment.value());
+        body.assigned().add(new MethodState.Assigned(assignment, Optional.empty(), value));
+        if (assignment.operator().equals("=")) {
+            variable.set(evaluator.kept(value, variable));
+
+            return variable.value();
+        }
+        boolean isText = Value.Kept.textOf(before).isPresent()
+                || Value.Kept.textOf(value).isPresent();
+        Value result = assignment.operator().equals("+=") && isText
+                ? new Value.Text(evaluator
+                        .text(before, assignment.target().span())
+                        .then(evaluator.text(value, assignment.value().span())))
+                : Value.other(evaluator.written(assignment.span()));
+        variable.set(result);
+
+        return result;
+    }
+
+    /** {@code i++} and {@code ++i} of a number that is known: the place of a parameter is often counted so. */
+    Optional<Value> counted(Expression.Operation operation) {
+        boolean after = operation.operator().equals("x++");
+        if ((!after && !operation.operator().equals("++x"))
+                || !(operation.operands().get(0) instanceof Expression.Name name)) {
+            return Optional.empty();
+        }
+        Optional<Variable> variable = body.variables().find(name.name());
+        Optional<Integer> number = variable.map(Variable::value).flatMap(Value::number);
+        if (number.isEmpty()) {
+            return Optional.empty();
+        }
+        Value before = Value.number(number.get());
+        Value next = Value.number(number.get() + 1);
+        variable.get().read();
+        variable.get().set(next);
+        return Optional.of(after ? before : next);
+    }
+
+    /** The field of the object itself that is assigned. */
+    private Optional<KnownField> fieldOf(Expression target) {
+        if (target instanceof Expression.Select select && Trees.isThis(select.target())) {
+            return evaluator.types().field(select.name());
+        }
+        return target instanceof Expression.Name name ? evaluator.types().field(name.name()) : Optional.empty();
+    }
+
+    /** Stores a value in a local variable or an array element. */
+    void store(Expression target, Value value) {
+        if (target instanceof Expression.Name name) {
+            body.variables().find(name.name()).ifPresent(variable -> variable.set(value));
+        } else if (target instanceof Expression.Element element) {
+            Value array = evaluator.read(element.array());
+            Optional<Integer> index = evaluator.read(element.index()).number().filter(at -> at < MAX_TRACKED_ELEMENTS);
+            Value stored = ValueListModel.isRow(value)
+                    ? value
+                    : new Value.Plain(value.origin(evaluator.written(element.span())));
+            if (array instanceof Value.Row && ValueListModel.isRow(value)) {
+                array.update(Sequences.concat(array, new Value.Row(List.of(value))));
+            } else if (array instanceof Value.Row row && index.isPresent()) {
+                List<Value> elements = new ArrayList<>(row.elements());
+                elements.addAll(Collections.nCopies(
+                        Math.max(0, index.get() + 1 - elements.size()), Value.other("an unassigned element")));
+                elements.set(index.get(), stored);
+                array.update(new Value.Row(elements));
+            } else {
+                Value.Sequence before = Sequences.of(array);
+                List<Source> untouched = before.front().stream()
+                        .limit(Indexes.lowest(element.index()))
+                        .toList();
+                Value changed = array.update(new Value.Sequence(
+                        untouched, List.of(), Lattice.blur(before.any(), stored.origin("")), List.of()));
+                if (array.cells().isEmpty()) {
+                    store(element.array(), changed);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,94 @@
+package dev.fencing.code.dataflow;
+
+import dev.fencing.code.models.jdk.ValueListModel;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Statement;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.value.Value;
+import dev.fencing.code.value.Variable;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Loops that bind the values of an array or a list one by one. Where these are known, so is each round, and with it
+ * which value comes to which parameter:
+ *
+ * <pre>{@code
+ * for (int i = 0; i < values.length; i++) {
+ *     statement.setObject(i + 1, values[i]);
+ * }
+ * }</pre>
+ */
+final class BindingLoops {
+
+    private static final int MOST_ROUNDS = 32;
+
+    private final MethodState body;
+    private final ExpressionEvaluator evaluator;
+
+    BindingLoops(MethodState body, ExpressionEvaluator evaluator) {
+        this.body = body;
+        this.evaluator = evaluator;
+    }
+
+    /** What each round is for, from the first to the last; empty if that is not known, or if the loop binds nothing. */
+    List<Value> rounds(Statement.Loop loop) {
+        Optional<Expression> all = loop.over().or(() -> loop.condition().flatMap(this::countedTo));
+        List<Value> values = all.flatMap(this::value)
+                .filter(Value.Row.class::isInstance)
+                .map(row -> ((Value.Row) row).elements())
+                .filter(elements ->
+                        elements.size() <= MOST_ROUNDS && elements.stream().noneMatch(ValueListModel::isRow))
+                .orElse(List.of());
+        if (values.isEmpty() || !binds(loop) || !runsToEnd(loop)) {
+            return List.of();
+        }
+        all.ifPresent(evaluator::read);
+        return values;
+    }
+
+    private boolean binds(Statement.Loop loop) {
+        boolean[] found = new boolean[1];
+        Trees.forEachExpression(
+                loop.body(),
+                each -> found[0] |= each instanceof Expression.Call call
+                        && call.receiver()
+                                .flatMap(this::value)
+                                .filter(Value.Prepared.class::isInstance)
+                                .isPresent());
+        return found[0];
+    }
+
+    /** The array or list whose end a count from zero goes to. */
+    private Optional<Expression> countedTo(Expression condition) {
+        if (!(condition instanceof Expression.Operation operation)
+                || !operation.operator().equals("<")
+                || value(operation.operands().get(0))
+                        .flatMap(Value::number)
+                        .filter(first -> first == 0)
+                        .isEmpty()) {
+            return Optional.empty();
+        }
+        Expression end = operation.operands().get(1);
+        if (end instanceof Expression.Select select && select.name().equals("length")) {
+            return Optional.of(select.target());
+        }
+        return end instanceof Expression.Call call && call.name().equals("size") ? call.receiver() : Optional.empty();
+    }
+
+    private Optional<Value> value(Expression variable) {
+        return variable instanceof Expression.Name name
+                ? body.variables().find(name.name()).map(Variable::value)
+                : Optional.empty();
+    }
+
+    private static boolean runsToEnd(Statement.Loop loop) {
+        List<Statement> statements = new ArrayList<>();
+        Trees.forEachStatement(loop.body(), statements::add);
+        return loop.conditionFirst()
+                && statements.stream()
+                        .noneMatch(each -> each instanceof Statement.Leave || each instanceof Statement.Return);
+    }
+}

@@ -1,0 +1,134 @@
+package dev.fencing.code.dataflow;
+
+import dev.fencing.code.cfg.ControlFlowGraph;
+import dev.fencing.code.cfg.Solver;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Field;
+import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Statement;
+import dev.fencing.code.value.Lattice;
+import dev.fencing.code.value.Store;
+import dev.fencing.code.value.Value;
+import dev.fencing.code.value.Variable;
+import dev.fencing.rule.Bindings.Source;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Evaluates method bodies, initializers and switch expressions by solving their control-flow graphs. */
+public final class BodyEvaluator {
+
+    private final MethodState body;
+    private final ExpressionEvaluator evaluator;
+    private final ClosureEvaluator lent;
+
+    BodyEvaluator(MethodState body, ExpressionEvaluator evaluator) {
+        this.body = body;
+        this.evaluator = evaluator;
+        this.lent = new ClosureEvaluator(body, evaluator, this);
+    }
+
+    public ClosureEvaluator lent() {
+        return lent;
+    }
+
+    /** Evaluates the method that the body belongs to, and returns the values of its return statements. */
+    public List<Value> method(Method method, List<Value> arguments) {
+        method.body().ifPresent(body.code()::add);
+        List<Value> results = invoke(method, arguments, true);
+        evaluator.assignedTexts().end();
+        return results;
+    }
+
+    public void initializer(Statement.Block block) {
+        body.code().add(block);
+        solve(ControlFlowGraph.of(block), false);
+        evaluator.assignedTexts().end();
+    }
+
+    List<Value> invoke(Method method, List<Value> arguments, boolean outermost) {
+        body.variables().open();
+        List<Variable> parameters = new ArrayList<>();
+        for (Parameter parameter : method.parameters()) {
+            parameters.add(declare(
+                    parameter.name(),
+                    type(parameter),
+                    arguments(parameter.arguments()),
+                    parameter.span(),
+                    arguments.get(parameters.size())));
+        }
+        parameters.forEach(Variable::read);
+        List<Value> results = method.body()
+                .map(block -> solve(ControlFlowGraph.of(block), outermost))
+                .orElse(List.of());
+        // The caller may execute a statement that was built in its builder.
+        parameters.stream()
+                .filter(each -> each.value() instanceof Value.Clauses)
+                .forEach(each -> evaluator.consume(each.value(), each.declared(), false));
+        close();
+        return results;
+    }
+
+    /** Continues with the store at the graph's exit, and returns the values that it returns or yields. */
+    List<Value> solve(ControlFlowGraph graph, boolean outermost) {
+        body.variables().open();
+        ValueFlow flow = new ValueFlow(body, evaluator, outermost);
+        Store entry = body.memory().store();
+        body.memory().restore(Solver.solve(graph, entry, flow).orElse(entry));
+        close();
+        return flow.results();
+    }
+
+    Value switched(Expression.Switch choice) {
+        return Lattice.joinAll(solve(ControlFlowGraph.of(choice), false), choice.span());
+    }
+
+    Variable declare(String name, String type, List<String> arguments, Span at, Value value) {
+        Variable variable = body.variables().declare(name, type, arguments, at);
+        variable.set(Names.isToken(type) ? Value.claim() : evaluator.kept(value, variable));
+        return variable;
+    }
+
+    /** Declares the variables of a pattern. A record component has the origin of its accessor. */
+    void declare(Expression.TypePattern pattern, Value value) {
+        String type = body.qualified(pattern.type().name());
+        if (!pattern.name().isEmpty()) {
+            declare(pattern.name(), type, arguments(pattern.type().arguments()), pattern.span(), value)
+                    .read();
+        }
+        List<Field> fields = body.module().signature(type).stream()
+                .flatMap(known -> known.type().fields().stream())
+                .filter(field -> field.initializer().isEmpty())
+                .toList();
+        for (int i = 0; i < pattern.components().size(); i++) {
+            if (pattern.components().get(i) instanceof Expression.TypePattern component) {
+                Optional<Source> origin = i < fields.size()
+                        ? new BeanProperties(body.module())
+                                .get(type, fields.get(i).name(), component.name())
+                        : Optional.empty();
+                declare(component, new Value.Plain(origin.orElseGet(Source.Unknown::new)));
+            }
+        }
+    }
+
+    public List<String> arguments(List<String> written) {
+        return written.stream().map(body::qualified).toList();
+    }
+
+    public String type(Parameter parameter) {
+        return parameter.type().equals("var") ? "" : body.qualified(parameter.type());
+    }
+
+    /** Ends a frame. SQL in a variable that was never read is checked at its declaration. */
+    void close() {
+        body.variables().close(variable -> {
+            if (!variable.isRead()) {
+                evaluator.consume(variable.value(), variable.declared(), variable.name());
+            }
+        });
+    }
+}

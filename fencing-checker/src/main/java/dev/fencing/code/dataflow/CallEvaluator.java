@@ -1,0 +1,182 @@
+package dev.fencing.code.dataflow;
+
+import dev.fencing.code.heuristics.MessageLists;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.library.Prose;
+import dev.fencing.code.models.effects.SentRequests;
+import dev.fencing.code.models.jdbc.StatementModel;
+import dev.fencing.code.models.jdk.StringListModel;
+import dev.fencing.code.models.jdk.StringModel;
+import dev.fencing.code.state.CallSite;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Statement;
+import dev.fencing.code.types.Callees;
+import dev.fencing.code.value.Value;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+
+/** Evaluates a chain of calls, asking the library models first. */
+final class CallEvaluator {
+
+    private final MethodState body;
+    private final ExpressionEvaluator evaluator;
+    private final Callees callees;
+    private boolean logging;
+
+    private final ClaimCalls claims;
+
+    private final MethodReferences references;
+    private final MethodCalls methods;
+    private final ConstructorCalls objects;
+
+    CallEvaluator(MethodState body, ExpressionEvaluator evaluator) {
+        this.body = body;
+        this.evaluator = evaluator;
+        this.callees = new Callees(body, evaluator);
+
+        this.claims = new ClaimCalls(body, evaluator);
+
+        this.references = new MethodReferences(body, evaluator, callees, evaluator.model(StatementModel.class));
+        Arguments arguments = new Arguments(body, evaluator, evaluator.model(StringListModel.class), references);
+        this.methods = new MethodCalls(body, evaluator, callees, arguments);
+        this.objects = new ConstructorCalls(body, evaluator, callees, arguments);
+    }
+
+    Callees callees() {
+        return callees;
+    }
+
+    /** Whether the arguments of a logging call are being evaluated. */
+    boolean isLogging() {
+        return logging;
+    }
+
+    ClaimCalls claims() {
+        return claims;
+    }
+
+    Value reference(Expression.Reference reference) {
+        return references.read(reference, Optional.empty());
+    }
+
+    Value made(Expression.New made) {
+        return objects.read(made);
+    }
+
+    /** A call with the chain of calls that its receiver is, from the first to the last. */
+    Value read(Expression.Call last) {
+        Deque<Expression.Call> chain = new ArrayDeque<>();
+
+        Expression at = last;
+        while (at instanceof Expression.Call call) {
+            chain.push(call);
+
+            at = call.receiver().orElse(null);
+        }
+
+        Optional<Expression> first = chain.element().receiver();
+        Optional<Value> receiver = first.map(evaluator::read);
+        Optional<String> type = first.flatMap(expression ->
+                evaluator.types().named(expression).or(() -> evaluator.types().of(expression)));
+        while (!chain.isEmpty()) {
+            Expression.Call call = chain.pop();
+            Optional<String> receiverType = type;
+            Optional<String> owner = call.facts().owner().or(() -> receiverType).or(() -> callees.statically(call));
+            boolean logs = logs(call, owner)
+                    || (owner.isEmpty()
+                            && call.receiver()
+                                    .map(body.calls()::get)
+                                    .filter(CallSite::logs)
+                                    .isPresent());
+            body.calls()
+                    .put(
+                            call,
+                            new CallSite(
+                                    owner.orElse(""),
+                                    Optional.empty(),
+                                    callees.operations(owner, call.name()),
+                                    logs,
+                                    false));
+            Value result = apply(call, receiver, owner);
+            receiver = Optional.of(result);
+            type = callees.learnType(call, owner);
+        }
+        return receiver.orElseGet(Value::unknown);
+    }
+
+    private Value apply(Expression.Call call, Optional<Value> receiver, Optional<String> owner) {
+        if (receiver.orElse(null) instanceof Value.Prepared && claims.isReadByClaim(call)) {
+            // The first argument of a row mapper is the result set, not the statement.
+            call.arguments().forEach(evaluator::read);
+            return Value.unknown();
+        }
+        Optional<Value> known = receiver.flatMap(value -> evaluator
+                        .firstModel(model -> model.onValue(call, value, owner))
+                        .or(() -> claims.on(value, call)))
+                .or(() -> new ConstantObjects(body, evaluator).asked(call));
+        if (known.isPresent()) {
+            return known.get();
+        }
+        if (isFree(call, owner)) {
+            if (StringModel.compares(call.name())
+                    && call.receiver().filter(Expression.Call.class::isInstance).isPresent()) {
+                // List.of("clear", "delete from inventory").contains(command)
+                receiver.ifPresent(listed -> MessageLists.tell(listed, body.uses()));
+            }
+            boolean outer = logging;
+            logging = logs(call, owner);
+            call.arguments().forEach(this::free);
+            logging = outer;
+            return Value.other(evaluator.written(call.span()));
+        }
+        List<Operation> operations = callees.operations(owner.or(() -> callees.ownerOfItself(call)), call.name());
+        if (operations.stream().anyMatch(each -> SentRequests.isOne(each, call.arguments()))) {
+            body.effects().add(call.span());
+        }
+
+        if (operations.stream().anyMatch(Operation.BeginsExecution.class::isInstance)) {
+            body.executions().add(call.span());
+        }
+        return evaluator
+                .firstModel(model -> model.onCall(call, owner, operations))
+                .orElseGet(() -> methods.read(call, receiver, owner, operations));
+    }
+
+    /** What is given to a method that runs no text: neither does it run one that a lambda gives it. */
+    private void free(Expression argument) {
+        int before = body.uses().size();
+        evaluator.read(argument);
+        if (argument instanceof Expression.Lambda lambda
+                && lambda.body() instanceof Statement.Return returned
+                && returned.value().isPresent()) {
+            Span given = returned.value().get().span();
+            body.uses()
+                    .subList(before, body.uses().size())
+                    .removeIf(use -> !use.isRun() && use.at().equals(given));
+        }
+    }
+
+    private boolean isFree(Expression.Call call, Optional<String> owner) {
+        boolean asks = owner.filter(type -> StringModel.asks(type, call.name())).isPresent()
+                || (call.receiver().isPresent()
+                        && StringModel.compares(call.name())
+                        && !callees.isDeclaredHere(call, owner));
+        boolean ofException = call.receiver().isEmpty()
+                && (call.name().equals("super") || call.name().equals("this"))
+                && body.module().isThrown(body.place().className());
+        return asks
+                || ofException
+                || logs(call, owner)
+                || callees.operations(owner, call.name()).stream().anyMatch(Operation.Free.class::isInstance);
+    }
+
+    private boolean logs(Expression.Call call, Optional<String> owner) {
+        return (call.receiver().orElse(null) instanceof Expression.Name name
+                        && Prose.isLoggerCall(name.name(), call.name()))
+                || callees.operations(owner, call.name()).stream().anyMatch(Operation.Tells.class::isInstance);
+    }
+}

@@ -1,0 +1,202 @@
+package dev.fencing.code.dataflow;
+
+import dev.fencing.code.heuristics.SqlShapes;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.state.Permissions;
+import dev.fencing.code.state.Receiver;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.value.Callee;
+import dev.fencing.code.value.Sequences;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.code.value.Value;
+import dev.fencing.rule.JavaPlace.Permission;
+import dev.fencing.text.Alternative;
+import dev.fencing.text.Expansion;
+import dev.fencing.text.TextExpression;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Decides which callees are evaluated with the arguments of a call site. */
+final class CallInliner {
+
+    private static final Set<String> TEXTS = Set.of("java.lang.String", "java.lang.StringBuilder");
+
+    private final MethodState body;
+    private final ExpressionEvaluator evaluator;
+    private final Overrides overrides;
+
+    CallInliner(MethodState body, ExpressionEvaluator evaluator) {
+        this.body = body;
+        this.evaluator = evaluator;
+        this.overrides = new Overrides(body, evaluator);
+    }
+
+    /** What a method gives for these arguments, as far as that can be told. */
+    Optional<Value> read(Expression.Call call, Callee callee, List<Value> values) {
+        // Most methods that return a string are getters of run-time data. One evaluation shows that for all callers.
+        boolean summarized = TEXTS.contains(callee.result())
+                && !(body.place().permission() instanceof Permission.FencedWrite)
+                && values.stream()
+                        .allMatch(value -> value instanceof Value.Plain plain
+                                && !plain.isClaim()
+                                && plain.literal().isEmpty())
+                && body.module()
+                        .methods()
+                        .declaration(callee)
+                        .filter(method -> !method.isPrivate())
+                        .isPresent()
+                && !Overrides.isOnThis(call);
+        if (!summarized) {
+            return evaluate(call, callee, values);
+        }
+        Set<Callee> opaque = body.module()
+                .shared(OpaqueStrings.class, "", () -> new OpaqueStrings(new HashSet<>()))
+                .methods();
+        if (!opaque.add(callee)) {
+            return Optional.empty();
+        }
+        Optional<Value> result = evaluate(call, callee, values).filter(value -> !(value instanceof Value.Plain));
+        if (result.isPresent() || !body.mayInline()) {
+            opaque.remove(callee);
+        }
+        return result;
+    }
+
+    /** The methods whose result is unknown for unknown arguments. */
+    private record OpaqueStrings(Set<Callee> methods) {}
+
+    private Optional<Value> evaluate(Expression.Call call, Callee callee, List<Value> values) {
+        if (callee.givesEpoch() || EpochFields.of(body.module()).isGivenBy(callee)) {
+            return Optional.of(Value.claim());
+        }
+        boolean text = TEXTS.contains(callee.result());
+        Optional<ProgramIndex.Known> in = body.module().type(callee.owner());
+        Optional<Method> method = body.module()
+                .methods()
+                .declaration(callee)
+                .filter(each -> each.body().isPresent());
+        boolean checkedHere = method.isPresent()
+                && Permissions.of(body.module(), in.orElseThrow()).isCheckedAtCallers(method.get());
+        boolean mutates = values.stream()
+                .anyMatch(value -> value instanceof Value.Prepared
+                        || (value instanceof Value.Text && !value.cells().isEmpty()));
+        if (!text && !checkedHere && !mutates && (callee.isFencedWrite() || callee.claims() || !matters(values))) {
+            return Optional.empty();
+        }
+        boolean here = in.filter(known -> known.file().path().equals(body.file().path()))
+                .isPresent();
+        if (in.isEmpty()) {
+            return Optional.empty();
+        }
+
+        Optional<Value> ofReceiver = text ? overrides.ofReceiver(call, callee, values) : Optional.empty();
+        if (ofReceiver.isPresent()) {
+            return ofReceiver;
+        }
+        if (method.isEmpty()) {
+            return text ? overrides.read(callee, call.span()) : Optional.empty();
+        }
+        if (!body.mayInline()) {
+            if (checkedHere) {
+                body.unfollowed().put(body.seen(call.span()), callee);
+            }
+            SqlUse.Bound unknown = evaluator.bound(Value.unknown(), call.span());
+            for (Value value : values) {
+                if (value instanceof Value.Prepared prepared) {
+                    prepared.uses().forEach(use -> use.positions().setAnywhere(1, unknown));
+                } else if (value instanceof Value.Named named) {
+                    List.copyOf(named.values().all().keySet())
+                            .forEach(name -> named.values().put(name, unknown));
+                }
+            }
+            return Optional.of(Value.unknown());
+        }
+        List<Value> given = packed(call, method.get(), text ? values : passed(call, callee, values));
+        if (given.size() != method.get().parameters().size()) {
+            return Optional.empty();
+        }
+        Optional<Span> instead = here ? Optional.empty() : Optional.of(call.span());
+        Invocations.Invocation invocation = new Invocations(
+                        body, evaluator, Overrides.isOnThis(call) ? body.receiver() : new Receiver(Optional.empty()))
+                .evaluate(in.get(), method.get(), given, instead);
+        body.inlined().put(call, invocation.body());
+        Value result = method.get().isPrivate()
+                ? invocation.result()
+                : overrides.join(call, callee, given, invocation.result());
+        if (result instanceof Value.Kept) {
+            return Optional.of(result);
+        }
+        if (result instanceof Value.Text) {
+            // SQL that depends on the arguments cannot have been checked in the callee's file.
+            boolean passedThrough = values.stream().anyMatch(SqlShapes::isWrite)
+                    || !result.cells().isEmpty();
+            return here || passedThrough ? Optional.of(result) : kept(callee, result, call.span());
+        }
+        return callee.isVoid() ? Optional.empty() : result.returnedFrom(callee.name(), instead);
+    }
+
+    /** The text that a method of another file gives is judged there. */
+    private static Optional<Value> kept(Callee callee, Value value, Span call) {
+        if (!(value instanceof Value.Text text)) {
+            return Optional.of(value);
+        }
+        String name = callee.owner() + "." + callee.name();
+        return Expansion.of(text.text()).stream().anyMatch(Alternative::isUnknown)
+                ? Optional.empty()
+                : Optional.of(new Value.Kept(new TextExpression.Constant(name, call.start(), text.text(), false)));
+    }
+
+    /** Whether the place writes a fenced table, or a method is given what it may put the epoch into or take it from. */
+    private boolean matters(List<Value> values) {
+        return body.place().permission() instanceof Permission.FencedWrite
+                || values.stream()
+                        .anyMatch(value -> value.isClaim()
+                                || Sequences.isList(value)
+                                || value instanceof Value.Named
+                                || value instanceof Value.Made);
+    }
+
+    /** The arguments, each of which remembers where it was passed. */
+    private List<Value> passed(Expression.Call call, Callee callee, List<Value> values) {
+        List<Value> given = new ArrayList<>();
+        for (int i = 0; i < values.size(); i++) {
+            Span at = body.seen(call.arguments().get(i).span());
+            Value value = values.get(i) instanceof Value.Plain plain ? plain.passedAt(at) : values.get(i);
+            given.add(callee.epochs().contains(i) ? Value.claim() : value);
+        }
+        return given;
+    }
+
+    /** The arguments as the method's parameters: those of a parameter that takes many are one array. */
+    private List<Value> packed(Expression.Call call, Method method, List<Value> given) {
+        List<Parameter> parameters = method.parameters();
+        int last = parameters.size() - 1;
+        if (last < 0 || !parameters.get(last).many()) {
+            return given;
+        }
+        boolean array =
+                given.size() == parameters.size() && isArray(call.arguments().get(last), given.get(last));
+        if (array) {
+            return given;
+        }
+        List<Value> packed = new ArrayList<>(given.subList(0, last));
+        packed.add(new Value.Row(given.subList(last, given.size())));
+        return packed;
+    }
+
+    private boolean isArray(Expression argument, Value value) {
+        return Sequences.isList(value)
+                || evaluator
+                        .types()
+                        .of(argument)
+                        .filter(type -> type.endsWith("[]"))
+                        .isPresent();
+    }
+}

@@ -1,0 +1,105 @@
+package dev.fencing.code.dataflow;
+
+import dev.fencing.code.heuristics.MessageNames;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.models.effects.SentRequests;
+import dev.fencing.code.models.jdk.WrapperArguments;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.types.Callees;
+import dev.fencing.code.types.LambdaParameters;
+import dev.fencing.code.value.Callee;
+import dev.fencing.code.value.Value;
+import java.util.List;
+import java.util.Optional;
+
+/** Evaluates constructor calls. */
+final class ConstructorCalls {
+
+    private final MethodState body;
+    private final ExpressionEvaluator evaluator;
+    private final Callees callees;
+    private final Arguments arguments;
+
+    private final LambdaParameters lambdas;
+    private final Beans objects;
+
+    ConstructorCalls(MethodState body, ExpressionEvaluator evaluator, Callees callees, Arguments arguments) {
+        this.body = body;
+        this.evaluator = evaluator;
+        this.callees = callees;
+        this.arguments = arguments;
+
+        this.lambdas = new LambdaParameters(body, evaluator);
+        this.objects = new Beans(body, evaluator);
+    }
+
+    Value read(Expression.New made) {
+        String created = body.qualified(made.type());
+        List<Operation> operations = callees.operations(Optional.of(created), "<init>");
+        Optional<Value> modelled = evaluator.firstModel(model -> model.onNew(made, created, operations));
+        if (modelled.isPresent()) {
+            return modelled.get();
+        }
+        Optional<Callee> constructor = body.module()
+                .methods()
+                .method(created, "<init>", made.arguments().size());
+        if (operations.stream().anyMatch(each -> SentRequests.isOne(each, made.arguments()))) {
+            body.effects().add(made.span());
+        }
+        boolean free = body.module().isThrown(body.qualified(made.type()))
+                || operations.stream().anyMatch(Operation.Tells.class::isInstance);
+        WrapperArguments passed = new WrapperArguments(body, evaluator, made.arguments());
+        List<Value> values = passed.values();
+        for (int i = 0; i < made.arguments().size(); i++) {
+            Expression argument = made.arguments().get(i);
+            int at = i;
+            int before = body.uses().size();
+            if (free) {
+                Value value = evaluator.read(argument);
+                passed.add(value, body.uses().size());
+            } else {
+                Optional<Parameter> parameter =
+                        constructor.flatMap(taker -> body.module().parameter(taker, at));
+
+                boolean told = MessageNames.isOne(made.type())
+                        || parameter
+                                .map(Parameter::name)
+                                .filter(MessageNames::isOne)
+                                .isPresent();
+                Value value = arguments.read(
+                        argument,
+                        new Arguments.Taking(false, false, told),
+                        Optional.empty(),
+                        Optional.empty(),
+                        () -> lambdas.ofParameter(parameter, constructor));
+                passed.add(value, before);
+            }
+        }
+        passed.bind(at -> constructor
+                .flatMap(known -> body.module().parameter(known, at))
+                .map(Parameter::many)
+                .orElse(true));
+        constructor.ifPresent(known -> arguments.passed(known, made.type(), made.arguments(), values));
+        made.body().ifPresent(type -> evaluator.closures().inner(type, Optional.empty()));
+        if (Names.isToken(body.qualified(made.type()))) {
+            token(made, values);
+            return Value.claim();
+        }
+        return objects.made(made, constructor, values).orElseGet(() -> Value.other(evaluator.written(made.span())));
+    }
+
+    /** A token that is made up holds the epoch as its last: that of a claim, or what is to be said of it here. */
+    private void token(Expression.New made, List<Value> values) {
+        if (!values.isEmpty()) {
+            int last = values.size() - 1;
+            Span at = made.arguments().get(last).span();
+            body.passed()
+                    .add(new MethodState.Passed(
+                            made.type(), at, values.get(last).origin(evaluator.written(at))));
+        }
+    }
+}

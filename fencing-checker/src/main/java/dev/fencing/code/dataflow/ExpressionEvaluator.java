@@ -1,0 +1,416 @@
+package dev.fencing.code.dataflow;
+
+import dev.fencing.code.heuristics.MessageLists;
+import dev.fencing.code.heuristics.MessageNames;
+import dev.fencing.code.library.Operation.Verb;
+import dev.fencing.code.models.Models;
+import dev.fencing.code.models.jdk.StringListModel;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.spi.Evaluator;
+import dev.fencing.code.spi.LibraryModel;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.state.Problem;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.WrittenType;
+import dev.fencing.code.types.Callees;
+import dev.fencing.code.types.ElementTypes;
+import dev.fencing.code.types.ExpressionTypes;
+import dev.fencing.code.types.LambdaParameters;
+import dev.fencing.code.types.LambdaParameters.Purpose;
+import dev.fencing.code.value.BuiltStatement;
+import dev.fencing.code.value.Lattice;
+import dev.fencing.code.value.Sequences;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.code.value.Store;
+import dev.fencing.code.value.Value;
+import dev.fencing.code.value.Variable;
+import dev.fencing.rule.Bindings.Source;
+import dev.fencing.rule.Rule;
+import dev.fencing.sql.SqlText;
+import dev.fencing.text.TextExpression;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/** Evaluates expressions to abstract values. */
+public final class ExpressionEvaluator implements Evaluator {
+
+    static final Set<String> BUILDERS =
+            Set.of("java.lang.StringBuilder", "java.lang.StringBuffer", "java.util.StringJoiner");
+    private static final int LONGEST_QUOTE = 60;
+
+    private final MethodState body;
+    private final FieldValues fields;
+    private final List<LibraryModel> models;
+    private final CallEvaluator calls;
+    private final BodyEvaluator code;
+    private final ElementTypes elementTypes;
+    private final AssignedFields assignedTexts;
+    private final Assignments assignments;
+    private final ExpressionTypes types;
+
+    public ExpressionEvaluator(MethodState body, FieldValues fields) {
+        this.body = body;
+        this.fields = fields;
+        this.types = new ExpressionTypes(body, this);
+        this.models = Models.create(body, this);
+        this.calls = new CallEvaluator(body, this);
+        this.code = new BodyEvaluator(body, this);
+        this.elementTypes = new ElementTypes(body, this);
+        this.assignedTexts = new AssignedFields(body, this);
+        this.assignments = new Assignments(body, this);
+    }
+
+    @Override
+    public MethodState body() {
+        return body;
+    }
+
+    public FieldValues fields() {
+        return fields;
+    }
+
+    public BodyEvaluator code() {
+        return code;
+    }
+
+    @Override
+    public ElementTypes elementTypes() {
+        return elementTypes;
+    }
+
+    public AssignedFields assignedTexts() {
+        return assignedTexts;
+    }
+
+    @Override
+    public ExpressionTypes types() {
+        return types;
+    }
+
+    public CallEvaluator calls() {
+        return calls;
+    }
+
+    /** Reads what is kept in a variable or field of a type, as written. */
+    public Value readAs(WrittenType type, Expression expression) {
+
+        if (expression instanceof Expression.Lambda lambda) {
+            Value given = code.lent().lambda(lambda, Optional.empty(), new LambdaParameters(body, this).ofType(type));
+            return supplied(lambda, given);
+        }
+        return read(expression);
+    }
+
+    @Override
+    public Value read(Expression expression) {
+        if (expression instanceof Expression.Text text) {
+            TextExpression literal = new TextExpression.Literal(text.text());
+            // Offsets in a callee's file mean nothing in the file being checked.
+            Span seen = body.seen(text.span());
+            return new Value.Text(
+                    seen.equals(text.span()) ? literal : new TextExpression.Applied(literal, List.of(), seen.start()));
+        } else if (expression instanceof Expression.Value value) {
+            return new Value.Plain(
+                    new Source.Other(value.asWritten()), Optional.of(value.asWritten()), Optional.empty());
+        } else if (expression instanceof Expression.Name name) {
+            return new NameEvaluator(body, this).name(name);
+        } else if (expression instanceof Expression.Select select) {
+            return new NameEvaluator(body, this).select(select);
+        } else if (expression instanceof Expression.Call call) {
+            return calls.read(call);
+        } else if (expression instanceof Expression.New made) {
+            return calls.made(made);
+        } else if (expression instanceof Expression.Array array) {
+            return row(array.elements());
+        } else if (expression instanceof Expression.Concatenation concatenation) {
+            return concatenation(concatenation);
+        } else if (expression instanceof Expression.Conditional conditional) {
+            read(conditional.condition());
+            return either(conditional.whenTrue(), conditional.whenFalse());
+        } else if (expression instanceof Expression.Switch chosen) {
+            return code.switched(chosen);
+        } else if (expression instanceof Expression.Lambda lambda) {
+            return supplied(lambda, code.lent().lambda(lambda, Optional.empty(), Purpose.UNKNOWN));
+        } else if (expression instanceof Expression.Reference reference) {
+            return calls.reference(reference);
+        } else if (expression instanceof Expression.Assignment assignment) {
+            return assignments.read(assignment);
+        } else if (expression instanceof Expression.Element element) {
+            return element(element);
+        } else if (expression instanceof Expression.Cast cast) {
+            return readAs(new WrittenType(cast.type(), List.of()), cast.value());
+        } else if (expression instanceof Expression.Operation operation) {
+            return operation(operation);
+        } else if (expression instanceof Expression.TypePattern pattern) {
+            code.declare(pattern, Value.other(pattern.name()));
+        } else if (expression instanceof Expression.TooDeep) {
+            tooDeep(expression.span());
+        }
+        return Value.other(written(expression.span()));
+    }
+
+    /** A supplier of a text keeps it as a list of one does. What supplies the epoch is asked for it as the token is. */
+    private static Value supplied(Expression.Lambda lambda, Value given) {
+        if (given.isClaim()) {
+            return given;
+        }
+        return lambda.parameters().isEmpty() && given instanceof Value.Text text
+                ? new Value.Row(List.of(new Value.Kept(text.text())))
+                : Value.unknown();
+    }
+
+    private void tooDeep(Span at) {
+        body.problems()
+                .add(new Problem(
+                        Rule.UnparsableSql,
+                        at,
+                        Optional.empty(),
+                        "This expression nests too deeply to be read, and mentions a declared table.",
+                        Optional.of("Break it up into variables.")));
+    }
+
+    @Override
+    public String written(Span span) {
+        String source = body.file().text();
+        StringBuilder text = new StringBuilder();
+        for (int i = span.start(); i < Math.min(span.end(), source.length()) && text.length() <= LONGEST_QUOTE; i++) {
+            if (source.charAt(i) > ' ') {
+                text.append(source.charAt(i));
+            } else if (i == span.start() || source.charAt(i - 1) > ' ') {
+                text.append(' ');
+            }
+        }
+        return text.length() <= LONGEST_QUOTE ? text.toString() : text.substring(0, LONGEST_QUOTE) + "…";
+    }
+
+    @Override
+    public SqlUse.Bound bound(Value value, Span at) {
+        Optional<Span> passed = value instanceof Value.Plain plain ? plain.passed() : Optional.empty();
+        return new SqlUse.Bound(value.origin(written(at)), passed.orElseGet(() -> body.seen(at)));
+    }
+
+    @Override
+    public TextExpression text(Value value, Span at) {
+        if (value instanceof Value.Text text) {
+            return text.text();
+        }
+        if (value instanceof Value.Kept kept) {
+            return kept.text();
+        }
+        if (value instanceof Value.Listed list && !list.around().isEmpty()) {
+            return text(
+                    model(StringListModel.class)
+                            .joined(list, list.around(), list.around().get(0)),
+                    at);
+        }
+        if (value instanceof Value.Clauses given) {
+            return given.clauses().text();
+        }
+        if (value instanceof Value.Plain plain) {
+            return plain.literal()
+                    .<TextExpression>map(literal -> new TextExpression.Literal(
+                            SqlText.builder().appendAt(literal, at.start()).build()))
+                    .orElseGet(() -> new TextExpression.Hole(at.start(), plain.parameter()));
+        }
+        return TextExpression.hole(at.start());
+    }
+
+    @Override
+    public SqlUse use(BuiltStatement statement) {
+        return statement.use(body.uses()::add);
+    }
+
+    @Override
+    public void consume(Value value, Span at, boolean run) {
+        if (value instanceof Value.Text text) {
+            body.uses().add(new SqlUse(text.text(), at, run, Optional.empty()));
+        } else if (value instanceof Value.Building building) {
+            building.statements().forEach(this::use);
+        } else if (value instanceof Value.Wrapped wrapped) {
+            wrapped.statements(Verb.UPDATE, at).forEach(this::use);
+        } else if (value instanceof Value.Clauses given) {
+            body.uses().add(new SqlUse(given.clauses().text(), at, run, Optional.empty()));
+        }
+    }
+
+    @Override
+    public void consume(Value value, Span at, String into) {
+        if (MessageNames.isOne(into)) {
+            tell(value, at);
+        } else {
+            consume(value, at, false);
+        }
+    }
+
+    @Override
+    public void tell(Value value, Span at) {
+        int first = body.uses().size();
+        consume(value, at, false);
+        body.uses().subList(first, body.uses().size()).forEach(SqlUse::tell);
+        MessageLists.tell(value, body.uses());
+    }
+
+    @Override
+    public Value row(List<Expression> elements) {
+        List<Value> values = new ArrayList<>();
+        for (Expression element : elements) {
+            Value value = read(element);
+            int before = body.uses().size();
+            consume(value, element.span(), false);
+            model(StringListModel.class)
+                    .element(value, body.uses().subList(before, body.uses().size()));
+            values.add(value);
+        }
+        Value row = new Value.Row(values);
+        if (MessageLists.areWords(elements)) {
+            MessageLists.tell(row, body.uses());
+        }
+        return row;
+    }
+
+    private Value either(Expression one, Expression other) {
+        Store before = body.memory().store();
+        Value left = read(one);
+        Store afterLeft = body.memory().store();
+        body.memory().restore(before);
+        Value right = read(other);
+        body.memory().restore(afterLeft.join(body.memory().store()));
+        if ((left instanceof Value.Text || right instanceof Value.Text)
+                && left.cells().isEmpty()
+                && right.cells().isEmpty()) {
+            return new Value.Text(TextExpression.either(text(left, one.span()), text(right, other.span())));
+        }
+        return Lattice.join(left, right, other.span());
+    }
+
+    private Value concatenation(Expression.Concatenation concatenation) {
+        TextExpression joined = new TextExpression.Nothing();
+        boolean isText = false;
+        Optional<Integer> sum = Optional.of(0);
+        ConstantObjects constants = new ConstantObjects(body, this);
+        for (Expression part : concatenation.parts()) {
+            Value value = constants.inText(part).orElseGet(() -> read(part));
+            sum = sum.flatMap(before -> value.number().map(next -> before + next));
+            isText |= value instanceof Value.Text
+                    || value instanceof Value.Kept
+                    || types.of(part).filter("java.lang.String"::equals).isPresent();
+            joined = joined.then(text(value, part.span()));
+        }
+        return isText
+                ? new Value.Text(joined)
+                : new Value.Plain(
+                        new Source.Other(written(concatenation.span())), sum.map(String::valueOf), Optional.empty());
+    }
+
+    private Value operation(Expression.Operation operation) {
+        Optional<Value> counted = assignments.counted(operation);
+        if (counted.isPresent()) {
+            return counted.get();
+        }
+        // Whether the second condition is looked at is for the first to decide.
+        boolean decides =
+                operation.operator().equals("&&") || operation.operator().equals("||");
+        List<Expression> operands = operation.operands();
+        Value first = operands.isEmpty() ? Value.unknown() : read(operands.get(0));
+        for (Expression operand : operands.subList(Math.min(1, operands.size()), operands.size())) {
+            if (operand instanceof Expression.TypePattern pattern) {
+                code.declare(pattern, first);
+            } else if (decides) {
+                body.memory().optionally(() -> read(operand));
+            } else {
+                read(operand);
+            }
+        }
+        if (operation.operator().startsWith("++")
+                || operation.operator().endsWith("++")
+                || operation.operator().contains("--")) {
+            assignments.store(operands.get(0), Value.other(written(operation.span())));
+        }
+        return Value.other(written(operation.span()));
+    }
+
+    private Value element(Expression.Element element) {
+        Value array = read(element.array());
+        Value index = read(element.index());
+        if (array instanceof Value.Row row
+                && index.number().filter(at -> at < row.elements().size()).isPresent()) {
+            return row.elements().get(index.number().get());
+        }
+        if (array instanceof Value.Row row && Value.Kept.anyOf(row.elements()).isPresent()) {
+            return Value.Kept.anyOf(row.elements()).orElseThrow();
+        }
+        boolean any = !(Sequences.of(array).any() instanceof Source.Other);
+        return any ? Value.unknown() : Value.other(written(element.span()));
+    }
+
+    @Override
+    public Value kept(Value value, Variable variable) {
+        boolean mutable = value instanceof Value.Text
+                ? BUILDERS.contains(variable.type())
+                : value instanceof Value.Clauses || value instanceof Value.Listed || Sequences.isList(value);
+        return mutable && value.cells().isEmpty()
+                ? value.in(List.of(body.memory().allocate(value, variable.declared())))
+                : value;
+    }
+
+    @Override
+    public ExpressionEvaluator in(ProgramIndex.Known type) {
+        return fields.evaluator(type);
+    }
+
+    @Override
+    public Callees callees() {
+        return calls.callees();
+    }
+
+    @Override
+    public boolean isLogging() {
+        return calls.isLogging();
+    }
+
+    @Override
+    public ClosureEvaluator closures() {
+        return code.lent();
+    }
+
+    @Override
+    public void invoke(ProgramIndex.Known in, Method method, List<Value> arguments, Span call) {
+        new Invocations(body, this).evaluate(in, method, arguments, Optional.of(call));
+    }
+
+    @Override
+    public Value orElse(Value value, Expression fallback) {
+        return calls.claims().orElse(value, fallback);
+    }
+
+    @Override
+    public Optional<Source> property(String type, String path, String written) {
+        return new BeanProperties(body.module()).get(type, path, written);
+    }
+
+    @Override
+    public boolean holdsEpoch(String type) {
+        return EpochFields.of(body.module()).areIn(type);
+    }
+
+    @Override
+    public <T extends LibraryModel> T model(Class<T> type) {
+        return firstModel(model -> type.isInstance(model) ? Optional.of(type.cast(model)) : Optional.empty())
+                .orElseThrow();
+    }
+
+    <T> Optional<T> firstModel(Function<LibraryModel, Optional<T>> question) {
+        for (LibraryModel model : models) {
+            Optional<T> answer = question.apply(model);
+            if (answer.isPresent()) {
+                return answer;
+            }
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,111 @@
+package dev.fencing.code.dataflow;
+
+import dev.fencing.code.heuristics.SqlShapes;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.state.EnclosingMember;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.state.Permissions;
+import dev.fencing.code.state.Receiver;
+import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.value.Lattice;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.code.value.Value;
+import dev.fencing.rule.Bindings.Source;
+import dev.fencing.text.TextExpression;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Evaluates a callee in the context of its arguments. Recursion over scalar arguments is iterated to a fixed point. */
+final class Invocations {
+
+    /** The evaluated body of a callee, and the join of what it returns. */
+    record Invocation(MethodState body, Value result) {}
+
+    private final MethodState caller;
+    private final Receiver receiver;
+    private final ExpressionEvaluator evaluator;
+
+    Invocations(MethodState caller, ExpressionEvaluator evaluator) {
+        this(caller, evaluator, new Receiver(Optional.empty()));
+    }
+
+    Invocations(MethodState caller, ExpressionEvaluator evaluator, Receiver receiver) {
+        this.receiver = receiver;
+        this.caller = caller;
+        this.evaluator = evaluator;
+    }
+
+    /** Evaluates a method. If it is in another file, what it does is reported at {@code call}. */
+    Invocation evaluate(ProgramIndex.Known in, Method method, List<Value> arguments, Optional<Span> call) {
+        EnclosingMember place = caller.place();
+        Permissions.Rights own = Permissions.of(caller.module(), in).rights(method);
+        EnclosingMember callee = new EnclosingMember(
+                in,
+                Optional.of(method),
+                own.isSome() ? own.permission() : place.permission(),
+                place.claims() || own.claims(),
+                place.epochs(),
+                place.given(),
+                true,
+                List.of());
+        boolean scalar =
+                arguments.stream().allMatch(Value.Plain.class::isInstance) && !Names.isTextType(method.result());
+        List<?> context = List.of(
+                in.type().qualifiedName(),
+                method.span(),
+                arguments.stream().map(each -> each.origin("").getClass()).toList());
+        Map<List<?>, Optional<Value>> active = caller.budget().activeCalls();
+        if (scalar && active.containsKey(context)) {
+            Value assumed = active.get(context).orElse(Value.nothing());
+            active.put(context, Optional.of(assumed));
+            return new Invocation(caller.inside(callee, call, receiver), assumed);
+        }
+        if (scalar) {
+            active.put(context, Optional.empty());
+        }
+        while (true) {
+            MethodState body = caller.inside(callee, call, receiver);
+            Value result = Lattice.joinAll(
+                    new ExpressionEvaluator(body, evaluator.fields()).code().method(method, arguments),
+                    body.seen(method.span()));
+            Optional<Value> assumed = scalar ? Objects.requireNonNull(active.remove(context)) : Optional.empty();
+            Optional<Value> next = assumed.map(each -> new Value.Plain(Lattice.join(
+                    each.origin(""), result instanceof Value.Plain plain ? plain.origin() : new Source.Unknown())));
+            if (next.equals(assumed)) {
+                adopt(body, call.isEmpty() && method.isPrivate(), arguments);
+                return new Invocation(body, result);
+            }
+            active.put(context, next);
+        }
+    }
+
+    /** Takes over what depends on the arguments: the bindings of the callee's SQL, and the epochs that it passes on. */
+    private void adopt(MethodState callee, boolean isPrivate, List<Value> arguments) {
+        for (SqlUse use : callee.uses()) {
+            if (!use.isRun() && !use.needsBindings()) {
+                continue;
+            }
+            List<Value> parts = arguments.stream()
+                    .filter(each -> Value.Kept.textOf(each)
+                            .filter(text ->
+                                    TextExpression.growth(text, use.text()).isPresent()
+                                            || SqlShapes.isPart(text, use.text()))
+                            .isPresent())
+                    .toList();
+            if (isPrivate || !parts.isEmpty()) {
+                if (parts.stream().allMatch(each -> each.cells().isEmpty())) {
+                    use.checkElsewhere();
+                }
+                caller.adopt(use, callee);
+            }
+        }
+        if (isPrivate) {
+            caller.passed().addAll(callee.passed());
+            caller.unfollowed().putAll(callee.unfollowed());
+        }
+    }
+}

@@ -1,0 +1,333 @@
+package dev.fencing.code.dataflow;
+
+import dev.fencing.code.heuristics.DecoratedTables;
+import dev.fencing.code.heuristics.MessageNames;
+import dev.fencing.code.heuristics.SqlShapes;
+import dev.fencing.code.library.Callbacks;
+import dev.fencing.code.library.Libraries;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.models.jdk.ValueListModel;
+import dev.fencing.code.models.jdk.WrapperArguments;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.state.CallSite;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.Callees;
+import dev.fencing.code.types.GeneratedMethods;
+import dev.fencing.code.types.LambdaParameters;
+import dev.fencing.code.types.LambdaParameters.Purpose;
+import dev.fencing.code.value.Callee;
+import dev.fencing.code.value.Sequences;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.code.value.Value;
+import dev.fencing.rule.Bindings.Source;
+import dev.fencing.rule.JavaPlace.Permission;
+import dev.fencing.text.TextExpression;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+/** Evaluates the calls that no library model handles. */
+final class MethodCalls {
+
+    private static final String STATEMENT = "java.sql.PreparedStatement";
+    private static final Pattern KEEPING = Pattern.compile("put|set|add|with");
+
+    private final MethodState body;
+    private final ExpressionEvaluator evaluator;
+    private final Callees callees;
+    private final Arguments arguments;
+
+    private final ClaimCalls claims;
+    private final LambdaParameters lambdas;
+    private final ValueListModel lists;
+    private final Beans objects;
+    private final CallInliner helpers;
+
+    MethodCalls(MethodState body, ExpressionEvaluator evaluator, Callees callees, Arguments arguments) {
+        this.body = body;
+        this.evaluator = evaluator;
+        this.callees = callees;
+        this.arguments = arguments;
+
+        this.claims = new ClaimCalls(body, evaluator);
+        this.lambdas = new LambdaParameters(body, evaluator);
+        this.lists = new ValueListModel(body, evaluator);
+        this.objects = new Beans(body, evaluator);
+        this.helpers = new CallInliner(body, evaluator);
+    }
+
+    /**
+     * What a call gives.
+     *
+     * @param receiver what it is made on, as far as that is known
+     * @param owner the type that declares the method
+     * @param operations what libraries say of the method
+     */
+    Value read(Expression.Call call, Optional<Value> receiver, Optional<String> owner, List<Operation> operations) {
+        Optional<Callee> callee = callees.callee(call, owner);
+        WrapperArguments passed = new WrapperArguments(body, evaluator, call.arguments());
+        List<Value> values = passed.values();
+        List<SqlUse> texts = new ArrayList<>();
+        List<SqlUse> parts = new ArrayList<>();
+        boolean boundByCallback = false;
+        for (int i = 0; i < call.arguments().size(); i++) {
+            int at = i;
+            Optional<Parameter> parameter =
+                    callee.flatMap(taking -> body.module().parameter(taking, at));
+            Arguments.Taking how = new Arguments.Taking(
+                    callee.filter(known -> runs(known, at)).isPresent(),
+                    parameter.map(Parameter::name).filter(SqlShapes::isNamedSo).isPresent(),
+                    callee.filter(known -> StringTemplates.runs(body.module(), known, at))
+                                    .isEmpty()
+                            && (isMessage(call)
+                                    || (at == 1 && isKeyed(call))
+                                    || parameter
+                                            .map(Parameter::name)
+                                            .filter(MessageNames::isOne)
+                                            .isPresent()));
+            int before = body.uses().size();
+            Expression argument = call.arguments().get(i);
+            Supplier<Purpose> made = () -> lambdas.ofArgument(call, lambdas.ofParameter(parameter, callee), operations);
+            Optional<Value> first = receiver.filter(Value::isClaim).or(() -> bound(argument, made, texts));
+            boundByCallback |= first.filter(Value.Prepared.class::isInstance).isPresent();
+            Value value = arguments.read(argument, how, call.receiver(), first, made);
+            if (value instanceof Value.Building built
+                    && (counts(call, callee)
+                            || (callee.isEmpty() && Set.of("update", "delete").contains(call.name())))) {
+                built.statements().forEach(each -> body.execute(call, evaluator.use(each), Operation.Outcome.COUNT));
+            }
+            Optional<SqlUse> statement = passed.add(value, before);
+            if (statement.isPresent()) {
+                SqlUse use = statement.get();
+                texts.add(use);
+                if (callee.filter(known ->
+                                StringTemplates.parts(body.module(), known).contains(at))
+                        .isPresent()) {
+                    use.checkElsewhere();
+                }
+                if (counts(call, callee)) {
+                    body.execute(call, use, Operation.Outcome.COUNT);
+                } else if (!how.run()) {
+                    parts.add(use);
+                }
+            }
+        }
+        passed.bind(at -> callee.flatMap(known -> body.module().parameter(known, at))
+                .map(Parameter::many)
+                .orElse(true));
+        callee.ifPresent(known -> arguments.passed(known, known.name(), call.arguments(), values));
+        body.calls()
+                .compute(
+                        call,
+                        (key, site) -> new CallSite(
+                                owner.orElse(""),
+                                callee,
+                                operations,
+                                site != null && site.logs(),
+                                values.stream().anyMatch(Value::isClaim)));
+        callees.constructor(call)
+                .ifPresent(known -> arguments.passed(known, Names.simple(known.owner()), call.arguments(), values));
+        objects.checkGeneratedSetter(call, callee, values);
+        Optional<Value> inside = receiver.filter(Value.Made.class::isInstance)
+                .flatMap(object -> objects.on(call, (Value.Made) object, callee, values))
+                .or(() -> objects.builder(call))
+                .or(() -> lists.mapped(call, values))
+                .or(() -> callee.flatMap(known -> helpers.read(call, known, values)));
+        boolean followed = isFollowed(call, texts)
+                && (inside.filter(SqlShapes::isWrite).isPresent()
+                        || texts.stream().allMatch(use -> isUsedAgain(use.at())));
+        if (followed) {
+            body.uses().removeAll(texts);
+        }
+        callee.ifPresent(known -> handed(call, known, followed ? List.of() : values, inside));
+        if (boundByCallback) {
+            texts.forEach(SqlUse::escape);
+            Optional.ofNullable(body.inlined().get(call))
+                    .ifPresent(wrapper -> wrapper.uses().forEach(SqlUse::delegateBindings));
+        }
+        afterCall(call, owner, values, texts);
+        if (inside.filter(value -> !SqlShapes.isUnknown(value)).isPresent()) {
+            inside.flatMap(Value.Kept::textOf).ifPresent(whole -> judgeWith(whole, parts));
+            return inside.get();
+        }
+        if (inside.isEmpty()
+                && !body.inlined().containsKey(call)
+                && values.stream().anyMatch(Value::isClaim)) {
+            values.forEach(value -> Arguments.mayHoldClaim(value, call.span()));
+        }
+        Value result = result(call, callees.typeOf(call, owner), callee, values, inside);
+        // Whatever is made of a list that holds the epoch may hold it too.
+        boolean mayHoldClaim = receiver.filter(Sequences::isList)
+                .filter(list -> !(Sequences.of(list).any() instanceof Source.Other))
+                .isPresent();
+        return mayHoldClaim && result.origin("") instanceof Source.Other ? Value.unknown() : result;
+    }
+
+    /** What a lambda gets that takes JDBC's statement: it binds the values of the text that is passed before it. */
+    private static Optional<Value> bound(Expression argument, Supplier<Purpose> made, List<SqlUse> texts) {
+        boolean binds = argument instanceof Expression.Lambda
+                && !texts.isEmpty()
+                && made.get().types().stream()
+                        .findFirst()
+                        .filter(STATEMENT::equals)
+                        .isPresent();
+        return binds ? Optional.of(new Value.Prepared(texts.get(texts.size() - 1))) : Optional.empty();
+    }
+
+    /** {@code texts.setProperty("menu.clear", …)} */
+    private static boolean isKeyed(Expression.Call call) {
+        return KEEPING.matcher(call.name()).lookingAt()
+                && call.arguments().size() == 2
+                && call.arguments().get(0) instanceof Expression.Text key
+                && MessageNames.isKey(key.text().text());
+    }
+
+    private static boolean isMessage(Expression.Call call) {
+        return MessageNames.isOne(call.name()) || MessageNames.isOne(call.receiver());
+    }
+
+    /** Whether the result may be the number of rows that a statement wrote. */
+    private static boolean counts(Expression.Call call, Optional<Callee> callee) {
+        return call.facts()
+                .type()
+                .or(() -> callee.map(Callee::result))
+                .filter(Callee.COUNTS::contains)
+                .isPresent();
+    }
+
+    /** What is passed in to be a part of what comes out is judged with the rest of it. */
+    private static void judgeWith(TextExpression whole, List<SqlUse> parts) {
+        parts.stream().filter(use -> SqlShapes.isPart(use.text(), whole)).forEach(SqlUse::checkElsewhere);
+    }
+
+    /**
+     * What a method gives by its type and by what it is given.
+     *
+     * @param unknown a text of which nothing is known, if its code gives one
+     */
+    private Value result(
+            Expression.Call call,
+            Optional<String> type,
+            Optional<Callee> callee,
+            List<Value> values,
+            Optional<Value> unknown) {
+        boolean text = type.filter("java.lang.String"::equals).isPresent();
+        Optional<Value> table =
+                text || type.isEmpty() ? new DecoratedTables(body.module()).of(call, callee, values) : Optional.empty();
+        Optional<Value> given = table.or(() -> unknown)
+                .or(() -> text && !isMessage(call) ? onlyStatement(callee, values) : Optional.empty());
+        if (given.isPresent()) {
+            return given.get();
+        }
+        boolean generatedGetter = callee.isEmpty()
+                && new GeneratedMethods(body.module(), evaluator)
+                        .field(call)
+                        .filter(EpochFields.of(body.module())::isKept)
+                        .isPresent();
+        boolean wrapsClaim = values.size() == 1
+                && values.get(0).isClaim()
+                && Callbacks.wraps(call.name())
+                && callee.flatMap(body.module().methods()::declaration).isEmpty();
+        if (generatedGetter || wrapsClaim || type.filter(Names::isToken).isPresent()) {
+            return Value.claim();
+        }
+        boolean maybeToken = type.isEmpty() && callee.isEmpty() && ClaimCalls.isCalledToken(call);
+        return maybeToken || claims.isReadByClaim(call) ? Value.unknown() : Value.other(evaluator.written(call.span()));
+    }
+
+    private void handed(Expression.Call call, Callee callee, List<Value> values, Optional<Value> given) {
+        List<Span> spans = call.arguments().stream().map(Expression::span).toList();
+        boolean inPlace = given.filter(Value.Text.class::isInstance).isPresent();
+        body.handed().add(new MethodState.Handed(callee, call.span(), values, spans, inPlace));
+    }
+
+    /**
+     * What a method makes of one whole statement, as by putting a prefix to its tables, is that statement. A query is
+     * still one only if the method can be looked at and makes nothing else of what it is given: of a query, a method
+     * could make a write.
+     */
+    private Optional<Value> onlyStatement(Optional<Callee> callee, List<Value> values) {
+        List<Value> statements = values.stream().filter(SqlShapes::isWhole).toList();
+        if (statements.size() != 1) {
+            return Optional.empty();
+        }
+        boolean kept = SqlShapes.isWrite(statements.get(0))
+                || callee.filter(known -> StringTemplates.isKnownToKeep(body.module(), known))
+                        .isPresent();
+        return kept ? Optional.of(statements.get(0)) : Optional.empty();
+    }
+
+    private boolean runs(Callee callee, int argument) {
+        int at = Math.min(argument, callee.parameters() - 1);
+        return callee.texts().contains(at)
+                || StringTemplates.runs(body.module(), callee).contains(at);
+    }
+
+    /** Accounts for the SQL and the mutable objects that were passed. */
+    private void afterCall(Expression.Call call, Optional<String> owner, List<Value> values, List<SqlUse> texts) {
+        MethodState callee = body.inlined().get(call);
+        if (callee != null) {
+            boolean runs = callee.uses().stream().anyMatch(SqlUse::needsBindings);
+            for (SqlUse use : texts) {
+                if (runs) {
+                    use.delegateBindings();
+                }
+                // The callee continues the builder, which is checked where it is executed.
+                if (values.stream()
+                        .anyMatch(value -> !value.cells().isEmpty()
+                                && value instanceof Value.Text text
+                                && TextExpression.growth(text.text(), use.text())
+                                        .isPresent())) {
+                    body.uses().remove(use);
+                }
+            }
+            return;
+        }
+        if (owner.filter(type -> Libraries.ALL.knows(type) || type.startsWith("java."))
+                .isEmpty()) {
+            texts.forEach(SqlUse::escape);
+        }
+        for (Value value : values) {
+            if (value instanceof Value.Text text) {
+                text.update(new Value.Text(text.text().then(new TextExpression.Incomplete())));
+            } else if (Sequences.isList(value)
+                    && texts.isEmpty()
+                    && !(Sequences.of(value).any() instanceof Source.Other)) {
+                value.update(Value.unknown());
+            }
+        }
+    }
+
+    /** Whether the callee at most returns the strings passed to it, so that they are checked later, when complete. */
+    private boolean isFollowed(Expression.Call call, List<SqlUse> texts) {
+        MethodState callee = body.inlined().get(call);
+        return callee != null
+                && !texts.isEmpty()
+                && body.place().permission() instanceof Permission.FencedWrite
+                && texts.stream().allMatch(use -> !use.isRun() && SqlShapes.isWrite(new Value.Text(use.text())))
+                && callee.uses().stream().allMatch(SqlUse::isReturned);
+    }
+
+    /** Whether an argument is a parameter, or a local variable that is used after the call. */
+    private boolean isUsedAgain(Span argument) {
+        String name = body.file().written(argument);
+        List<Expression> all = new ArrayList<>();
+        body.code().forEach(code -> Trees.forEachExpression(code, all::add));
+        return body.variables()
+                .find(name)
+                .filter(variable ->
+                        body.code().stream().noneMatch(code -> code.span().contains(variable.declared()))
+                                || all.stream()
+                                        .anyMatch(each -> each instanceof Expression.Name use
+                                                && use.name().equals(name)
+                                                && use.span().start() > argument.end()))
+                .isPresent();
+    }
+}

@@ -1,0 +1,150 @@
+package dev.fencing.code.dataflow;
+
+import dev.fencing.code.heuristics.SqlShapes;
+import dev.fencing.code.resolve.Implementations.Implementation;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.state.Receiver;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.value.Callee;
+import dev.fencing.code.value.Lattice;
+import dev.fencing.code.value.Value;
+import dev.fencing.text.Alternative;
+import dev.fencing.text.Expansion;
+import dev.fencing.text.TextExpression;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Evaluates virtual calls, for all overrides or for one receiver type. */
+final class Overrides {
+
+    private final MethodState body;
+    private final ExpressionEvaluator evaluator;
+
+    Overrides(MethodState body, ExpressionEvaluator evaluator) {
+        this.body = body;
+        this.evaluator = evaluator;
+    }
+
+    Optional<Value> read(Callee open, Span call) {
+        List<Implementation> all = body.module().implementations().of(open);
+        List<Value> given = new ArrayList<>();
+        for (Implementation each : all) {
+            Optional<Value> text = body.mayInline() ? text(each, call) : Optional.empty();
+            if (text.isEmpty()) {
+                return Optional.empty();
+            }
+            given.add(text.get());
+        }
+        return Value.Kept.anyOf(given).flatMap(Value.Kept::textOf).map(text -> new Value.Kept(text, true));
+    }
+
+    private Optional<Value> text(Implementation each, Span call) {
+        List<Value> parameters = each.method().parameters().stream()
+                .map(parameter -> Value.unknown())
+                .toList();
+        String name = each.in().type().qualifiedName() + "." + each.method().name();
+        return Optional.of(new Invocations(body, evaluator)
+                        .evaluate(each.in(), each.method(), parameters, Optional.of(call))
+                        .result())
+                .flatMap(value -> Value.Kept.textOf(value).stream().findFirst())
+                .filter(text -> Expansion.of(text).stream().noneMatch(Alternative::isUnknown))
+                .map(text -> new Value.Kept(new TextExpression.Constant(name, call.start(), text, false)));
+    }
+
+    static boolean isOnThis(Expression.Call call) {
+        return call.receiver().map(Trees::isItself).orElse(true);
+    }
+
+    private List<Implementation> overriding(Expression.Call call, Callee callee) {
+        boolean bound = call.receiver()
+                .filter(each ->
+                        (each instanceof Expression.Name name && name.name().equals("super"))
+                                || evaluator.types().named(each).isPresent())
+                .isPresent();
+        return bound ? List.of() : body.module().implementations().of(callee);
+    }
+
+    /** Adds what the overrides of a method return and do to their arguments. */
+    Value join(Expression.Call call, Callee callee, List<Value> arguments, Value result) {
+        List<Value> results = new ArrayList<>(List.of(result));
+        for (Implementation each : overriding(call, callee)) {
+            body.memory().optionally(() -> results.add(evaluate(each, call, arguments)));
+        }
+        return Lattice.joinAll(results, call.span());
+    }
+
+    /** Returns the part of a statement, such as a table name, that the class of {@code this} supplies. */
+    Optional<Value> ofReceiver(Expression.Call call, Callee callee, List<Value> arguments) {
+        List<Implementation> candidates = new ArrayList<>(
+                isOnThis(call) && arguments.size() == callee.parameters() ? overriding(call, callee) : List.of());
+        if (candidates.isEmpty()) {
+            return Optional.empty();
+        }
+        body.module()
+                .methods()
+                .declaration(callee)
+                .filter(method -> method.body().isPresent())
+                .ifPresent(method -> candidates.add(
+                        new Implementation(body.module().type(callee.owner()).orElseThrow(), method)));
+        return body.receiver()
+                .require()
+                .flatMap(type -> body.module().hierarchy(type).stream()
+                        .flatMap(each -> candidates.stream()
+                                .filter(candidate -> candidate.in().isSame(each)))
+                        .findFirst())
+                .map(each -> evaluate(each, call, arguments))
+                // A whole statement is checked in the method that returns it.
+                .filter(value -> !SqlShapes.isWhole(value));
+    }
+
+    private Value evaluate(Implementation target, Expression.Call call, List<Value> arguments) {
+        return body.mayInline()
+                ? new Invocations(body, evaluator, isOnThis(call) ? body.receiver() : new Receiver(Optional.empty()))
+                        .evaluate(target.in(), target.method(), arguments, Optional.of(call.span()))
+                        .result()
+                : Value.unknown();
+    }
+
+    /** Returns the string that the class of {@code this} passes to {@code super(...)} for a final field. */
+    Optional<Value> ofReceiver(ProgramIndex.KnownField field, Span use) {
+        String owner = field.in().type().qualifiedName();
+        if (!FieldValues.isText(field)
+                || field.field().initializer().isPresent()
+                || body.module().implementations().subclasses(owner).isEmpty()) {
+            return Optional.empty();
+        }
+        List<ProgramIndex.Known> hierarchy =
+                body.receiver().require().map(body.module()::hierarchy).orElse(List.of());
+        List<Value> values = new ArrayList<>();
+        hierarchy.stream()
+                .filter(each -> each.type().supertypes().stream()
+                        .anyMatch(parent -> Names.simple(parent.name()).equals(Names.simple(owner))))
+                .forEach(subclass -> {
+                    for (Method constructor : body.module().methods().of(subclass, "<init>")) {
+                        Trees.forEachExpression(constructor, each -> {
+                            if (each instanceof Expression.Call call
+                                    && call.name().equals("super")) {
+                                values.add(ConstantObjects.argument(
+                                                field.in().type(),
+                                                call.arguments(),
+                                                field.field().name())
+                                        .flatMap(argument -> evaluator
+                                                .fields()
+                                                .argument(
+                                                        new ProgramIndex.KnownField(subclass, field.field()),
+                                                        argument,
+                                                        use.start()))
+                                        .orElseGet(Value::unknown));
+                            }
+                        });
+                    }
+                });
+        return Optional.of(Lattice.joinAll(values, use)).filter(Value.Text.class::isInstance);
+    }
+}

@@ -1,0 +1,230 @@
+package dev.fencing.code.dataflow;
+
+import dev.fencing.code.cfg.Analysis;
+import dev.fencing.code.cfg.Edge.Kind;
+import dev.fencing.code.cfg.Instruction;
+import dev.fencing.code.cfg.Node;
+import dev.fencing.code.heuristics.MessageLists;
+import dev.fencing.code.heuristics.MessageNames;
+import dev.fencing.code.models.jdk.StringListModel;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Statement;
+import dev.fencing.code.tree.WrittenType;
+import dev.fencing.code.value.Lattice;
+import dev.fencing.code.value.Memory;
+import dev.fencing.code.value.Sequences;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.code.value.Store;
+import dev.fencing.code.value.Value;
+import dev.fencing.code.value.Variable;
+import dev.fencing.code.value.Widening;
+import dev.fencing.rule.Bindings.Source;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.EnumMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The transfer function of the value analysis, which tracks SQL strings, statements and epoch origins. */
+final class ValueFlow implements Analysis<Store> {
+
+    private final MethodState body;
+    private final ExpressionEvaluator evaluator;
+    private final boolean outermost;
+    private final List<Value> results = new ArrayList<>();
+    private final IdentityHashMap<Statement, Value> iterables = new IdentityHashMap<>();
+
+    /** The remaining elements of loops that are evaluated iteration by iteration. */
+    private final IdentityHashMap<Statement, Deque<Value>> unrolled = new IdentityHashMap<>();
+
+    ValueFlow(MethodState body, ExpressionEvaluator evaluator, boolean outermost) {
+        this.body = body;
+        this.evaluator = evaluator;
+        this.outermost = outermost;
+    }
+
+    List<Value> results() {
+        return results.stream().map(Value::current).toList();
+    }
+
+    @Override
+    public Store join(Store one, Store other) {
+        return one.join(other);
+    }
+
+    @Override
+    public boolean restartsLoops() {
+        return true;
+    }
+
+    @Override
+    public Optional<Store> widen(Node head, Store previous, Store afterIteration, int pass) {
+        if (head.instruction() instanceof Instruction.LoopHead start && unrolled.containsKey(start.loop())) {
+            return Optional.of(afterIteration);
+        }
+        return Widening.next(previous, afterIteration, pass)
+                .filter(next -> body.budget().allowsPass());
+    }
+
+    @Override
+    public Map<Kind, Store> transfer(Node node, Store before) {
+        Memory memory = body.memory();
+        memory.restore(before);
+        body.variables().moveTo(node.index(), node.scopeEnd());
+        Map<Kind, Store> after = new EnumMap<>(Kind.class);
+        Runnable step = () -> step(node.instruction()).forEach(kind -> after.put(kind, memory.store()));
+        if (node.successor(Kind.EXCEPTION).isPresent()) {
+            after.put(Kind.EXCEPTION, memory.observe(step));
+        } else {
+            step.run();
+        }
+        return after;
+    }
+
+    private List<Kind> step(Instruction instruction) {
+        if (instruction instanceof Instruction.Execute execute) {
+            execute(execute.statement());
+        } else if (instruction instanceof Instruction.Branch branch) {
+            evaluator.read(branch.condition());
+            return unrolled.containsKey(branch.owner()) ? List.of(Kind.TRUE) : List.of(Kind.TRUE, Kind.FALSE);
+        } else if (instruction instanceof Instruction.Select select) {
+            evaluator.read(select.selector());
+        } else if (instruction instanceof Instruction.Match match) {
+            match.labels().forEach(evaluator::read);
+            return List.of(Kind.TRUE, Kind.FALSE);
+        } else if (instruction instanceof Instruction.EnterLoop enter) {
+            enter(enter.loop());
+        } else if (instruction instanceof Instruction.LoopHead head) {
+            return iterate(head.loop());
+        } else if (instruction instanceof Instruction.Catch handler) {
+            Statement.Catch clause = handler.clause();
+            evaluator.code().declare(clause.name(), "", List.of(), clause.span(), Value.other(clause.name()));
+        }
+        return List.of(Kind.NORMAL);
+    }
+
+    private void execute(Statement statement) {
+        if (statement instanceof Statement.Local local) {
+            local(local);
+        } else if (statement instanceof Statement.Run run) {
+            Value value = evaluator.read(run.expression());
+            if (!(run.expression() instanceof Expression.Assignment) && !isBuilding(run.expression(), value)) {
+                evaluator.consume(value, run.span(), false);
+            }
+        } else if (statement instanceof Statement.Return returned) {
+            returned.value().ifPresent(this::returns);
+        } else if (statement instanceof Statement.Yield yielded) {
+            results.add(evaluator.read(yielded.value()));
+        } else if (statement instanceof Statement.Throw thrown) {
+            evaluator.read(thrown.value());
+        } else if (statement instanceof Statement.Declare declare) {
+            evaluator.closures().inner(declare.type(), Optional.empty());
+        }
+    }
+
+    /** Whether a statement goes on with what a variable holds, which is judged when it leaves the variable. */
+    private boolean isBuilding(Expression expression, Value value) {
+        if (value instanceof Value.Wrapped) {
+            return true;
+        }
+        if (value instanceof Value.Building) {
+            Optional<Expression> at = Optional.of(expression);
+            while (at.isPresent() && at.get() instanceof Expression.Call call) {
+                at = call.receiver();
+            }
+            return at.filter(Expression.Name.class::isInstance)
+                    .flatMap(name -> body.variables().find(((Expression.Name) name).name()))
+                    .filter(variable -> variable.value() instanceof Value.Building)
+                    .isPresent();
+        }
+        return !value.cells().isEmpty();
+    }
+
+    private void local(Statement.Local local) {
+        String type = body.qualified(local.type());
+        List<String> arguments = evaluator.code().arguments(local.arguments());
+        if (local.initializer().isEmpty()) {
+            body.variables().declare(local.name(), type, arguments, local.span());
+            return;
+        }
+        Expression initializer = local.initializer().get();
+        Value value = evaluator.readAs(new WrittenType(local.type(), local.arguments()), initializer);
+        if (local.type().equals("var")) {
+            type = evaluator.types().of(initializer).orElse("");
+            arguments = evaluator.elementTypes().of(initializer);
+        }
+        Variable variable = evaluator.code().declare(local.name(), type, arguments, local.span(), value);
+        StringListModel.begun(initializer, variable).ifPresent(list -> variable.set(evaluator.kept(list, variable)));
+        evaluator.closures().remember(variable, initializer);
+        if (!(value instanceof Value.Text) && MessageNames.isOne(local.name())) {
+            MessageLists.tell(value, body.uses());
+        }
+    }
+
+    private void returns(Expression expression) {
+        Optional<Method> method = body.place().method();
+        Value result = expression instanceof Expression.Lambda && method.isPresent()
+                ? evaluator.readAs(
+                        new WrittenType(method.get().result(), method.get().resultArguments()), expression)
+                : evaluator.read(expression);
+        results.add(result);
+        method.ifPresent(claim -> evaluator.calls().claims().given(claim, expression));
+        int first = body.uses().size();
+        if (outermost || !(result instanceof Value.Text) || result.cells().isEmpty()) {
+            evaluator.consume(
+                    result, expression.span(), method.map(Method::name).orElse(""));
+        }
+        if (outermost) {
+            body.uses().subList(first, body.uses().size()).forEach(SqlUse::markReturned);
+        }
+    }
+
+    private void enter(Statement.Loop loop) {
+        loop.over().ifPresent(over -> iterables.put(loop, evaluator.read(over)));
+        // Nested unrolled loops would multiply.
+        List<Value> elements = unrolled.isEmpty() ? new BindingLoops(body, evaluator).rounds(loop) : List.of();
+        if (!elements.isEmpty()) {
+            unrolled.put(loop, new ArrayDeque<>(elements));
+        }
+    }
+
+    private List<Kind> iterate(Statement.Loop loop) {
+        Deque<Value> remaining = unrolled.get(loop);
+        if (remaining != null && remaining.isEmpty()) {
+            unrolled.remove(loop);
+            return List.of(Kind.FALSE);
+        }
+        Optional<Value> next = Optional.ofNullable(remaining).map(Deque::pop);
+        loop.over().ifPresent(over -> {
+            Statement.Local local = (Statement.Local) loop.before().get(0);
+            String type = local.type().equals("var")
+                    ? evaluator.elementTypes().of(over).stream().findFirst().orElse("")
+                    : body.qualified(local.type());
+            Value element = next.orElseGet(() -> element(iterables.getOrDefault(loop, Value.unknown()), local));
+            evaluator
+                    .code()
+                    .declare(local.name(), type, evaluator.code().arguments(local.arguments()), local.span(), element)
+                    .read();
+        });
+        if (new ClaimLoops(body, evaluator).areIn(loop)) {
+            body.claimLoops().add(loop.span());
+        }
+        return next.isEmpty() && loop.over().isPresent() ? List.of(Kind.TRUE, Kind.FALSE) : List.of(Kind.TRUE);
+    }
+
+    private static Value element(Value iterable, Statement.Local local) {
+        if (iterable instanceof Value.Row row && !row.elements().isEmpty()) {
+            return Lattice.joinAll(row.elements(), local.span());
+        }
+        if (iterable instanceof Value.Listed list) {
+            return StringListModel.element(list).orElse(Value.other(local.name()));
+        }
+        Source origin = Sequences.of(iterable).any();
+        return origin instanceof Source.Other ? Value.other(local.name()) : new Value.Plain(origin);
+    }
+}

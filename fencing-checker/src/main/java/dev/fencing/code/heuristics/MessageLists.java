@@ -1,0 +1,90 @@
+package dev.fencing.code.heuristics;
+
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Field;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.TypeDeclaration;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.code.value.Value;
+import dev.fencing.rule.Sentences;
+import dev.fencing.text.TextExpression;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Treats a string as a message if its neighbours in a list or enum are sentences. */
+public final class MessageLists {
+
+    /** The texts of a list may differ in what they are for: a task's name, then its statement. */
+    private static final int SENTENCES_IN_A_LIST = 2;
+
+    private MessageLists() {}
+
+    /** Whether the elements of an array or a list are there for people. */
+    public static boolean areWords(List<Expression> elements) {
+        return elements.stream()
+                        .filter(MessageLists::isSentence)
+                        .limit(SENTENCES_IN_A_LIST)
+                        .count()
+                == SENTENCES_IN_A_LIST;
+    }
+
+    /** The texts of an enum's constants that are there for people: those which others have in their place. */
+    public static Set<Span> words(TypeDeclaration type) {
+        List<List<Expression>> places = new ArrayList<>();
+        for (Field constant : type.fields()) {
+            if (type.kind() == TypeDeclaration.Kind.ENUM
+                    && constant.type().equals(type.name())
+                    && constant.initializer().orElse(null) instanceof Expression.New made) {
+                for (int i = 0; i < made.arguments().size(); i++) {
+                    if (i == places.size()) {
+                        places.add(new ArrayList<>());
+                    }
+                    places.get(i).add(made.arguments().get(i));
+                }
+            }
+        }
+        return places.stream()
+                .filter(place -> place.stream().anyMatch(MessageLists::isSentence))
+                .flatMap(List::stream)
+                .map(Expression::span)
+                .collect(Collectors.toSet());
+    }
+
+    /** Marks the texts at these places. */
+    public static void tell(Set<Span> words, List<SqlUse> uses) {
+        uses.stream().filter(use -> words.contains(use.at()) && !use.isRun()).forEach(SqlUse::tell);
+    }
+
+    /** Marks the texts that an array, a list or a map holds. */
+    public static void tell(Value holder, List<SqlUse> uses) {
+        Set<TextExpression> texts = Collections.newSetFromMap(new IdentityHashMap<>());
+        Deque<Value> rest = new ArrayDeque<>(List.of(holder));
+        while (!rest.isEmpty()) {
+            Value next = rest.pop();
+            if (next instanceof Value.Row row) {
+                for (Value each : row.elements()) {
+                    Value.Kept.textOf(each).ifPresent(texts::add);
+                    rest.push(each);
+                }
+            } else if (next instanceof Value.Named named) {
+                texts.addAll(named.values().texts().values());
+            }
+        }
+        if (!texts.isEmpty()) {
+            uses.stream()
+                    .filter(use -> texts.contains(use.text()) && !use.isRun())
+                    .forEach(SqlUse::tell);
+        }
+    }
+
+    private static boolean isSentence(Expression expression) {
+        return expression instanceof Expression.Text text
+                && Sentences.isOne(text.text().text());
+    }
+}

@@ -1,0 +1,64 @@
+package dev.fencing.code.heuristics;
+
+import dev.fencing.code.tree.Expression;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Recognises the names of labels, messages and metrics. */
+public final class MessageNames {
+
+    private static final Pattern WORD = Pattern.compile("\\p{Lu}?\\p{Ll}+|\\p{Lu}+(?!\\p{Ll})");
+    private static final Set<String> WORDS = words("""
+            label labels title titles caption captions heading headings headline name names message messages error errors
+            warning warnings notice notices notification notifications alert toast dialog menu menus button buttons
+            description descriptions describe summary explanation help usage tip tips tooltip tooltips hint hints prompt
+            prompts subject subjects question questions confirmation comment comments remark remarks reason reasons why permission permissions
+            tag tags metric metrics counter timer gauge attribute attributes""");
+
+    /**
+     * What the JDK calls the methods by which objects describe themselves, and a {@code ListResourceBundle} its texts.
+     */
+    private static final Set<String> TELLING = Set.of("toString", "getContents");
+
+    /** They only say that it is text, or one of several: a menu's items, a button's text. */
+    private static final Set<String> OF_ANYTHING = words("text texts string strings item items entry entries key keys");
+
+    private MessageNames() {}
+
+    private static Set<String> words(String all) {
+        return Set.of(all.split("\\s+"));
+    }
+
+    public static boolean isOne(String name) {
+        if (SqlShapes.isNamedSo(name)) {
+            return false;
+        }
+        // The last word says what it is: an attribute's query is a query.
+        String last = "";
+        Matcher words = WORD.matcher(name);
+        while (words.find()) {
+            String word = words.group().toLowerCase(Locale.ROOT);
+            last = OF_ANYTHING.contains(word) ? last : word;
+        }
+        return WORDS.contains(last) || TELLING.contains(name);
+    }
+
+    /** Whether a key names what people read, in any of its parts: {@code menu.stock.clear}, {@code clear_label}. */
+    public static boolean isKey(String key) {
+        return !SqlShapes.isNamedSo(key) && Stream.of(key.split("[^\\p{L}]")).anyMatch(MessageNames::isOne);
+    }
+
+    /** Whether a variable, a field or a call's receiver is named so. */
+    public static boolean isOne(Optional<Expression> expression) {
+        return expression
+                .map(named -> named instanceof Expression.Name name
+                        ? name.name()
+                        : named instanceof Expression.Select select ? select.name() : "")
+                .filter(MessageNames::isOne)
+                .isPresent();
+    }
+}

@@ -1,0 +1,157 @@
+package dev.fencing.code.models.builders;
+
+import dev.fencing.code.library.FencingRuntime;
+import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.state.EnclosingMember;
+import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Parameter;
+import dev.fencing.table.FencedTable;
+import dev.fencing.table.FencedTable.Comparison;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Words a fix in the API of a query builder. */
+public final class BuilderAdvice {
+
+    private static final Pattern LAST_ARGUMENT = Pattern.compile("([\\w.]++)\\s*+\\)$");
+
+    private final FencedTable table;
+    private final String token;
+
+    /** {@code place} is where the statement is put together, which may be given the claim's token. */
+    public BuilderAdvice(FencedTable table, EnclosingMember place) {
+        this.table = table;
+        this.token = token(place);
+    }
+
+    /**
+     * For jOOQ.
+     *
+     * @param written how the statement is put together
+     */
+    String forTables(String statement, String written) {
+        String name = table.name().name();
+        String constant = name.toUpperCase(Locale.ROOT);
+        String column = statement.contains(name + ".") || written.contains(constant)
+                ? constant + "." + table.epochColumn().toUpperCase(Locale.ROOT)
+                : "field(\"" + table.epochColumn() + "\", Long.class)";
+        if (statement.startsWith("INSERT")) {
+            return "Add .set(" + column + ", " + token + "), or " + column + " to its columns and " + token
+                    + " to each row of its values.";
+        }
+        String compares = column + (isStrict() ? ".lt(" : ".le(") + token + ")";
+        return added(
+                statement,
+                table.epochColumn(),
+                ".set(" + column + ", " + token + ")",
+                (isRestricted(statement) ? ".and(" : ".where(") + compares + ")");
+    }
+
+    /**
+     * For QueryDSL.
+     *
+     * @param attribute the one that holds the epoch
+     * @param written how the statement is begun, with what it is of behind anything else
+     */
+    String forPaths(String statement, String attribute, String written) {
+        Matcher path = LAST_ARGUMENT.matcher(written);
+        String epoch = (path.find() ? path.group(1) : "path") + "." + attribute;
+        String compares = epoch + (isStrict() ? ".lt(" : ".loe(") + token + ")";
+        return added(statement, attribute, ".set(" + epoch + ", " + token + ")", ".where(" + compares + ")");
+    }
+
+    /** For MyBatis-Plus. */
+    String forWrappers(String statement) {
+        String epoch = "(\"" + table.epochColumn() + "\", " + token + ")";
+        return added(statement, table.epochColumn(), ".set" + epoch, (isStrict() ? ".lt" : ".le") + epoch);
+    }
+
+    /**
+     * For JPA's criteria.
+     *
+     * @param attribute the one that holds the epoch
+     */
+    String forEntities(String statement, String attribute) {
+        String compares =
+                (isStrict() ? "lessThan" : "lessThanOrEqualTo") + "(root.get(\"" + attribute + "\"), " + token + ")";
+        return added(
+                statement,
+                attribute,
+                "set(\"" + attribute + "\", " + token + ")",
+                "where(" + (isRestricted(statement) ? "…, " : "") + "builder." + compares + ")");
+    }
+
+    private boolean isStrict() {
+        return table.comparison() == Comparison.STRICT;
+    }
+
+    private static boolean isRestricted(String statement) {
+        return statement.contains(" WHERE ");
+    }
+
+    /** What is there already is not asked for, unless neither part is missing: then one of them says something else. */
+    private static String added(String statement, String epoch, String stores, String compares) {
+        int condition = statement.indexOf(" WHERE ");
+        String before = condition < 0 ? statement : statement.substring(0, condition);
+        List<String> missing = new ArrayList<>();
+        if (!statement.startsWith("DELETE") && !before.contains(epoch)) {
+            missing.add(stores);
+        }
+        if (!statement.startsWith("INSERT")
+                && (condition < 0 || !statement.substring(condition).contains(epoch))) {
+            missing.add(compares);
+        }
+        if (!missing.isEmpty()) {
+            return "Add " + String.join(" and ", missing) + ".";
+        }
+        return statement.startsWith("UPDATE")
+                ? "Make it " + stores + " and " + compares + "."
+                : "Make it " + (statement.startsWith("INSERT") ? stores : compares) + ".";
+    }
+
+    private static String token(EnclosingMember place) {
+        List<Parameter> parameters = place.method().map(Method::parameters).orElse(List.of());
+        Optional<String> epoch = place.epochs().stream()
+                .filter(each -> each < parameters.size())
+                .map(each -> parameters.get(each).name())
+                .findFirst();
+        return epoch.or(() -> parameters.stream()
+                        .filter(each -> FencingRuntime.TOKEN.endsWith("." + each.type()))
+                        .map(each -> each.name() + ".epoch()")
+                        .findFirst())
+                .orElse("epoch");
+    }
+
+    String forDynamicSql(String statement) {
+        String column = Entities.camelCase(table.epochColumn());
+        return added(
+                statement,
+                table.epochColumn(),
+                ".set(" + column + (statement.startsWith("INSERT") ? ").toValue(" : ").equalTo(") + token + ")",
+                (isRestricted(statement) ? ".and(" : ".where(") + column
+                        + (isStrict() ? ", isLessThan(" : ", isLessThanOrEqualTo(") + token + "))");
+    }
+
+    /** The entity that a statement writes: {@code UPDATE Stock SET …}, {@code DELETE FROM Stock}. */
+    public static String entity(String statement) {
+        return statement
+                .replaceFirst("^(?:UPDATE|DELETE FROM|INSERT INTO) ", "")
+                .replaceFirst("\\W.*", "");
+    }
+
+    /** Returns the fix in the terms of a library. {@code attribute} holds the epoch if the target is an entity. */
+    public String describe(String library, String statement, Optional<String> attribute, String written) {
+        String column = table.epochColumn();
+        return switch (library) {
+            case "QueryDSL" -> forPaths(statement, attribute.orElseGet(() -> Entities.camelCase(column)), written);
+            case "MyBatis Dynamic SQL" -> forDynamicSql(statement);
+            case "MyBatis-Plus" -> forWrappers(statement);
+            case "JPA criteria" -> forEntities(statement, attribute.orElse(column));
+            default -> forTables(statement, written);
+        };
+    }
+}

@@ -1,0 +1,125 @@
+package dev.fencing.code.models.builders;
+
+import dev.fencing.code.library.Jooq;
+import dev.fencing.code.library.Libraries;
+import dev.fencing.code.library.Library;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.library.Operation.Language;
+import dev.fencing.code.library.Operation.Verb;
+import dev.fencing.code.library.QueryDsl;
+import dev.fencing.code.models.generated.BuilderNames;
+import dev.fencing.code.models.generated.QueryPaths;
+import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.spi.Evaluator;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.value.BuiltStatement;
+import dev.fencing.code.value.Value;
+import dev.fencing.code.value.Value.Fragment;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Finds the table or entity of a built statement. */
+final class BuilderTargets {
+
+    private static final Library CRITERIA = Libraries.ALL.named("JPA criteria");
+    private static final Library JOOQ = Libraries.ALL.named("jOOQ");
+    private static final Library QUERY_DSL = Libraries.ALL.named("QueryDSL");
+
+    private final MethodState body;
+    private final Evaluator evaluator;
+    private final BuilderNames names;
+    private final QueryPaths paths;
+
+    BuilderTargets(MethodState body, Evaluator evaluator) {
+        this.body = body;
+        this.evaluator = evaluator;
+        this.names = new BuilderNames(body, evaluator);
+        this.paths = new QueryPaths(body, evaluator);
+    }
+
+    /** What a method of this name does that is given a table, where nothing is known of what it is called on. */
+    List<Operation> ofUnknown(Expression.Call call) {
+        if (call.arguments().isEmpty()) {
+            return List.of();
+        }
+        Expression table = call.arguments().get(0);
+        if (paths.root(table).isPresent()) {
+            return QueryDsl.onFactory(call.name());
+        }
+        return names.looksGenerated(table) ? Jooq.onContext(call.name()) : List.of();
+    }
+
+    /** The statement that a helper begins, for what it is given. */
+    Optional<Value> byHelper(Expression.Call call, Optional<String> result) {
+        Optional<Verb> verb = result.flatMap(QueryDsl::begins);
+        for (int i = 0; i < call.arguments().size() && verb.isPresent(); i++) {
+            if (paths.isPath(call.arguments().get(i))) {
+                return by(call, Optional.empty(), new Operation.Builds(verb.get(), i));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Whether code begins a statement in the place of its callers, which say what it writes. */
+    private boolean isHelper(Expression table) {
+        return table instanceof Expression.Name name
+                && body.place()
+                        .method()
+                        .filter(method ->
+                                QueryDsl.begins(body.qualified(method.result())).isPresent()
+                                        && method.parameters().stream()
+                                                .anyMatch(each -> each.name().equals(name.name())))
+                        .isPresent();
+    }
+
+    /**
+     * The statement that a call begins.
+     *
+     * @param owner the type that the method belongs to, if that is known
+     */
+    Optional<Value> by(Expression.Call call, Optional<String> owner, Operation.Builds builds) {
+        Expression table = call.arguments().get(builds.table());
+        Optional<QueryPaths.Root> root = paths.root(table);
+        if (root.isPresent()) {
+            Fragment name = Fragment.of(root.get().name(), table.span());
+            return Optional.of(new Value.Building(
+                    List.of(begun(call, builds, name, QUERY_DSL, root.get().language()))));
+        }
+        if (isHelper(table)) {
+            return Optional.of(Value.unknown());
+        }
+        Set<String> entities = evaluator.elementTypes().ofClass(table);
+        if (!entities.isEmpty() && !entities.contains(Names.OBJECT)) {
+            return Optional.of(new Value.Building(entities.stream()
+                    .map(type -> Fragment.of(entityName(type), table.span()))
+                    .map(name -> begun(call, builds, name, CRITERIA, Language.ENTITIES))
+                    .toList()));
+        }
+        Optional<Fragment> named = names.table(table);
+        if (named.isEmpty() && evaluator.read(table) instanceof Value.Text) {
+            return Optional.empty();
+        }
+        Fragment target = named.orElseGet(() -> Fragment.unknown(table.span()));
+        return Optional.of(
+                new Value.Building(List.of(begun(call, builds, target, library(call, owner), Language.SQL))));
+    }
+
+    private String entityName(String type) {
+        return Entities.of(body.module()).of(type).map(Entities.Entity::name).orElseGet(() -> Names.simple(type));
+    }
+
+    private Library library(Expression.Call call, Optional<String> owner) {
+        return owner.or(() -> evaluator.callees().ownerOfItself(call))
+                .flatMap(type -> Libraries.ALL.of(body.module().withSupertypes(type)))
+                .filter(QUERY_DSL::equals)
+                .orElse(JOOQ);
+    }
+
+    private BuiltStatement begun(
+            Expression.Call call, Operation.Builds builds, Fragment table, Library library, Language language) {
+        return new BuiltStatement(call.span(), body.memory(), builds.verb(), table, library, language);
+    }
+}

@@ -1,0 +1,141 @@
+package dev.fencing.code.models.effects;
+
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.results.Exceptions;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.state.Problem;
+import dev.fencing.code.tree.Annotation;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Statement;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.rule.Rule;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/** Models Spring Retry, Resilience4j, MicroProfile Fault Tolerance and Failsafe, as annotations and as objects. */
+public final class Retries {
+
+    private static final Set<String> ANNOTATIONS = Set.of("Retryable", "Retry");
+    private static final Set<String> TYPES = Set.of("RetryTemplate", "Retry", "RetryConfig", "RetryPolicy");
+    private static final Set<String> INCLUDING =
+            Set.of("retryFor", "include", "value", "retryOn", "includes", "retryExceptions", "handle");
+    private static final Set<String> EXCLUDING =
+            Set.of("noRetryFor", "exclude", "notRecoverable", "abortOn", "excludes", "notRetryOn", "ignoreExceptions");
+    private static final Set<String> CUSTOM =
+            Set.of("customPolicy", "setRetryPolicy", "retryOnException", "handleIf", "abortIf");
+
+    private Retries() {}
+
+    /** Returns the retries of exceptions that report a rejected write. */
+    public static List<Problem> check(MethodState body, Function<Span, Set<String>> thrownIn) {
+        List<Problem> problems = new ArrayList<>();
+        body.place().method().ifPresent(method -> {
+            for (Annotation annotation : method.annotations()) {
+                if (ANNOTATIONS.stream().anyMatch(annotation::is)
+                        && retries(annotation.values().entrySet(), thrownIn.apply(method.span()))) {
+                    problems.add(problem(annotation.span(), "noRetryFor = FencedOutException.class"));
+                }
+            }
+            Trees.forEachExpression(method, expression -> {
+                if (expression instanceof Expression.Call call
+                        && call.arguments().stream()
+                                .anyMatch(each -> isCallback(each)
+                                        && !body.claimLoops().contains(each.span())
+                                        && !thrownIn.apply(each.span()).isEmpty())) {
+                    policy(body, method, call)
+                            .filter(settings -> retries(settings, thrownIn.apply(call.span())))
+                            .ifPresent(settings -> problems.add(
+                                    problem(call.span(), "Exclude FencedOutException from the retry policy.")));
+                }
+            });
+        });
+        return problems;
+    }
+
+    private static boolean isCallback(Expression argument) {
+        return argument instanceof Expression.Lambda || argument instanceof Expression.Reference;
+    }
+
+    private static Problem problem(Span at, String fix) {
+        return new Problem(
+                Rule.FencedOutSwallowed,
+                at,
+                Optional.empty(),
+                "This code is tried again after it was fenced out, but the same epoch will always be rejected.",
+                Optional.of(fix));
+    }
+
+    /** Returns the settings of the retry policy that a call uses, if it is created in this file. */
+    private static Optional<List<Map.Entry<String, Expression>>> policy(
+            MethodState body, Method method, Expression.Call call) {
+        Map<String, Expression> definitions = new HashMap<>();
+        List<Map.Entry<String, Expression>> settings = new ArrayList<>();
+        body.place()
+                .in()
+                .type()
+                .fields()
+                .forEach(field -> field.initializer().ifPresent(value -> definitions.put(field.name(), value)));
+        Trees.forEachExpression(body.file(), each -> {
+            if (each instanceof Expression.Assignment assignment) {
+                definitions.put(name(assignment.target()), assignment.value());
+            } else if (each instanceof Expression.Call setter && setter.name().equals("setRetryPolicy")) {
+                settings.add(Map.entry(setter.name(), setter));
+            }
+        });
+        Trees.forEachStatement(method, each -> {
+            if (each instanceof Statement.Local local) {
+                local.initializer().ifPresent(value -> definitions.put(local.name(), value));
+            }
+        });
+        Deque<Expression> pending = new ArrayDeque<>(call.receiver().stream().toList());
+        call.arguments().stream().filter(each -> !isCallback(each)).forEach(pending::add);
+        boolean created = false;
+        while (!pending.isEmpty()) {
+            for (Expression each : Trees.expressionsIn(pending.pop())) {
+                Optional.ofNullable(definitions.remove(name(each))).ifPresent(pending::add);
+                if (each instanceof Expression.Call step) {
+                    created |= !step.name().equals("of")
+                            && step.receiver()
+                                    .map(Retries::name)
+                                    .filter(TYPES::contains)
+                                    .isPresent();
+                    step.arguments().forEach(argument -> settings.add(Map.entry(step.name(), argument)));
+                }
+                created |= each instanceof Expression.New object && TYPES.contains(Names.simple(object.type()));
+            }
+        }
+        return created ? Optional.of(settings) : Optional.empty();
+    }
+
+    private static String name(Expression expression) {
+        return expression instanceof Expression.Name name
+                ? name.name()
+                : expression instanceof Expression.Select select ? select.name() : "";
+    }
+
+    private static boolean retries(Collection<Map.Entry<String, Expression>> settings, Set<String> thrown) {
+        boolean all = settings.stream().noneMatch(each -> INCLUDING.contains(each.getKey()));
+        return settings.stream().noneMatch(each -> CUSTOM.contains(each.getKey()))
+                && thrown.stream()
+                        .anyMatch(
+                                type -> !lists(settings, EXCLUDING, type) && (all || lists(settings, INCLUDING, type)));
+    }
+
+    private static boolean lists(Collection<Map.Entry<String, Expression>> settings, Set<String> keys, String thrown) {
+        return settings.stream()
+                .filter(each -> keys.contains(each.getKey()))
+                .flatMap(each -> Trees.expressionsIn(each.getValue()).stream())
+                .anyMatch(each ->
+                        each instanceof Expression.ClassLiteral literal && Exceptions.catches(literal.type(), thrown));
+    }
+}

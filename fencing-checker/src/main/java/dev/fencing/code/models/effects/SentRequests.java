@@ -1,0 +1,29 @@
+package dev.fencing.code.models.effects;
+
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.tree.Expression;
+import java.util.List;
+import java.util.Optional;
+
+/** Requests that change something out of the database's reach. */
+public final class SentRequests {
+
+    private SentRequests() {}
+
+    public static boolean isOne(Operation operation, List<Expression> arguments) {
+        if (!(operation instanceof Operation.Sends sends)) {
+            return false;
+        }
+        Optional<Expression> method =
+                sends.method().filter(at -> at < arguments.size()).map(arguments::get);
+        return method.filter(SentRequests::reads).isEmpty();
+    }
+
+    /** {@code "GET"}, {@code HttpMethod.HEAD} */
+    private static boolean reads(Expression httpMethod) {
+        String name = httpMethod instanceof Expression.Text text
+                ? text.text().text()
+                : httpMethod instanceof Expression.Select select ? select.name() : "";
+        return name.equals("GET") || name.equals("HEAD");
+    }
+}

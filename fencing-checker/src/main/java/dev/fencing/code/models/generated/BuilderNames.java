@@ -1,0 +1,235 @@
+package dev.fencing.code.models.generated;
+
+import dev.fencing.code.library.QueryDsl;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.spi.Evaluator;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Field;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.value.Value;
+import dev.fencing.code.value.Value.Fragment;
+import dev.fencing.code.value.Variable;
+import dev.fencing.table.TableName;
+import dev.fencing.text.Expansion;
+import dev.fencing.text.TextExpression;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The names that code gives to tables and columns where statements are put together: constants of generated classes,
+ * and names in text.
+ *
+ * <p>A generated class says its name in a call of {@code DSL.name}. Where it is not among the sources, which is the
+ * rule, its constants are called as the tables and columns are, in capitals.
+ */
+public final class BuilderNames {
+
+    private final MethodState body;
+    private final Evaluator evaluator;
+    private final QueryPaths paths;
+
+    public BuilderNames(MethodState body, Evaluator evaluator) {
+        this.body = body;
+        this.evaluator = evaluator;
+        this.paths = new QueryPaths(body, evaluator);
+    }
+
+    /** A table: a constant or a variable of a generated class, an alias of one, or one that is named in text. */
+    public Optional<Fragment> table(Expression expression) {
+        Optional<QueryPaths.Root> root = paths.root(expression);
+        if (root.isPresent()) {
+            return Optional.of(ofTable(root.get().name(), expression.span()));
+        }
+        Optional<Fragment> variable = variable(expression).or(() -> constantPart(expression));
+        if (variable.isPresent()) {
+            return variable;
+        }
+        if (expression instanceof Expression.Call call && call.receiver().isPresent()) {
+            return aliased(call).or(() -> part(evaluator.read(expression)));
+        }
+        Optional<String> type = evaluator.types().of(expression);
+        Optional<Known> generated = type.flatMap(body.module()::type);
+        Optional<String> name = generated
+                .flatMap(this::nameOf)
+                .or(() -> constant(expression).map(each -> each.toLowerCase(Locale.ROOT)))
+                .or(() -> type.filter(each -> generated.isEmpty() && looksLikeType(each))
+                        .map(Names::simple)
+                        .map(Names::snakeCase));
+        return name.map(each -> ofTable(each, expression.span())).or(() -> part(evaluator.read(expression)));
+    }
+
+    private Optional<Fragment> variable(Expression expression) {
+        return expression instanceof Expression.Name name
+                ? body.variables().find(name.name()).map(Variable::value).flatMap(BuilderNames::part)
+                : Optional.empty();
+    }
+
+    /** {@code static final Table<?> STOCK = DSL.table("stock")} */
+    private Optional<Fragment> constantPart(Expression expression) {
+        boolean name = expression instanceof Expression.Name || expression instanceof Expression.Select;
+        return name ? part(evaluator.read(expression)) : Optional.empty();
+    }
+
+    private static Optional<Fragment> part(Value value) {
+        return value instanceof Fragment fragment ? Optional.of(fragment) : Optional.empty();
+    }
+
+    private static boolean looksLikeType(String type) {
+        // The library's own types, as Table<?>, stand for any table.
+        boolean general = type.startsWith("java.") || type.startsWith("org.jooq.") || QueryDsl.isOwn(type);
+        return !general
+                && !Names.simple(type).isEmpty()
+                && Character.isUpperCase(Names.simple(type).charAt(0));
+    }
+
+    private static Fragment ofTable(String name, Span at) {
+        Fragment table = Fragment.of(name, at);
+        return new Fragment(table.text(), Map.of(), Optional.of(name), Optional.empty());
+    }
+
+    /** {@code INVENTORY.as("i")} */
+    public Optional<Fragment> aliased(Expression.Call call) {
+        if (!call.name().equals("as")
+                || call.arguments().size() != 1
+                || call.receiver().filter(this::looksGenerated).isEmpty()) {
+            return Optional.empty();
+        }
+        return table(call.receiver().get()).flatMap(table -> aliased(call, table));
+    }
+
+    /** {@code table("inventory").as("i")} */
+    public Optional<Fragment> aliased(Expression.Call call, Fragment table) {
+        if (!call.name().equals("as") || call.arguments().size() != 1) {
+            return Optional.empty();
+        }
+        Optional<String> alias =
+                text(call.arguments().get(0)).flatMap(TableName::parse).map(TableName::name);
+        return alias.map(name -> {
+            Fragment named = table.then(" AS " + name, call.span());
+            return new Fragment(named.text(), Map.of(), alias, Optional.empty());
+        });
+    }
+
+    /** A column of a table: {@code INVENTORY.WRITER_EPOCH}. */
+    public Optional<Fragment> column(Expression expression) {
+        Optional<Fragment> path = paths.column(expression);
+        if (path.isPresent()) {
+            return path;
+        }
+        if (!(expression instanceof Expression.Select select)
+                || constant(select).isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<Fragment> declared = constantPart(select);
+        if (declared.isPresent()) {
+            return declared;
+        }
+        Optional<Fragment> table = looksGenerated(select.target()) ? table(select.target()) : variable(select.target());
+        if (table.isEmpty() || table.get().qualifier().isEmpty()) {
+            return Optional.empty();
+        }
+        String name = evaluator
+                .types()
+                .of(select.target())
+                .flatMap(type -> body.module().field(type, select.name()))
+                .flatMap(known -> nameIn(known.field()))
+                .orElseGet(() -> select.name().toLowerCase(Locale.ROOT));
+        Fragment column = Fragment.of(name, expression.span());
+        Fragment qualified = Fragment.of(table.get().qualifier().get() + ".", expression.span())
+                .then(column);
+        return Optional.of(new Fragment(qualified.text(), Map.of(), Optional.empty(), Optional.of(column.text())));
+    }
+
+    /** A table or column that is named in text, or by an attribute of a metamodel. */
+    public Fragment named(Expression name, String prefix, Optional<Fragment> receiver) {
+        Optional<Fragment> column = column(name);
+        Fragment written = column.map(Fragment::unqualified)
+                .or(() -> Optional.of(evaluator.read(name))
+                        .filter(Value.Text.class::isInstance)
+                        .map(value -> Fragment.of(((Value.Text) value).text())))
+                .or(() -> name instanceof Expression.Select select
+                        ? Optional.of(Fragment.of(select.name(), name.span()))
+                        : part(evaluator.read(name)))
+                .orElseGet(() -> Fragment.unknown(name.span()));
+        Fragment last = written.unqualified();
+        Fragment whole =
+                prefix.isEmpty() ? written : Fragment.of(prefix, name.span()).then(last);
+        Fragment path = receiver.filter(each -> !(each.text() instanceof TextExpression.Nothing))
+                .map(each -> each.then(".", name.span()).then(whole))
+                .orElse(whole);
+        return new Fragment(path.text(), path.bound(), text(name), Optional.of(last.text()));
+    }
+
+    /** Whether an expression stands for a whole entity or table: what it is asked for is called by its name alone. */
+    public boolean isPath(Expression expression) {
+        return paths.root(expression).isPresent();
+    }
+
+    /** Whether an expression is a constant, or a variable whose value is a table. */
+    public boolean looksGenerated(Expression expression) {
+        boolean text = evaluator
+                .types()
+                .of(expression)
+                .filter(type -> type.equals("java.lang.String") || type.equals("String"))
+                .isPresent();
+        return !text
+                && (constant(expression).isPresent() || variable(expression).isPresent() || isTable(expression));
+    }
+
+    private boolean isTable(Expression expression) {
+        return evaluator
+                .types()
+                .of(expression)
+                .filter(type -> body.module().withSupertypes(type).stream()
+                        .anyMatch(each -> each.equals("org.jooq.Table") || each.equals("org.jooq.impl.TableImpl")))
+                .isPresent();
+    }
+
+    /** The last name of a constant, in capitals. */
+    private static Optional<String> constant(Expression expression) {
+        String name = expression instanceof Expression.Name simple
+                ? simple.name()
+                : expression instanceof Expression.Select select ? select.name() : "";
+        return name.matches("\\p{Lu}[\\p{Lu}\\p{Digit}_]*") ? Optional.of(name) : Optional.empty();
+    }
+
+    private Optional<String> text(Expression expression) {
+        return evaluator.read(expression) instanceof Value.Text text ? Expansion.only(text.text()) : Optional.empty();
+    }
+
+    /** The table that a generated class says it is. */
+    private Optional<String> nameOf(Known generated) {
+        return generated.type().methods().stream()
+                .filter(method -> method.name().equals("<init>"))
+                .flatMap(method -> {
+                    List<String> names = new ArrayList<>();
+                    Trees.forEachExpression(method, each -> nameIn(each).ifPresent(names::add));
+                    return names.stream();
+                })
+                .findFirst();
+    }
+
+    private static Optional<String> nameIn(Field field) {
+        List<String> names = new ArrayList<>();
+        field.initializer()
+                .ifPresent(value ->
+                        Trees.forEachExpression(value, each -> nameIn(each).ifPresent(names::add)));
+        return names.stream().findFirst();
+    }
+
+    /** {@code DSL.name("inventory")} */
+    private static Optional<String> nameIn(Expression expression) {
+        return expression instanceof Expression.Call call
+                        && call.name().equals("name")
+                        && call.arguments().size() == 1
+                        && call.arguments().get(0) instanceof Expression.Text text
+                ? Optional.of(text.text().text())
+                : Optional.empty();
+    }
+}

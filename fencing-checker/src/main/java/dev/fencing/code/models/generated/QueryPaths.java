@@ -1,0 +1,147 @@
+package dev.fencing.code.models.generated;
+
+import dev.fencing.code.library.Operation.Language;
+import dev.fencing.code.library.QueryDsl;
+import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.models.mapping.Entities.Entity;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.spi.Evaluator;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.value.Value.Fragment;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What QueryDSL's generated classes stand for: {@code QInventory.inventory} for the entity {@code Inventory} or for the
+ * table {@code inventory}, and its fields for attributes or columns.
+ *
+ * <p>The build makes these classes, so that they are often not among the sources. Then they are told by their names.
+ */
+public final class QueryPaths {
+
+    /** An entity or a table that a statement is of. */
+    public record Root(String name, Language language) {}
+
+    private final MethodState body;
+    private final Evaluator evaluator;
+
+    public QueryPaths(MethodState body, Evaluator evaluator) {
+        this.body = body;
+        this.evaluator = evaluator;
+    }
+
+    /** Whether an expression stands for an entity or a table, known or not. */
+    public boolean isPath(Expression expression) {
+        return type(expression).isPresent();
+    }
+
+    /** The entity or table that an expression stands for. */
+    public Optional<Root> root(Expression expression) {
+        Optional<String> type = type(expression);
+        boolean own = type.filter(
+                        each -> QueryDsl.isOwn(each) && body.module().type(each).isEmpty())
+                .isPresent();
+        return own
+                ? evaluator.elementTypes().of(expression).stream()
+                        .flatMap(each -> Entities.of(body.module()).of(each).stream())
+                        .map(entity -> new Root(entity.name(), Language.ENTITIES))
+                        .findFirst()
+                : type.map(this::of);
+    }
+
+    private Root of(String generated) {
+        String name = Names.simple(generated).replaceFirst("^Q", "");
+        boolean table = QueryDsl.isTable(body.module().withSupertypes(generated));
+        Optional<Entity> entity = table ? Optional.empty() : entity(generated, name.replace('_', '.'));
+        return entity.map(known -> new Root(known.name(), Language.ENTITIES))
+                .orElseGet(() -> new Root(
+                        body.module()
+                                .type(generated)
+                                .flatMap(QueryPaths::nameOf)
+                                .orElseGet(() -> Names.snakeCase(name)),
+                        Language.SQL));
+    }
+
+    /** The class that another one was generated from, which usually lies beside it. */
+    private Optional<Entity> entity(String generated, String name) {
+        Entities entities = Entities.of(body.module());
+        int dot = generated.lastIndexOf('.');
+        String beside = dot < 0 ? body.qualified(name) : generated.substring(0, dot + 1) + name;
+        return entities.of(beside)
+                .or(() -> entities.all().stream()
+                        .filter(each -> each.in().type().name().equals(Names.simple(name)))
+                        .findFirst());
+    }
+
+    /** {@code super(QInventory.class, forVariable(variable), "app", "inventory")}, as is generated from a table. */
+    private static Optional<String> nameOf(Known generated) {
+        List<String> names = new ArrayList<>();
+        for (Method method : generated.type().methods()) {
+            Trees.forEachExpression(method, each -> {
+                if (each instanceof Expression.Call call
+                        && call.name().equals("super")
+                        && call.arguments().size() == 4
+                        && call.arguments().get(3) instanceof Expression.Text table) {
+                    names.add(table.text().text());
+                }
+            });
+        }
+        return names.stream().findFirst();
+    }
+
+    /**
+     * An attribute or column, as {@code inventory.writerEpoch}; one of another entity with the path that leads there.
+     */
+    Optional<Fragment> column(Expression expression) {
+        StringBuilder path = new StringBuilder();
+        Expression at = expression;
+        while (at instanceof Expression.Select select
+                && !Trees.isThis(select.target())
+                && evaluator.types().named(select.target()).isEmpty()) {
+            path.insert(0, path.isEmpty() ? select.name() : select.name() + ".");
+            at = select.target();
+        }
+        return path.isEmpty()
+                ? Optional.empty()
+                : root(at).map(root -> {
+                    String name =
+                            root.language() == Language.ENTITIES ? path.toString() : Names.snakeCase(path.toString());
+                    Fragment column = Fragment.of(name, expression.span());
+                    return new Fragment(column.text(), Map.of(), Optional.empty(), Optional.of(column.text()));
+                });
+    }
+
+    private Optional<String> type(Expression expression) {
+        return evaluator.types().of(expression).filter(this::isGenerated).or(() -> ofConstant(expression));
+    }
+
+    /** The class that keeps an object of its own in a constant, {@code QInventory.inventory}. */
+    private Optional<String> ofConstant(Expression expression) {
+        if (expression instanceof Expression.Select select) {
+            return evaluator.types().named(select.target()).filter(this::isGenerated);
+        }
+        return expression instanceof Expression.Name name
+                        && body.variables().find(name.name()).isEmpty()
+                ? body.names().staticOwners(name.name()).stream()
+                        .filter(this::isGenerated)
+                        .findFirst()
+                : Optional.empty();
+    }
+
+    private boolean isGenerated(String type) {
+        List<String> supertypes = body.module().withSupertypes(type);
+        return QueryDsl.isEntity(supertypes) || QueryDsl.isTable(supertypes) || isMissing(type);
+    }
+
+    private boolean isMissing(String type) {
+        return Names.simple(type).matches("Q\\p{Lu}\\w*")
+                && body.module().withSupertypes(type).size() == 1
+                && body.module().type(type).isEmpty();
+    }
+}

@@ -1,0 +1,283 @@
+package dev.fencing.code.models.jdbc;
+
+import dev.fencing.code.library.Libraries;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.library.Operation.Values;
+import dev.fencing.code.models.jdk.NamedParameterModel;
+import dev.fencing.code.models.jdk.ValueListModel;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.spi.Evaluator;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.LambdaParameters.Purpose;
+import dev.fencing.code.value.Indexes;
+import dev.fencing.code.value.NamedValues;
+import dev.fencing.code.value.PositionalBindings;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.code.value.Value;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Binds the arguments of a library call to the parameters of its statement. */
+final class BoundArguments {
+
+    private final MethodState body;
+    private final Evaluator evaluator;
+    private final NamedParameterModel given;
+
+    BoundArguments(MethodState body, Evaluator evaluator, NamedParameterModel given) {
+        this.body = body;
+        this.evaluator = evaluator;
+        this.given = given;
+    }
+
+    /**
+     * Binds the arguments of a call that passes all values together.
+     *
+     * @param rows whether the call gives rows, which one argument may make objects of
+     */
+    void all(Expression.Call call, SqlUse use, Values values, boolean rows) {
+        List<Expression> arguments = call.arguments();
+        if (values instanceof Values.InOrder inOrder) {
+            for (int i = inOrder.from(); i < arguments.size(); i++) {
+                Expression argument = inside(arguments.get(i));
+                boolean batch = call.name().startsWith("batch") || call.name().equals("executeBatch");
+                // Whoever binds each row of a batch by itself comes last of four.
+                boolean each = batch && arguments.size() == inOrder.from() + 3;
+                List<String> row = Stream.concat(
+                                Stream.of(""), evaluator.elementTypes().of(arguments.get(inOrder.from())).stream())
+                        .toList();
+                if (!binder(argument, use, row) && !(rows && i == inOrder.from() && isMapper(argument)) && !each) {
+                    bindNext(use, argument, batch);
+                }
+            }
+        } else if (values instanceof Values.ByName byName) {
+            for (int i = byName.map(); i < arguments.size(); i++) {
+                Expression argument = inside(arguments.get(i));
+                if (!binder(argument, use, List.of())) {
+                    Value value = evaluator.read(argument);
+                    if (i == byName.map()) {
+                        use.bindAll(given.named(argument, value));
+                    }
+                }
+            }
+        } else {
+            arguments.stream()
+                    .skip(1)
+                    .map(this::inside)
+                    .filter(argument -> !binder(argument, use, List.of()))
+                    .forEach(evaluator::read);
+        }
+    }
+
+    /** What is bound is the same of each row of a batch, as far as anybody asks. */
+    private void bindRows(SqlUse use, Value rows, Span at) {
+        if (rows instanceof Value.Row all) {
+            for (Value each : all.elements()) {
+                if (each instanceof Value.Row row) {
+                    for (int i = 0; i < row.elements().size(); i++) {
+                        use.positions()
+                                .set(i + 1, evaluator.bound(row.elements().get(i), at));
+                    }
+                } else {
+                    use.positions().setFrom(1, each, body.seen(at));
+                }
+            }
+        }
+    }
+
+    private void bindNext(SqlUse use, Expression argument, boolean batch) {
+        Value value = evaluator.read(argument);
+        if (batch) {
+            evaluator.consume(value, argument.span(), true);
+            if (value instanceof Value.Sequence || (value instanceof Value.Plain && isMany(argument))) {
+                use.positions()
+                        .addAll(value, evaluator.bound(value, argument.span()).at());
+            }
+            bindRows(use, value, argument.span());
+            return;
+        }
+        if (value instanceof Value.Row row) {
+            row.elements().forEach(each -> use.positions().add(evaluator.bound(each, argument.span())));
+        } else if (value instanceof Value.Named named) {
+            use.bindAll(named.values());
+        } else if (value instanceof Value.Sequence || isMany(argument)) {
+            use.positions()
+                    .addAll(value, evaluator.bound(value, argument.span()).at());
+        } else {
+            use.positions().add(evaluator.bound(value, argument.span()));
+        }
+    }
+
+    /** Whether a value is several: of what is in an array of bytes, none is bound by itself. */
+    private boolean isMany(Expression argument) {
+        boolean array = argument instanceof Expression.Call call && call.name().equals("toArray");
+        return array
+                || evaluator
+                        .types()
+                        .of(argument)
+                        .filter(type -> (type.endsWith("[]") && !type.equals("byte[]")) || ValueListModel.isList(type))
+                        .isPresent();
+    }
+
+    /** What is passed without what is put around it: a cast, an object that only hands its values on. */
+    private Expression inside(Expression argument) {
+        if (argument instanceof Expression.Cast cast) {
+            return inside(cast.value());
+        }
+        boolean hands = argument instanceof Expression.New made
+                && made.body().isEmpty()
+                && !made.arguments().isEmpty()
+                && !(made.arguments().get(0) instanceof Expression.New)
+                && Libraries.ALL.operations(body.qualified(made.type()), "<init>").stream()
+                        .anyMatch(Operation.Hands.class::isInstance);
+        return hands
+                ? ((Expression.New) argument).arguments().get(0)
+                : evaluator.closures().resolve(argument);
+    }
+
+    /**
+     * A lambda or an anonymous class that is given the statement and binds the values itself.
+     *
+     * @param given the types of what it is given, as far as they are known
+     */
+    private boolean binder(Expression argument, SqlUse use, List<String> given) {
+        if (argument instanceof Expression.Lambda lambda) {
+            Purpose made = new Purpose(given, Optional.empty());
+            evaluator.closures().bind(lambda, new Value.Prepared(use), made);
+            return true;
+        }
+        if (argument instanceof Expression.New made && made.body().isPresent()) {
+            evaluator.closures().inner(made.body().get(), Optional.of(new Value.Prepared(use)));
+            use.positions().complete();
+            return true;
+        }
+        return bindsInMethod(argument, use) || argument instanceof Expression.Reference;
+    }
+
+    private boolean isMapper(Expression argument) {
+        return argument instanceof Expression.ClassLiteral
+                || argument instanceof Expression.New
+                || evaluator
+                        .types()
+                        .of(argument)
+                        .filter(type ->
+                                type.endsWith("Mapper") || type.endsWith("Extractor") || type.endsWith("Handler"))
+                        .isPresent();
+    }
+
+    /** Binds what one call on a prepared statement passes; says whether it could. */
+    boolean one(Expression.Call call, SqlUse use, Values values) {
+        List<Expression> arguments = call.arguments();
+        if (values instanceof Values.One || values instanceof Values.OneFromZero) {
+            if (arguments.size() < 2) {
+                return false;
+            }
+            Value place = evaluator.read(arguments.get(0));
+            Value value = evaluator.read(arguments.get(1));
+            SqlUse.Bound bound = evaluator.bound(call.name().endsWith("Null") ? Value.nothing() : value, whole(call));
+            if (place instanceof Value.Text) {
+                NamedParameterModel.name(place).ifPresent(name -> use.bind(name, bound));
+            } else {
+                bindAt(arguments.get(0), place, values instanceof Values.One ? 0 : 1, use.positions(), bound);
+            }
+            return true;
+        }
+        if (values instanceof Values.InOrder) {
+            boolean map = arguments.size() == 1 && isNamed(arguments.get(0));
+            if (map) {
+                return false;
+            }
+            arguments.forEach(argument -> bindNext(use, argument, false));
+            return true;
+        }
+        if (values instanceof Values.ByName && !arguments.isEmpty()) {
+            Expression object = arguments.get(arguments.size() - 1);
+            NamedValues held = given.named(object, evaluator.read(object));
+            Optional<String> prefix = arguments.size() == 2
+                    ? NamedParameterModel.name(evaluator.read(arguments.get(0))).map(name -> name + ".")
+                    : Optional.empty();
+            use.bindAll(prefix.map(held::behind).orElse(held));
+            return true;
+        }
+        return false;
+    }
+
+    /** The arguments of a call in a chain: the statement that binds is long, its own part of it is not. */
+    private static Span whole(Expression.Call call) {
+        List<Expression> arguments = call.arguments();
+        return new Span(arguments.get(0).span().start(), call.span().end());
+    }
+
+    private boolean isNamed(Expression argument) {
+        return evaluator
+                .types()
+                .of(argument)
+                .filter(type -> type.equals("java.util.Map") || NamedParameterModel.isMap(type))
+                .isPresent();
+    }
+
+    private void bindAt(Expression index, Value value, int offset, PositionalBindings positions, SqlUse.Bound bound) {
+        Optional<Integer> position = value.number().map(number -> number + offset);
+        boolean counter = (index instanceof Expression.Operation operation
+                        && operation.operator().contains("++"))
+                || (index instanceof Expression.Name name && isIncremented(name.name()));
+        if (counter) {
+            positions.setNext(position, bound, body.memory());
+        } else if (position.isEmpty()) {
+            int lowest = offset + Indexes.lowest(index);
+            if (Indexes.followsList(index)) {
+                positions.setAfterList(lowest, bound);
+            } else {
+                positions.setAnywhere(lowest, bound);
+            }
+        } else if (index instanceof Expression.Concatenation) {
+            positions.setComputed(position.get(), bound);
+        } else {
+            positions.set(position.get(), bound);
+        }
+    }
+
+    private boolean isIncremented(String variable) {
+        List<Expression> all = new ArrayList<>();
+        body.place().method().ifPresent(method -> Trees.forEachExpression(method, all::add));
+        return all.stream()
+                .anyMatch(each -> each instanceof Expression.Operation operation
+                        && operation.operator().contains("++")
+                        && operation.operands().get(0) instanceof Expression.Name name
+                        && name.name().equals(variable));
+    }
+
+    /** Evaluates the method of a setter object, or a referenced method, that takes the statement. */
+    private boolean bindsInMethod(Expression argument, SqlUse use) {
+        Expression object = argument instanceof Expression.Reference reference ? reference.target() : argument;
+        Optional<ProgramIndex.Known> type = evaluator
+                .types()
+                .named(object)
+                .or(() -> evaluator.types().of(object))
+                .flatMap(body.module()::type);
+        List<Method> setters = type.stream()
+                .flatMap(known -> known.type().methods().stream())
+                .filter(method -> method.name()
+                        .equals(argument instanceof Expression.Reference reference ? reference.name() : "setValues"))
+                .filter(method -> !method.parameters().isEmpty()
+                        && method.parameters().get(0).type().endsWith("Statement"))
+                .toList();
+        if (setters.size() != 1 || !body.mayInline()) {
+            return false;
+        }
+        evaluator.read(object);
+        List<Value> arguments =
+                new ArrayList<>(Collections.nCopies(setters.get(0).parameters().size(), Value.unknown()));
+        arguments.set(0, new Value.Prepared(use));
+        evaluator.invoke(type.orElseThrow(), setters.get(0), arguments, argument.span());
+        use.positions().complete();
+        return true;
+    }
+}

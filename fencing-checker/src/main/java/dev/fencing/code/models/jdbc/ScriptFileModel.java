@@ -1,0 +1,102 @@
+package dev.fencing.code.models.jdbc;
+
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.spi.Evaluator;
+import dev.fencing.code.spi.LibraryModel;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.tree.Annotation;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.code.value.Value;
+import dev.fencing.sql.SqlFiles;
+import dev.fencing.text.Expansion;
+import dev.fencing.text.TextExpression;
+import java.util.List;
+import java.util.Optional;
+
+/** Models the execution of script files. SQL files are checked separately, and others are unknown. */
+public final class ScriptFileModel implements LibraryModel {
+
+    private final MethodState body;
+    private final Evaluator evaluator;
+
+    public ScriptFileModel(MethodState body, Evaluator evaluator) {
+        this.body = body;
+        this.evaluator = evaluator;
+    }
+
+    @Override
+    public Optional<Value> onCall(Expression.Call call, Optional<String> owner, List<Operation> operations) {
+        return run(call.arguments(), operations)
+                ? Optional.of(Value.other(evaluator.written(call.span())))
+                : opened(call, call.arguments(), operations);
+    }
+
+    @Override
+    public Optional<Value> onNew(Expression.New made, String type, List<Operation> operations) {
+        return run(made.arguments(), operations)
+                ? Optional.of(Value.other(evaluator.written(made.span())))
+                : opened(made, made.arguments(), operations);
+    }
+
+    /** What is in the file that an object stands for which is made or asked for by this call. */
+    Optional<Value> opened(Expression at, List<Expression> arguments, List<Operation> operations) {
+        Optional<Operation.Opens> opens = operations.stream()
+                .filter(Operation.Opens.class::isInstance)
+                .map(Operation.Opens.class::cast)
+                .findFirst();
+        if (arguments.isEmpty() || opens.isEmpty()) {
+            return Optional.empty();
+        }
+        Value name = evaluator.read(arguments.get(0));
+        arguments.stream().skip(1).forEach(evaluator::read);
+        if (!opens.get().byName()) {
+            return Optional.of(name);
+        }
+        boolean read = name instanceof Value.Text text
+                && Expansion.of(text.text()).stream()
+                        .allMatch(each -> SqlFiles.isOne(each.atUse().text()));
+        return Optional.of(new Value.Text(
+                read
+                        ? new TextExpression.Nothing()
+                        : TextExpression.hole(at.span().start())));
+    }
+
+    /** Runs the files that are among the arguments. */
+    boolean run(List<Expression> arguments, List<Operation> operations) {
+        for (Operation operation : operations) {
+            if (operation instanceof Operation.RunsFiles runs) {
+                for (int i = 0; i < arguments.size(); i++) {
+                    Expression argument = arguments.get(i);
+                    Value value = evaluator.read(argument);
+                    boolean setting = argument instanceof Expression.Value || argument instanceof Expression.Text;
+                    if (i >= runs.from() && i < runs.to() && !setting && !isInjected(argument)) {
+                        run(value, argument);
+                    }
+                }
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void run(Value value, Expression argument) {
+        List<Value> files = value instanceof Value.Row row ? row.elements() : List.of(value);
+        for (Value file : files) {
+            body.uses().add(new SqlUse(evaluator.text(file, argument.span()), argument.span(), true, Optional.empty()));
+        }
+    }
+
+    /** {@code @Value("classpath:db/seed.sql") Resource seed} */
+    private boolean isInjected(Expression file) {
+        String name = file instanceof Expression.Name simple
+                ? simple.name()
+                : file instanceof Expression.Select select ? select.name() : "";
+        return evaluator.types().field(name).stream()
+                .flatMap(field -> field.field().annotations().stream())
+                .map(Annotation::values)
+                .flatMap(values -> values.values().stream())
+                .anyMatch(value -> value instanceof Expression.Text text
+                        && SqlFiles.isOne(text.text().text()));
+    }
+}

@@ -1,0 +1,389 @@
+package dev.fencing.code.models.jdbc;
+
+import dev.fencing.code.library.Libraries;
+import dev.fencing.code.library.Library;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.library.Operation.Outcome;
+import dev.fencing.code.library.Operation.Values;
+import dev.fencing.code.library.Persistence;
+import dev.fencing.code.models.jdk.NamedParameterModel;
+import dev.fencing.code.models.jdk.StringListModel;
+import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.models.mybatis.WrapperModel;
+import dev.fencing.code.models.orm.ImplicitWrites;
+import dev.fencing.code.models.orm.QueryParts;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.spi.Evaluator;
+import dev.fencing.code.spi.LibraryModel;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.value.Lattice;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.code.value.Store;
+import dev.fencing.code.value.Value;
+import dev.fencing.code.value.Variable;
+import dev.fencing.rule.Bindings.Source;
+import dev.fencing.text.TextExpression;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Applies the operations of the library tables to SQL strings and prepared statements. */
+public final class StatementModel implements LibraryModel {
+
+    private static final Set<String> TEXTS =
+            Set.of("java.lang.String", "java.lang.CharSequence", "java.lang.StringBuilder");
+    private static final Set<String> QUERIES =
+            Set.of("jakarta.persistence.criteria.CriteriaQuery", "javax.persistence.criteria.CriteriaQuery");
+
+    /** To learn what such a call is given, that is read once more: calls in calls would be read ever more often. */
+    private static final int MOST_PARTS = 3;
+
+    private final MethodState body;
+    private final Evaluator evaluator;
+    private final ImplicitWrites generated;
+    private final NamedParameterModel given;
+    private final WrapperModel wrappers;
+    private final BoundArguments bound;
+    private int parts;
+
+    public StatementModel(MethodState body, Evaluator evaluator, NamedParameterModel given, WrapperModel wrappers) {
+        this.given = given;
+        this.wrappers = wrappers;
+        this.body = body;
+        this.evaluator = evaluator;
+        this.generated = new ImplicitWrites(body, evaluator);
+        this.bound = new BoundArguments(body, evaluator, given);
+    }
+
+    @Override
+    public Optional<Value> onValue(Expression.Call call, Value receiver, Optional<String> owner) {
+        List<SqlUse> uses = receiver instanceof Value.Building building
+                ? building.statements().stream().map(evaluator::use).toList()
+                : receiver instanceof Value.Prepared prepared ? prepared.uses() : List.of();
+        if (uses.isEmpty()) {
+            return Optional.empty();
+        }
+        Store before = body.memory().store();
+        List<Value> results = new ArrayList<>();
+        List<Store> after = new ArrayList<>();
+        for (SqlUse use : uses) {
+            body.memory().restore(before);
+            results.add(onPrepared(call, use));
+            after.add(body.memory().store());
+        }
+        after.stream().reduce(Store::join).ifPresent(body.memory()::restore);
+        return Optional.of(Lattice.joinAll(results, call.span()));
+    }
+
+    @Override
+    public Optional<Value> onCall(Expression.Call call, Optional<String> owner, List<Operation> operations) {
+        if (operations.isEmpty()) {
+            wrapped(call, owner);
+        }
+        boolean writesRow = operations.stream().anyMatch(Operation.WritesRow.class::isInstance);
+        return !writesRow && evaluator.callees().isDeclaredHere(call, owner)
+                ? Optional.empty()
+                : call(call, owner.orElse(""), operations);
+    }
+
+    @Override
+    public Optional<Value> onNew(Expression.New made, String type, List<Operation> operations) {
+        Expression.Call call = LibraryModel.asCall(made);
+        if (body.module().type(type).isEmpty() && writes(call, operations)) {
+            return Optional.of(Value.other(evaluator.written(made.span())));
+        }
+        return operations.stream()
+                        .anyMatch(each -> each instanceof Operation.Prepares || each instanceof Operation.WritesTable)
+                ? Optional.of(call(call, type, operations).orElseGet(Value::unknown))
+                : Optional.empty();
+    }
+
+    Optional<Value> call(Expression.Call call, String owner, List<Operation> operations) {
+        for (Operation operation : operations) {
+            if (operation instanceof Operation.Runs runs
+                    && prepared(call, runs.text()).isPresent()) {
+                SqlUse use = prepared(call, runs.text()).get();
+                others(call, -1);
+                body.execute(call, use, runs.outcome());
+                return Optional.of(outcome(call, use));
+            }
+            if (operation instanceof Operation.Runs runs && takesText(call, runs.text(), runs.overloaded())) {
+                return Optional.of(run(call, owner, runs));
+            }
+            if (operation instanceof Operation.Prepares prepares
+                    && (takesText(call, prepares.text(), false) || takesBuilt(call, prepares.text()))) {
+                SqlUse use = use(call, call.arguments().get(prepares.text()), owner, prepares.language());
+                if (prepares.values() instanceof Values.None) {
+                    others(call, prepares.text());
+                } else {
+                    bound.all(call, use, prepares.values(), false);
+                }
+                return Optional.of(new Value.Prepared(use));
+            }
+            if (operation instanceof Operation.RunsPart part && parts < MOST_PARTS) {
+                parts++;
+                Optional<Value> run = part(call, part);
+                parts--;
+                if (run.isPresent()) {
+                    return run;
+                }
+            }
+            if (operation instanceof Operation.WritesTable inserts
+                    && call.arguments().size() > inserts.table()) {
+                generated.table(call, call.arguments().get(inserts.table()));
+                return Optional.of(Value.other(evaluator.written(call.span())));
+            }
+        }
+        if (operations.stream().anyMatch(Operation.Hands.class::isInstance)
+                && !call.arguments().isEmpty()) {
+            return Optional.of(given.handed(call.arguments().get(0)));
+        }
+        if (operations.stream().anyMatch(Operation.Lists.class::isInstance)) {
+            return Optional.of(evaluator.row(call.arguments()));
+        }
+        if (writes(call, operations)) {
+            return Optional.of(Value.other(evaluator.written(call.span())));
+        }
+        return given.call(call, owner);
+    }
+
+    private Optional<Value> part(Expression.Call call, Operation.RunsPart part) {
+        Optional<TextExpression> query =
+                takesText(call, 0, true) ? new QueryParts(body, evaluator).whole(call, part.verb()) : Optional.empty();
+        return query.map(text -> part(call, text)).or(() -> wrappers.run(call, part.verb()));
+    }
+
+    /** Whether a call, or a method reference as the call that it becomes, writes rows without any text. */
+    public boolean writes(Expression.Call call, List<Operation> operations) {
+        for (Operation operation : operations) {
+            if (operation instanceof Operation.WritesEntity writes && passesEntity(call, writes)) {
+                others(call, -1);
+                generated.arguments(call, writes);
+                return true;
+            }
+            if (operation instanceof Operation.WritesRow) {
+                others(call, -1);
+                if (!isHandedThrough(call)) {
+                    generated.row(call);
+                }
+                return true;
+            }
+            if (operation instanceof Operation.WritesTypeArgument) {
+                others(call, -1);
+                generated.typeArgument(call.span());
+                return true;
+            }
+            if (operation instanceof Operation.WritesOwn) {
+                others(call, -1);
+                generated.own(call);
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** The statement that is prepared by what a variable holds: {@code factory.newPreparedStatementCreator(values)}. */
+    private Optional<SqlUse> prepared(Expression.Call call, int at) {
+        if (call.arguments().size() <= at) {
+            return Optional.empty();
+        }
+        Expression argument = call.arguments().get(at);
+        Optional<Expression> holder =
+                argument instanceof Expression.Call made ? made.receiver() : Optional.of(argument);
+        return holder.filter(Expression.Name.class::isInstance)
+                .flatMap(name -> body.variables().find(((Expression.Name) name).name()))
+                .map(Variable::value)
+                .filter(Value.Prepared.class::isInstance)
+                .map(value -> ((Value.Prepared) value).uses().get(0));
+    }
+
+    /** Whether a class that stands in for the library's hands a call through: its own callers are looked at. */
+    private boolean isHandedThrough(Expression.Call call) {
+        boolean same = body.place()
+                .method()
+                .filter(method -> method.name().equals(call.name())
+                        && method.parameters().size() == call.arguments().size())
+                .isPresent();
+        return same
+                && body.module().withSupertypes(body.place().className()).stream()
+                        .anyMatch(type ->
+                                !Libraries.ALL.operations(type, call.name()).isEmpty());
+    }
+
+    /** An entity that a class beyond the sources hands on to the provider, as the name of its method says. */
+    void wrapped(Expression.Call call, Optional<String> owner) {
+        boolean handsOn = call.receiver().isPresent()
+                && call.arguments().size() == 1
+                && Persistence.isWrapped(call.name())
+                && owner.filter(this::isDescribed).isEmpty();
+        if (handsOn
+                && evaluator
+                        .types()
+                        .of(call.arguments().get(0))
+                        .filter(type -> !type.equals(Names.OBJECT))
+                        .filter(type -> !Entities.of(body.module()).below(type).isEmpty())
+                        .isPresent()) {
+            generated.arguments(call, new Operation.WritesEntity(0));
+        }
+    }
+
+    private boolean isDescribed(String type) {
+        return body.module().type(type).isPresent() || Libraries.ALL.knows(type) || type.startsWith("java.");
+    }
+
+    /** Whether an argument may be the entity: with another behind it, a text is the entity's name. */
+    private boolean passesEntity(Expression.Call call, Operation.WritesEntity writes) {
+        int more = call.arguments().size() - writes.entity();
+        return more == 1 || (more > 1 && !takesText(call, writes.entity(), true));
+    }
+
+    private boolean takesText(Expression.Call call, int at, boolean overloaded) {
+        if (call.arguments().size() <= at) {
+            return false;
+        }
+        Expression argument = call.arguments().get(at);
+        if (argument instanceof Expression.Lambda || argument instanceof Expression.Reference) {
+            return false;
+        }
+        Optional<String> type = evaluator.types().of(argument);
+        if (overloaded) {
+            return type.map(TEXTS::contains).orElseGet(() -> isText(evaluator.read(argument)));
+        }
+        boolean made = argument instanceof Expression.New;
+        return type.map(known -> TEXTS.contains(known) || (!made && !known.contains(".")))
+                .orElse(!made);
+    }
+
+    private static boolean isText(Value value) {
+        return value instanceof Value.Text || value instanceof Value.Kept;
+    }
+
+    private boolean takesBuilt(Expression.Call call, int at) {
+        return call.arguments().size() > at
+                && call.arguments().get(at) instanceof Expression.Name name
+                && evaluator.read(name) instanceof Value.Building;
+    }
+
+    private SqlUse use(Expression.Call call, Expression text, String owner, Operation.Language language) {
+        Value value = evaluator.read(text);
+        if (value instanceof Value.Building building) {
+            return building.statements().stream().map(evaluator::use).toList().get(0);
+        }
+        Optional<Library> library = Libraries.ALL.of(body.module().withSupertypes(owner));
+        Optional<Value> kept = value instanceof Value.Row row
+                ? Value.Kept.anyOf(row.elements())
+                : value instanceof Value.Listed list
+                        ? StringListModel.element(list)
+                        : Optional.of(value).filter(Value.Kept.class::isInstance);
+        // A query that says what it gives can only read (Jakarta Persistence 3.1, EntityManager.createQuery).
+        boolean reads = language == Operation.Language.ENTITIES
+                && (call.arguments().size() == 2
+                        || evaluator.types().of(text).filter(QUERIES::contains).isPresent());
+        SqlUse use =
+                new SqlUse(evaluator.text(kept.orElse(value), text.span()), call.span(), !reads, library, language);
+        kept.ifPresent(elsewhere -> use.checkElsewhere());
+        if (value instanceof Value.Kept given && given.ofSubclasses()) {
+            use.ofSubclasses();
+        }
+        body.uses().add(use);
+        return use;
+    }
+
+    private void others(Expression.Call call, int text) {
+        for (int i = 0; i < call.arguments().size(); i++) {
+            if (i != text) {
+                evaluator.read(call.arguments().get(i));
+            }
+        }
+    }
+
+    private Value run(Expression.Call call, String owner, Operation.Runs runs) {
+        SqlUse use = use(call, call.arguments().get(runs.text()), owner, Operation.Language.SQL);
+        boolean rows = runs.outcome() == Outcome.ROWS;
+        if (rows) {
+            madeOfRows(call);
+        }
+        bound.all(call, use, runs.values(), rows);
+        boolean runByCallback =
+                runs.outcome() == Outcome.NOTHING && call.arguments().size() > runs.text() + 1;
+        if (runs.outcome() != Outcome.LATER && !runByCallback) {
+            body.execute(call, use, runs.outcome());
+        }
+        // What a claim's own statement gives holds the epoch that it draws.
+        return rows && body.place().claims() && !call.name().equals("executeQuery")
+                ? Value.unknown()
+                : outcome(call, use);
+    }
+
+    /** Objects that hold an epoch are made of what a query reads: outside a claim, that may be a newer claim's. */
+    private void madeOfRows(Expression.Call call) {
+        if (body.place().claims()) {
+            return;
+        }
+        call.arguments().stream()
+                .filter(argument -> !(argument instanceof Expression.Lambda))
+                .flatMap(argument -> Trees.expressionsIn(argument).stream())
+                .filter(Expression.ClassLiteral.class::isInstance)
+                .map(Expression.ClassLiteral.class::cast)
+                .filter(made -> evaluator.holdsEpoch(body.qualified(made.type())))
+                .forEach(made -> body.passed()
+                        .add(new MethodState.Passed(made.type(), made.span(), new Source.Other("read from a row"))));
+    }
+
+    private Value part(Expression.Call call, TextExpression query) {
+        SqlUse use = new SqlUse(query, call.span(), true, Optional.empty(), Operation.Language.ENTITIES);
+        body.uses().add(use);
+        bound.all(call, use, new Values.InOrder(1), false);
+        body.execute(call, use, Outcome.COUNT);
+        return Value.other(evaluator.written(call.span()));
+    }
+
+    /** JDBC's rows can be written back to the table that they were read from. */
+    private Value outcome(Expression.Call call, SqlUse use) {
+        return call.name().equals("executeQuery")
+                ? new Value.Read(use.text())
+                : Value.other(evaluator.written(call.span()));
+    }
+
+    /** A call on a prepared statement. */
+    Value onPrepared(Expression.Call call, SqlUse use) {
+        madeOfRows(call);
+        List<Operation> operations = onStatement(call, use);
+        for (Operation operation : operations) {
+            if (operation instanceof Operation.Binds binds && bound.one(call, use, binds.values())) {
+                return new Value.Prepared(use);
+            }
+            if (operation instanceof Operation.Executes executes) {
+                if (executes.values() instanceof Values.None) {
+                    others(call, -1);
+                } else {
+                    bound.all(call, use, executes.values(), false);
+                }
+
+                body.execute(call, use, executes.outcome());
+                return outcome(call, use);
+            }
+            if (operation instanceof Operation.Batches) {
+                use.positions().complete();
+            }
+            if (operation instanceof Operation.Asks) {
+                use.ask();
+                return Value.other(evaluator.written(call.span()));
+            }
+        }
+        for (Expression argument : call.arguments()) {
+            evaluator.consume(evaluator.read(argument), argument.span(), false);
+        }
+        return new Value.Prepared(use);
+    }
+
+    /** What is given to a callback is JDBC's statement, whatever library gives it. */
+    private static List<Operation> onStatement(Expression.Call call, SqlUse use) {
+        List<Operation> own =
+                use.library().map(library -> library.ofStatements(call.name())).orElse(List.of());
+        return own.isEmpty() ? Libraries.ALL.named("JDBC").ofStatements(call.name()) : own;
+    }
+}

@@ -1,0 +1,5 @@
+/** Models the libraries that prepare, bind and execute SQL strings. */
+@NullMarked
+package dev.fencing.code.models.jdbc;
+
+import org.jspecify.annotations.NullMarked;

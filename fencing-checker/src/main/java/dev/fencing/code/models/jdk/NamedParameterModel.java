@@ -1,0 +1,309 @@
+package dev.fencing.code.models.jdk;
+
+import dev.fencing.code.heuristics.MessageNames;
+import dev.fencing.code.library.Libraries;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.models.generated.BuilderNames;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.spi.Evaluator;
+import dev.fencing.code.spi.LibraryModel;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Field;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.TypeDeclaration;
+import dev.fencing.code.value.Callee;
+import dev.fencing.code.value.NamedValues;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.code.value.Value;
+import dev.fencing.rule.Bindings.Source;
+import dev.fencing.text.Expansion;
+import dev.fencing.text.TextExpression;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Models maps, parameter sources and records of bind values. */
+public final class NamedParameterModel implements LibraryModel {
+
+    private static final Set<String> MAPS = Set.of(
+            "java.util.HashMap",
+            "java.util.LinkedHashMap",
+            "java.util.TreeMap",
+            "java.util.concurrent.ConcurrentHashMap",
+            "org.springframework.jdbc.core.namedparam.MapSqlParameterSource");
+
+    private static final Set<String> PUTTING = Set.of("addValue", "put", "putIfAbsent", "replace");
+
+    /** A value with its SQL type before it. */
+    private static final String TYPED = "org.springframework.jdbc.core.SqlParameterValue";
+
+    private final MethodState body;
+    private final Evaluator evaluator;
+    private final ValueListModel lists;
+
+    public NamedParameterModel(MethodState body, Evaluator evaluator) {
+        this.lists = new ValueListModel(body, evaluator);
+        this.body = body;
+        this.evaluator = evaluator;
+    }
+
+    @Override
+    public Optional<Value> onValue(Expression.Call call, Value receiver, Optional<String> owner) {
+        return (receiver instanceof Value.Named named ? Optional.of(named) : filled(call, receiver, owner))
+                .map(values -> onNamed(call, values));
+    }
+
+    @Override
+    public Optional<Value> onNew(Expression.New made, String type, List<Operation> operations) {
+        return made(made);
+    }
+
+    /** Whether a class keeps values by name. */
+    public static boolean isMap(String type) {
+        return MAPS.contains(type);
+    }
+
+    /** A name that is known. */
+    public static Optional<String> name(Value value) {
+        return value instanceof Value.Text text ? Expansion.only(text.text()) : Optional.empty();
+    }
+
+    /** What an object holds that a statement asks for its values by name; a map as it is. */
+    public NamedValues named(Expression object, Value value) {
+        if (value instanceof Value.Named named) {
+            return named.values();
+        }
+        if (value instanceof Value.Made made) {
+            return made.values();
+        }
+        NamedValues values = new NamedValues(body.memory());
+        if (value instanceof Value.Row rows) {
+            rows.elements().stream()
+                    .filter(row -> !(row instanceof Value.Row))
+                    .forEach(row -> values.putAll(named(object, row)));
+            return values;
+        }
+        Span at = evaluator.bound(value, object.span()).at();
+        String written = evaluator.written(object.span());
+        Source itself = value.origin(written);
+        String type = evaluator.elementTypes().of(object).stream()
+                .reduce((first, last) -> last)
+                .filter(held -> body.module().type(held).isPresent())
+                .or(() -> evaluator.types().of(object))
+                .orElse("");
+        values.others(name -> itself instanceof Source.Other
+                ? evaluator.property(type, name, written + "." + name).map(source -> new SqlUse.Bound(source, at))
+                : Optional.of(new SqlUse.Bound(itself, at)));
+        return values;
+    }
+
+    /** A call on a map or parameter source. */
+    Value onNamed(Expression.Call call, Value.Named named) {
+        List<Expression> arguments = call.arguments();
+        if (puts(call)) {
+            int first = body.uses().size();
+            put(named.values(), arguments.get(0), arguments.get(1));
+            if (MessageNames.isOne(call.receiver())) {
+                body.uses().subList(first, body.uses().size()).forEach(SqlUse::tell);
+            }
+            return named;
+        }
+        Optional<Value> text = text(call, named.values());
+        if (text.isPresent()) {
+            return text.get();
+        }
+        Optional<SqlUse.Bound> asked = asked(call, named.values());
+        if (asked.isPresent()) {
+            return new Value.Plain(asked.get().source());
+        }
+        if (call.name().startsWith("add") || call.name().equals("putAll")) {
+            arguments.forEach(argument -> take(named.values(), argument));
+            return named;
+        }
+        arguments.forEach(evaluator::read);
+        named.values().open();
+        return Value.other(evaluator.written(call.span()));
+    }
+
+    private static boolean puts(Expression.Call call) {
+        return PUTTING.contains(call.name()) && call.arguments().size() >= 2;
+    }
+
+    /** A map that comes from elsewhere, once something is put into it where it can be seen. */
+    Optional<Value.Named> filled(Expression.Call call, Value receiver, Optional<String> owner) {
+        boolean map = owner.filter(type -> type.equals("java.util.Map") || isMap(type))
+                .isPresent();
+        if (!map || !puts(call) || call.receiver().isEmpty() || !(receiver instanceof Value.Plain)) {
+            return Optional.empty();
+        }
+        Expression given = call.receiver().get();
+        Value.Named named = new Value.Named(named(given, receiver));
+        if (given instanceof Expression.Name name) {
+            body.variables().find(name.name()).ifPresent(variable -> variable.set(named));
+        }
+        return Optional.of(named);
+    }
+
+    /**
+     * The text that is asked for by its name, which is judged where it was put in; any of them, if nobody knows which.
+     */
+    private Optional<Value> text(Expression.Call call, NamedValues values) {
+        List<Expression> arguments = call.arguments();
+        if (!call.name().equals("get")
+                || arguments.size() != 1
+                || values.texts().isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<String> name = name(evaluator.read(arguments.get(0)));
+        if (name.isPresent()) {
+            return name.map(values.texts()::get).map(Value.Kept::new);
+        }
+        boolean all = !values.isOpen()
+                && values.texts().keySet().containsAll(values.all().keySet());
+        return all
+                ? values.texts().values().stream()
+                        .reduce(TextExpression::either)
+                        .map(Value.Kept::new)
+                : Optional.empty();
+    }
+
+    /** The value that is asked for by its name: {@code values.get("epoch")}, or {@code change.epoch()} of a record. */
+    private Optional<SqlUse.Bound> asked(Expression.Call call, NamedValues values) {
+        List<Expression> arguments = call.arguments();
+        if (arguments.isEmpty()) {
+            return values.get(call.name());
+        }
+        if (!Set.of("get", "getValue").contains(call.name()) || arguments.size() != 1) {
+            return Optional.empty();
+        }
+        Optional<String> name = name(evaluator.read(arguments.get(0)));
+        return name.isEmpty() && values.isOfClaims()
+                ? Optional.of(new SqlUse.Bound(new Source.Claim(), call.span()))
+                : name.flatMap(values::get);
+    }
+
+    private void put(NamedValues values, Expression key, Expression value) {
+        Value what = evaluator.read(value);
+        Optional<String> name = name(key);
+        if (name.filter(MessageNames::isKey).isPresent()) {
+            evaluator.tell(what, value.span());
+        } else {
+            evaluator.consume(what, value.span(), false);
+        }
+        SqlUse.Bound bound =
+                evaluator.bound(what, new Span(key.span().start(), value.span().end()));
+        if (what instanceof Value.Text text) {
+            name.ifPresent(each -> values.keep(each, text.text()));
+        }
+        name.ifPresentOrElse(each -> values.put(each, bound), () -> values.put(bound));
+    }
+
+    /** Calls that make a map or a list of values, or that add a row to one. */
+    public Optional<Value> call(Expression.Call call, String owner) {
+        List<Expression> arguments = call.arguments();
+        if ((owner.equals("java.util.Map") && call.name().equals("of"))
+                || (owner.equals("java.util.Collections") && call.name().equals("singletonMap"))) {
+            NamedValues values = new NamedValues(body.memory());
+            for (int i = 0; i + 1 < arguments.size(); i += 2) {
+                put(values, arguments.get(i), arguments.get(i + 1));
+            }
+            return Optional.of(new Value.Named(values));
+        }
+        if (owner.equals("java.util.Map")
+                && (call.name().equals("entry") || call.name().equals("ofEntries"))) {
+            NamedValues values = new NamedValues(body.memory());
+            if (call.name().equals("entry") && arguments.size() == 2) {
+                put(values, arguments.get(0), arguments.get(1));
+            } else {
+                arguments.forEach(entry -> take(values, entry));
+            }
+            return Optional.of(new Value.Named(values));
+        }
+        return lists.call(call, owner);
+    }
+
+    private void take(NamedValues values, Expression other) {
+        values.putAll(named(other, evaluator.read(other)));
+    }
+
+    /** A key that is known: text, or a column of a statement that is put together. */
+    private Optional<String> name(Expression key) {
+        Value read = evaluator.read(key);
+        return name(read)
+                .or(() -> new BuilderNames(body, evaluator)
+                        .column(key)
+                        .or(() -> Optional.of(read)
+                                .filter(Value.Fragment.class::isInstance)
+                                .map(Value.Fragment.class::cast))
+                        .flatMap(column -> Expansion.only(column.unqualified().text())));
+    }
+
+    /** {@code new HashMap<>()}, {@code new MapSqlParameterSource("sku", sku)}, a record with its components. */
+    Optional<Value> made(Expression.New made) {
+        String type = body.qualified(made.type());
+        List<Expression> arguments = made.arguments();
+        if (made.body().isPresent()) {
+            return Optional.empty();
+        }
+        if (Libraries.ALL.operations(type, "<init>").stream().anyMatch(Operation.Hands.class::isInstance)
+                && !arguments.isEmpty()) {
+            return Optional.of(handed(arguments.get(0)));
+        }
+        if (type.equals(TYPED) && arguments.size() >= 2) {
+            return Optional.of(evaluator.read(arguments.get(arguments.size() - 1)));
+        }
+        if (ValueListModel.isList(type)) {
+            return Optional.of(lists.made(arguments));
+        }
+        if (!isMap(type)) {
+            return body.module().type(type).flatMap(known -> components(known, arguments));
+        }
+        NamedValues values = new NamedValues(body.memory());
+        if (arguments.size() == 2) {
+            put(values, arguments.get(0), arguments.get(1));
+        } else if (arguments.size() == 1) {
+            take(values, arguments.get(0));
+        }
+        return Optional.of(new Value.Named(values));
+    }
+
+    /** {@code new BeanPropertySqlParameterSource(change)}: what is in an object, or the values of an array in order. */
+    public Value handed(Expression argument) {
+        Value value = evaluator.read(argument);
+        boolean inOrder =
+                value instanceof Value.Row row && row.elements().stream().noneMatch(ValueListModel::isRow);
+        return inOrder ? value : new Value.Named(named(argument, value));
+    }
+
+    private Optional<Value> components(Known in, List<Expression> arguments) {
+        TypeDeclaration type = in.type();
+        List<Field> fields = type.fields().stream()
+                .filter(field -> field.initializer().isEmpty())
+                .toList();
+        if (type.kind() != TypeDeclaration.Kind.RECORD || fields.size() != arguments.size() || fields.isEmpty()) {
+            return Optional.empty();
+        }
+        Set<Integer> epochs = body.module()
+                .methods()
+                .method(type.qualifiedName(), "<init>", arguments.size())
+                .map(Callee::epochs)
+                .orElse(Set.of());
+        NamedValues values = new NamedValues(body.memory());
+        WrapperArguments passed = new WrapperArguments(body, evaluator, arguments);
+        for (int i = 0; i < arguments.size(); i++) {
+            Expression argument = arguments.get(i);
+            Value value = evaluator.read(argument);
+            int before = body.uses().size();
+            evaluator.consume(value, argument.span(), fields.get(i).name());
+            passed.add(value, before);
+            SqlUse.Bound bound = evaluator.bound(value, argument.span());
+            values.put(fields.get(i).name(), bound);
+            if (epochs.contains(i)) {
+                body.passed().add(new MethodState.Passed(type.name(), argument.span(), bound.source()));
+            }
+        }
+        passed.bind(at -> false);
+        return Optional.of(new Value.Named(values));
+    }
+}

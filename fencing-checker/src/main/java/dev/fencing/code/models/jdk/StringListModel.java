@@ -1,0 +1,174 @@
+package dev.fencing.code.models.jdk;
+
+import dev.fencing.code.spi.Evaluator;
+import dev.fencing.code.spi.LibraryModel;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.code.value.Value;
+import dev.fencing.code.value.Variable;
+import dev.fencing.sql.SqlText;
+import dev.fencing.text.Alternative;
+import dev.fencing.text.Expansion;
+import dev.fencing.text.Formats;
+import dev.fencing.text.TextExpression;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Models strings that are collected and then joined. A marker stands in for the separator until it is known. */
+public final class StringListModel implements LibraryModel {
+
+    private static final String MARK = "\uE001";
+    private static final Set<String> ASKING = Set.of("isEmpty", "size", "contains", "length", "indexOf");
+    private static final Set<String> SAME = Set.of("stream", "toArray", "toList");
+
+    private final MethodState body;
+    private final Evaluator evaluator;
+    private final Map<List<Variable>, List<SqlUse>> pieces = new HashMap<>();
+    private final IdentityHashMap<TextExpression, List<SqlUse>> elements = new IdentityHashMap<>();
+
+    public StringListModel(MethodState body, Evaluator evaluator) {
+        this.body = body;
+        this.evaluator = evaluator;
+    }
+
+    @Override
+    public Optional<Value> onValue(Expression.Call call, Value receiver, Optional<String> owner) {
+        return receiver instanceof Value.Listed list ? on(call, list) : Optional.empty();
+    }
+
+    /** {@code List<String> conditions = new ArrayList<>()}, as its variable keeps it. */
+    public static Optional<Value> begun(Expression initializer, Variable variable) {
+        if (!(initializer instanceof Expression.New made) || made.body().isPresent()) {
+            return Optional.empty();
+        }
+        boolean joiner = variable.type().equals("java.util.StringJoiner");
+        boolean list = made.arguments().isEmpty()
+                && variable.type().startsWith("java.util.")
+                && variable.arguments().equals(List.of("java.lang.String"));
+        return joiner || list
+                ? Optional.of(new Value.Listed(literal("", made), List.of(), made.arguments()))
+                : Optional.empty();
+    }
+
+    /** A call on such a list; nothing if it is none that says more than any other call. */
+    public Optional<Value> on(Expression.Call call, Value.Listed listed) {
+        List<Expression> arguments = call.arguments();
+        if (ASKING.contains(call.name())) {
+            arguments.forEach(evaluator::read);
+            return Optional.of(Value.other(evaluator.written(call.span())));
+        }
+        if (call.name().equals("add") && arguments.size() == 1) {
+            Expression argument = arguments.get(0);
+            Value value = evaluator.read(argument);
+            int first = body.uses().size();
+            evaluator.consume(value, argument.span(), false);
+            pieces.computeIfAbsent(listed.cells(), key -> new ArrayList<>())
+                    .addAll(body.uses().subList(first, body.uses().size()));
+            grow(listed, evaluator.text(value, argument.span()), call);
+            return Optional.of(Value.other(evaluator.written(call.span())));
+        }
+        if (call.name().equals("toString") && !listed.around().isEmpty()) {
+            return Optional.of(joined(listed, listed.around(), call));
+        }
+        Optional<Value> element = element(listed);
+        if (call.name().startsWith("forEach") && element.isPresent()) {
+            return new ValueListModel(body, evaluator).onRow(call, new Value.Row(List.of(element.get())));
+        }
+        if (SAME.contains(call.name())) {
+            return Optional.of(listed);
+        }
+        Optional<Expression.Call> joining = joining(call);
+        if (joining.isPresent()) {
+            return Optional.of(joined(listed, joining.get().arguments(), call));
+        }
+        open(listed, call);
+        return Optional.empty();
+    }
+
+    /** {@code Collectors.joining(" ")} in {@code collect(…)} */
+    static Optional<Expression.Call> joining(Expression.Call collect) {
+        return collect.name().equals("collect")
+                        && collect.arguments().size() == 1
+                        && collect.arguments().get(0) instanceof Expression.Call joining
+                        && joining.name().equals("joining")
+                ? Optional.of(joining)
+                : Optional.empty();
+    }
+
+    /** A text of a list or an array whose elements are known, and its uses. */
+    public void element(Value element, List<SqlUse> uses) {
+        Value.Kept.textOf(element).ifPresent(text -> elements.put(text, List.copyOf(uses)));
+    }
+
+    /** One of the texts, if all are known: each is judged where it was put in. */
+    public static Optional<Value> element(Value.Listed listed) {
+        List<Alternative> all = Expansion.of(listed.text());
+        return all.stream()
+                        .anyMatch(
+                                each -> each.atUse().hasHoles() || each.atUse().length() == 0)
+                ? Optional.empty()
+                : Optional.of(new Value.Kept(new TextExpression.Nothing()));
+    }
+
+    /** Whoever is given a list may put something into it. */
+    public void open(Value.Listed listed, Expression at) {
+        grow(listed, TextExpression.hole(at.span().start()), at);
+    }
+
+    private void grow(Value.Listed listed, TextExpression text, Expression at) {
+        TextExpression grown = listed.text().then(text).then(literal(MARK, at));
+        listed.update(new Value.Listed(grown, listed.cells(), listed.around()));
+    }
+
+    /** {@code around} is what stands between the texts, then perhaps what stands before and behind them all. */
+    public Value joined(Value.Listed listed, List<Expression> around, Expression at) {
+        if (!evaluator.isLogging()) {
+            // A part of a text is judged with the rest of it, but for what is only joined to be logged.
+            pieces.getOrDefault(listed.cells(), List.of()).forEach(SqlUse::checkElsewhere);
+        }
+        List<TextExpression> given = texts(around);
+        TextExpression between = given.isEmpty() ? literal("", at) : given.get(0);
+        int length = Expansion.only(between).map(String::length).orElse(1);
+        TextExpression all =
+                Formats.replace(listed.text(), MARK, between, at.span().start());
+        TextExpression joined = new TextExpression.Shortened(all, length);
+        return within(given, joined);
+    }
+
+    /** The same for a list or an array whose elements are known. */
+    public Value joined(Value.Row row, List<Expression> around, Expression at) {
+        List<TextExpression> given = texts(around);
+        TextExpression joined = new TextExpression.Nothing();
+        for (int i = 0; i < row.elements().size(); i++) {
+            TextExpression text = evaluator.text(row.elements().get(i), at.span());
+            if (!evaluator.isLogging()) {
+                elements.getOrDefault(text, List.of()).forEach(SqlUse::checkElsewhere);
+            }
+            joined = i == 0 || given.isEmpty()
+                    ? joined.then(text)
+                    : joined.then(given.get(0)).then(text);
+        }
+        return within(given, joined);
+    }
+
+    private List<TextExpression> texts(List<Expression> around) {
+        return around.stream()
+                .map(each -> evaluator.text(evaluator.read(each), each.span()))
+                .toList();
+    }
+
+    private static Value within(List<TextExpression> around, TextExpression joined) {
+        return new Value.Text(around.size() == 3 ? around.get(1).then(joined).then(around.get(2)) : joined);
+    }
+
+    private static TextExpression literal(String text, Expression at) {
+        return new TextExpression.Literal(
+                SqlText.builder().appendAt(text, at.span().start()).build());
+    }
+}

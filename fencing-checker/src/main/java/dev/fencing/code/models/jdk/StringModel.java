@@ -1,0 +1,324 @@
+package dev.fencing.code.models.jdk;
+
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.spi.Evaluator;
+import dev.fencing.code.spi.LibraryModel;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.value.Value;
+import dev.fencing.sql.SqlText;
+import dev.fencing.text.Alternative;
+import dev.fencing.text.Expansion;
+import dev.fencing.text.Formats;
+import dev.fencing.text.TextExpression;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Models strings, string builders and formatting. */
+public final class StringModel implements LibraryModel {
+
+    private static final Set<String> SAME = Set.of(
+            "toString",
+            "strip",
+            "stripLeading",
+            "stripTrailing",
+            "stripIndent",
+            "trim",
+            "intern",
+            "toLowerCase",
+            "toUpperCase",
+            "translateEscapes",
+            "indent",
+            "subSequence");
+    private static final Set<String> NO_TEXT = Set.of(
+            "equals",
+            "equalsIgnoreCase",
+            "compareTo",
+            "compareToIgnoreCase",
+            "contentEquals",
+            "hashCode",
+            "length",
+            "isEmpty",
+            "isBlank",
+            "startsWith",
+            "endsWith",
+            "contains",
+            "matches",
+            "indexOf",
+            "lastIndexOf",
+            "charAt",
+            "regionMatches",
+            "capacity",
+            "ensureCapacity",
+            "trimToSize",
+            "codePointAt");
+
+    private static final Set<String> REPLACING = Set.of("replace", "replaceAll", "replaceFirst", "split");
+
+    private static final Set<String> COMPARING = Set.of(
+            "equals",
+            "equalsIgnoreCase",
+            "startsWith",
+            "endsWith",
+            "contains",
+            "containsKey",
+            "containsValue",
+            "indexOf",
+            "lastIndexOf");
+
+    private static final Set<String> TEXTS = Set.of(
+            "java.lang.String",
+            "java.lang.CharSequence",
+            "java.lang.Comparable",
+            "java.lang.StringBuilder",
+            "java.lang.StringBuffer");
+
+    private final MethodState body;
+    private final Evaluator evaluator;
+    private final StringListModel listed;
+
+    public StringModel(MethodState body, Evaluator evaluator, StringListModel listed) {
+        this.listed = listed;
+        this.body = body;
+        this.evaluator = evaluator;
+    }
+
+    @Override
+    public Optional<Value> onValue(Expression.Call call, Value receiver, Optional<String> owner) {
+        return onText(call, receiver instanceof Value.Kept kept ? new Value.Text(kept.text()) : receiver);
+    }
+
+    @Override
+    public Optional<Value> onCall(Expression.Call call, Optional<String> owner, List<Operation> operations) {
+        return making(call, owner);
+    }
+
+    @Override
+    public Optional<Value> onNew(Expression.New made, String type, List<Operation> operations) {
+        return made(made);
+    }
+
+    /** Whether a method of text asks something about it and makes no text of its arguments. */
+    public static boolean asks(String type, String method) {
+        return TEXTS.contains(type) && NO_TEXT.contains(method);
+    }
+
+    /** Whether a method is named as those are that compare or look for what they are given. */
+    public static boolean compares(String method) {
+        return COMPARING.contains(method);
+    }
+
+    /** A call on text. */
+    Optional<Value> onText(Expression.Call call, Value receiver) {
+        if (!(receiver instanceof Value.Text text)) {
+            return Optional.empty();
+        }
+        String name = call.name();
+        List<Expression> arguments = call.arguments();
+        if (SAME.contains(name)) {
+            arguments.forEach(evaluator::read);
+            return Optional.of(new Value.Text(text.text()));
+        }
+        if (NO_TEXT.contains(name)) {
+            arguments.forEach(evaluator::read);
+            return Optional.of(Value.other(evaluator.written(call.span())));
+        }
+        int source = call.span().start();
+        return Optional.of(
+                switch (name) {
+                    case "concat", "append", "add" -> {
+                        TextExpression added =
+                                arguments.isEmpty() ? TextExpression.hole(source) : part(arguments.get(0));
+                        yield changed(
+                                text,
+                                evaluator
+                                        .text(text.current(), call.span())
+                                        .then(arguments.size() > 1 ? approximate(added) : added));
+                    }
+                    case "insert" -> {
+                        TextExpression added =
+                                arguments.size() < 2 ? TextExpression.hole(source) : part(arguments.get(1));
+                        boolean front = !arguments.isEmpty() && isNumber(arguments.get(0), "0");
+                        yield changed(
+                                text,
+                                front ? added.then(text.text()) : text.text().then(TextExpression.hole(source)));
+                    }
+                    case "setLength" -> changed(text, shortened(text.text(), arguments));
+                    case "deleteCharAt" -> changed(text, new TextExpression.Shortened(text.text(), 1));
+                    case "formatted" -> new Value.Text(Formats.format(text.text(), parts(arguments, 0), source));
+                    case "replace", "replaceAll", "replaceFirst" -> replaced(call, text);
+                    default -> {
+                        arguments.forEach(evaluator::read);
+                        evaluator.consume(text, call.span(), false);
+                        changed(text, approximate(text.text()));
+                        yield Value.other(evaluator.written(call.span()));
+                    }
+                });
+    }
+
+    private Value changed(Value.Text before, TextExpression after) {
+        return before.update(new Value.Text(after));
+    }
+
+    /** {@code setLength(sql.length() - 2)} */
+    private TextExpression shortened(TextExpression text, List<Expression> arguments) {
+        if (arguments.size() == 1
+                && arguments.get(0) instanceof Expression.Operation minus
+                && minus.operator().equals("-")
+                && minus.operands().size() == 2
+                && minus.operands().get(1) instanceof Expression.Value number
+                && number.asWritten().matches("\\d{1,4}")) {
+            return new TextExpression.Shortened(text, Integer.parseInt(number.asWritten()));
+        }
+        boolean emptied = arguments.size() == 1 && isNumber(arguments.get(0), "0");
+        return emptied ? new TextExpression.Nothing() : approximate(text);
+    }
+
+    private Value replaced(Expression.Call call, Value.Text text) {
+        if (call.arguments().size() != 2) {
+            return changed(text, approximate(text.text()));
+        }
+        TextExpression replacement = part(call.arguments().get(1));
+        List<Alternative> target = Expansion.of(part(call.arguments().get(0)));
+        boolean known = target.size() == 1 && !target.get(0).atUse().hasHoles();
+        String what = known ? target.get(0).atUse().text() : "";
+        boolean plain = call.name().equals("replace") || !what.matches(".*[\\\\^$.|?*+()\\[{].*");
+        if (known && plain) {
+            return new Value.Text(
+                    Formats.replace(text.text(), what, replacement, call.span().start()));
+        }
+        boolean whitespace = what.equals("\\s+") && Expansion.only(replacement).equals(Optional.of(" "));
+        return new Value.Text(whitespace ? text.text() : approximate(text.text()));
+    }
+
+    /** A call of the JDK that makes text: {@code String.format} and its like. */
+    Optional<Value> making(Expression.Call call, Optional<String> owner) {
+        String type = owner.orElse("");
+        List<Expression> arguments = call.arguments();
+        int source = call.span().start();
+        if (arguments.isEmpty()
+                && call.receiver().isPresent()
+                && call.receiver().get() instanceof Expression.ClassLiteral literal) {
+            return className(call.name(), literal);
+        }
+        if (type.equals("java.lang.String") && !arguments.isEmpty()) {
+            switch (call.name()) {
+                case "format" -> {
+                    boolean locale = !(evaluator.read(arguments.get(0)) instanceof Value.Text) && arguments.size() > 1;
+                    int first = locale ? 1 : 0;
+                    TextExpression format = part(arguments.get(first));
+                    return Optional.of(new Value.Text(Formats.format(format, parts(arguments, first + 1), source)));
+                }
+                case "join" -> {
+                    return Optional.of(joined(arguments));
+                }
+                case "valueOf", "copyValueOf" -> {
+                    return Optional.of(evaluator.read(arguments.get(0)).in(List.of()));
+                }
+                default -> {}
+            }
+        }
+        if (type.equals("java.lang.String") && REPLACING.contains(call.name()) && !arguments.isEmpty()) {
+            evaluator.read(arguments.get(0));
+            arguments.stream()
+                    .skip(1)
+                    .forEach(argument -> evaluator.consume(evaluator.read(argument), argument.span(), false));
+            return Optional.of(Value.other(evaluator.written(call.span())));
+        }
+        if (type.equals("java.text.MessageFormat") && call.name().equals("format") && !arguments.isEmpty()) {
+            TextExpression pattern = part(arguments.get(0));
+            return Optional.of(new Value.Text(Formats.message(pattern, parts(arguments, 1), source)));
+        }
+        boolean same = (type.equals("java.util.Objects") && call.name().startsWith("requireNonNull"))
+                || (type.equals("java.lang.Long") && call.name().equals("valueOf"));
+        if (same && !arguments.isEmpty()) {
+            Value given = evaluator.read(arguments.get(0));
+            return Optional.of(
+                    call.name().startsWith("requireNonNullElse") && given.isClaim()
+                            ? evaluator.orElse(given, arguments.get(1))
+                            : given);
+        }
+        return Optional.empty();
+    }
+
+    /** {@code Inventory.class.getSimpleName()}, by which queries name an entity. */
+    private Optional<Value> className(String method, Expression.ClassLiteral literal) {
+        String qualified = body.qualified(literal.type());
+        Optional<String> name = switch (method) {
+            case "getSimpleName" -> Optional.of(Names.simple(qualified));
+            case "getName", "getCanonicalName", "getTypeName" -> Optional.of(qualified);
+            default -> Optional.empty();
+        };
+        return name.map(text -> new Value.Text(new TextExpression.Literal(
+                SqlText.builder().appendAt(text, literal.span().start()).build())));
+    }
+
+    private Value joined(List<Expression> arguments) {
+        Optional<Value> all = arguments.size() == 2 ? Optional.of(evaluator.read(arguments.get(1))) : Optional.empty();
+        if (all.isPresent() && all.get() instanceof Value.Listed list) {
+            return listed.joined(list, arguments.subList(0, 1), arguments.get(1));
+        }
+        if (all.isPresent() && all.get() instanceof Value.Row row) {
+            return listed.joined(row, arguments.subList(0, 1), arguments.get(1));
+        }
+        TextExpression separator = part(arguments.get(0));
+        List<TextExpression> parts = new ArrayList<>();
+        for (Expression argument : arguments.subList(1, arguments.size())) {
+            parts.add(evaluator.text(evaluator.read(argument), argument.span()));
+        }
+        TextExpression joined = new TextExpression.Nothing();
+        for (int i = 0; i < parts.size(); i++) {
+            joined = joined.then(i == 0 ? new TextExpression.Nothing() : separator)
+                    .then(parts.get(i));
+        }
+        return new Value.Text(joined);
+    }
+
+    /** {@code new StringBuilder("…")}, {@code new String("…")} */
+    Optional<Value> made(Expression.New made) {
+        return switch (body.qualified(made.type())) {
+            case "java.lang.StringBuilder", "java.lang.StringBuffer", "java.lang.String" -> {
+                boolean counts =
+                        made.arguments().size() == 1 && made.arguments().get(0) instanceof Expression.Value;
+                boolean some = !made.arguments().isEmpty() && !counts;
+                yield Optional.of(new Value.Text(some ? part(made.arguments().get(0)) : empty(made)));
+            }
+            default -> Optional.empty();
+        };
+    }
+
+    /** Empty text of its own, so that what is appended to it can be told. */
+    private static TextExpression empty(Expression.New made) {
+        return new TextExpression.Literal(
+                SqlText.builder().appendAt("", made.span().start()).build());
+    }
+
+    private TextExpression part(Expression expression) {
+        return evaluator.text(evaluator.read(expression), expression.span());
+    }
+
+    private List<TextExpression> parts(List<Expression> arguments, int from) {
+        List<TextExpression> parts = new ArrayList<>();
+        for (Expression argument : arguments.subList(Math.min(from, arguments.size()), arguments.size())) {
+            Value value = evaluator.read(argument);
+            if (value instanceof Value.Row row && arguments.size() == from + 1) {
+                row.elements().forEach(each -> parts.add(evaluator.text(each, argument.span())));
+            } else {
+                parts.add(evaluator.text(value, argument.span()));
+            }
+        }
+        return parts;
+    }
+
+    private static boolean isNumber(Expression expression, String number) {
+        return expression instanceof Expression.Value value && value.asWritten().equals(number);
+    }
+
+    /** Keeps a string for finding violations after an edit that is not modelled. It no longer proves anything. */
+    private static TextExpression approximate(TextExpression text) {
+        return text.then(new TextExpression.Incomplete());
+    }
+}

@@ -1,0 +1,213 @@
+package dev.fencing.code.models.jdk;
+
+import dev.fencing.code.spi.Evaluator;
+import dev.fencing.code.spi.LibraryModel;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.types.LambdaParameters.Purpose;
+import dev.fencing.code.value.Sequences;
+import dev.fencing.code.value.Value;
+import dev.fencing.code.value.Variable;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Models lists, arrays and tuples of bind values. */
+public final class ValueListModel implements LibraryModel {
+
+    private static final Set<String> HANDING_ON = Set.of("toList", "toArray", "collect", "stream", "iterator");
+    private static final Set<String> ONE = Set.of("get", "getFirst", "getLast", "next");
+    private static final Set<String> MAPPING = Set.of("map", "mapToObj", "mapToLong");
+    private static final Set<String> LISTS =
+            Set.of("java.util.List", "java.util.ArrayList", "java.util.LinkedList", "java.util.Collection");
+    private static final Set<String> MAKING =
+            Set.of("java.util.List.of", "java.util.Set.of", "java.util.stream.Stream.of", "java.util.Arrays.asList");
+
+    /** What gives the values that it is given. */
+    private static final Pattern SAME = Pattern.compile(
+            "java\\.util\\.(Collections\\.(unmodifiable|synchronized).*|(Map|List|Set)\\.copyOf|Arrays\\.stream)");
+
+    private static final Pattern MUTATING =
+            Pattern.compile("add|addAll|addFirst|set|clear|sort|replaceAll|retainAll|remove.*");
+    private static final Pattern TUPLE_ADDING = Pattern.compile("add(?!All)\\p{Lu}.*");
+
+    private final MethodState body;
+    private final Evaluator evaluator;
+
+    public ValueListModel(MethodState body, Evaluator evaluator) {
+        this.body = body;
+        this.evaluator = evaluator;
+    }
+
+    @Override
+    public Optional<Value> onValue(Expression.Call call, Value receiver, Optional<String> owner) {
+        return mutate(call, receiver)
+                .or(() -> receiver instanceof Value.Row row ? onRow(call, row) : handedOn(call, receiver, owner));
+    }
+
+    /** Whether a class keeps values in order. */
+    public static boolean isList(String type) {
+        return LISTS.contains(type);
+    }
+
+    /** {@code new ArrayList<>()}, {@code new ArrayList<>(others)} */
+    Value made(List<Expression> arguments) {
+        Value others = arguments.isEmpty() ? Value.unknown() : evaluator.read(arguments.get(0));
+        boolean sized = arguments.isEmpty()
+                || others.number().isPresent()
+                || arguments.get(0) instanceof Expression.Concatenation
+                || arguments.get(0) instanceof Expression.Operation
+                || (arguments.get(0) instanceof Expression.Call size
+                        && size.name().equals("size"))
+                || evaluator.types().of(arguments.get(0)).equals(Optional.of("int"));
+        return sized ? new Value.Row(List.of()) : others.in(List.of());
+    }
+
+    /** Calls that make a list of values, or that add to one. */
+    Optional<Value> call(Expression.Call call, String owner) {
+        String method = owner + "." + call.name();
+        if (call.arguments().size() == 1 && SAME.matcher(method).matches()) {
+            return Optional.of(evaluator.read(call.arguments().get(0)));
+        }
+        if (method.equals("java.util.Collections.addAll") && call.arguments().size() > 1) {
+            Value list = evaluator.read(call.arguments().get(0));
+            Value.Row added = (Value.Row)
+                    evaluator.row(call.arguments().subList(1, call.arguments().size()));
+            boolean array = Sequences.isList(added.elements().get(0))
+                    || evaluator
+                            .types()
+                            .of(call.arguments().get(1))
+                            .filter(type -> type.endsWith("[]"))
+                            .isPresent();
+            if (list instanceof Value.Listed texts) {
+                evaluator.model(StringListModel.class).open(texts, call);
+            } else {
+                list.update(Sequences.concat(list, array ? added.elements().get(0) : added));
+            }
+            return Optional.of(Value.unknown());
+        }
+        return MAKING.contains(method) ? Optional.of(evaluator.row(call.arguments())) : added(call, owner);
+    }
+
+    /** {@code rows.add(new Object[] {…})}, {@code arguments.add(sku)}: what is added comes behind what is there. */
+    private Optional<Value> added(Expression.Call call, String owner) {
+        boolean adds = owner.startsWith("java.util.")
+                && call.name().equals("add")
+                && call.arguments().size() == 1;
+        Optional<Variable> list = variable(call);
+        if (!adds || list.isEmpty()) {
+            return Optional.empty();
+        }
+        Expression argument = call.arguments().get(0);
+        Value value = evaluator.read(argument);
+        evaluator.consume(value, argument.span(), false);
+        Value element = isRow(value) ? value : new Value.Plain(value.origin(evaluator.written(argument.span())));
+        Value before = list.get().value();
+        list.get().set(before.update(Sequences.concat(before, new Value.Row(List.of(element)))));
+        return Optional.of(Value.other(evaluator.written(call.span())));
+    }
+
+    /** Whether a value is what one run of a statement is given. */
+    public static boolean isRow(Value value) {
+        return Sequences.isList(value) || value instanceof Value.Named || value instanceof Value.Made;
+    }
+
+    /** {@code skus.stream().map(sku -> new Object[] {…}).toList()}: what a stream makes of each element. */
+    public Optional<Value> mapped(Expression.Call call, List<Value> values) {
+        boolean maps = MAPPING.contains(call.name());
+        if (!maps || values.size() != 1) {
+            return Optional.empty();
+        }
+        return values.get(0).isClaim()
+                ? Optional.of(Value.claim())
+                : Optional.of(values).filter(all -> isRow(all.get(0))).map(Value.Row::new);
+    }
+
+    /** {@code toList()} and its like on such a stream, and what is asked of a list of texts. */
+    Optional<Value> onRow(Expression.Call call, Value.Row row) {
+        Optional<Value> any = Value.Kept.anyOf(row.elements());
+        if (any.isPresent()) {
+            return onTexts(call, row, any.get());
+        }
+        if (call.name().equals("flatMap")
+                && call.arguments().get(0) instanceof Expression.Reference flatten
+                && flatten.name().equals("stream")) {
+            return row.elements().stream().reduce(Sequences::concat);
+        }
+        if (isTupleAdding(call)) {
+            Expression argument = call.arguments().get(0);
+            Value added = new Value.Plain(evaluator.read(argument).origin(evaluator.written(argument.span())));
+            return Optional.of(row.update(Sequences.concat(row, new Value.Row(List.of(added)))));
+        }
+        if (!HANDING_ON.contains(call.name())) {
+            return Optional.empty();
+        }
+        call.arguments().forEach(evaluator::read);
+        return Optional.of(row.in(List.of()));
+    }
+
+    /** {@code tuple.addLong(epoch)}: a tuple adds by the type of what it is given. */
+    private static boolean isTupleAdding(Expression.Call call) {
+        return call.arguments().size() == 1 && TUPLE_ADDING.matcher(call.name()).matches();
+    }
+
+    /**
+     * {@code arguments.toArray()} of a list or a stream that comes from elsewhere: what it holds is as unknown as
+     * before.
+     */
+    Optional<Value> handedOn(Expression.Call call, Value receiver, Optional<String> owner) {
+        boolean same = HANDING_ON.contains(call.name())
+                && call.arguments().isEmpty()
+                && (receiver instanceof Value.Plain || receiver instanceof Value.Sequence)
+                && owner.filter(type -> !isList(type) && !type.equals("java.util.stream.Stream"))
+                        .isEmpty();
+        return same ? Optional.of(receiver.in(List.of())) : Optional.empty();
+    }
+
+    private Optional<Variable> variable(Expression.Call call) {
+        return call.receiver()
+                .filter(Expression.Name.class::isInstance)
+                .flatMap(name -> body.variables().find(((Expression.Name) name).name()));
+    }
+
+    private Optional<Value> onTexts(Expression.Call call, Value.Row row, Value any) {
+        List<Expression> arguments = call.arguments();
+        Optional<Expression.Call> joining = StringListModel.joining(call);
+        if (joining.isPresent()) {
+            return joining.map(Expression.Call::arguments)
+                    .map(around -> evaluator.model(StringListModel.class).joined(row, around, call));
+        }
+        if (arguments.size() == 1 && arguments.get(0) instanceof Expression.Lambda lambda) {
+
+            evaluator.closures().lambda(lambda, Optional.of(any), Purpose.UNKNOWN);
+            return Optional.of(Value.unknown());
+        }
+        arguments.forEach(evaluator::read);
+        if (arguments.size() == 1 && arguments.get(0) instanceof Expression.Reference) {
+            return Optional.of(Value.unknown());
+        }
+        if (HANDING_ON.contains(call.name())) {
+            return Optional.of(row.in(List.of()));
+        }
+        return ONE.contains(call.name()) ? Optional.of(any) : Optional.empty();
+    }
+
+    /** Applies a change to a tracked list, other than appending one element. */
+    Optional<Value> mutate(Expression.Call call, Value list) {
+        if (!Sequences.isList(list)
+                || !MUTATING.matcher(call.name()).matches()
+                || (call.name().equals("add") && call.arguments().size() == 1)) {
+            return Optional.empty();
+        }
+        Value.Row arguments = (Value.Row) evaluator.row(call.arguments());
+        if (call.name().equals("clear")) {
+            list.update(arguments);
+        } else if (call.name().equals("addAll") && arguments.elements().size() == 1) {
+            list.update(Sequences.concat(list, arguments.elements().get(0)));
+        } else {
+            list.update(Sequences.shuffled(Sequences.concat(list, arguments)));
+        }
+        return Optional.of(Value.unknown());
+    }
+}

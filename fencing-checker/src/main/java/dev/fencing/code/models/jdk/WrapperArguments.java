@@ -1,0 +1,102 @@
+package dev.fencing.code.models.jdk;
+
+import dev.fencing.code.spi.Evaluator;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.code.value.Value;
+import dev.fencing.sql.Dialects;
+import dev.fencing.sql.Lexer;
+import dev.fencing.sql.SqlText;
+import dev.fencing.sql.Token;
+import dev.fencing.sql.TokenKind;
+import dev.fencing.text.Alternative;
+import dev.fencing.text.Expansion;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.IntPredicate;
+
+/** Binds the arguments that follow SQL in a call of an unknown wrapper. */
+public final class WrapperArguments {
+
+    private final MethodState body;
+    private final Evaluator evaluator;
+    private final List<Expression> arguments;
+    private final List<Value> values = new ArrayList<>();
+    private final Map<Integer, SqlUse> statements = new LinkedHashMap<>();
+
+    /** Of a call or constructor with these arguments, none of which is read. */
+    public WrapperArguments(MethodState body, Evaluator evaluator, List<Expression> arguments) {
+        this.body = body;
+        this.evaluator = evaluator;
+        this.arguments = arguments;
+    }
+
+    /**
+     * The next argument was read.
+     *
+     * @param before how many uses of texts there were before that
+     * @return the use of the text that it is, if it is one
+     */
+    public Optional<SqlUse> add(Value value, int before) {
+        Optional<SqlUse> statement = value instanceof Value.Text && body.uses().size() > before
+                ? Optional.of(body.uses().get(body.uses().size() - 1))
+                : Optional.empty();
+        statement.ifPresent(use -> statements.put(values.size(), use));
+        values.add(value);
+        return statement;
+    }
+
+    /** What the arguments are that were read. */
+    public List<Value> values() {
+        return Collections.unmodifiableList(values);
+    }
+
+    /** {@code many} is whether the parameter at a place takes any number of arguments, as far as anybody knows. */
+    public void bind(IntPredicate many) {
+        statements.forEach((at, use) -> {
+            if (at + 1 < values.size()) {
+                bind(use, at + 1, many.test(at + 1));
+            }
+        });
+    }
+
+    private void bind(SqlUse use, int first, boolean many) {
+        Value next = values.get(first);
+        if (next instanceof Value.Named named) {
+            use.bindAll(named.values());
+        } else if (next instanceof Value.Sequence) {
+            use.positions().addAll(next, body.seen(arguments.get(first).span()));
+        } else if (next instanceof Value.Row row && takes(use, row.elements().size())) {
+            row.elements()
+                    .forEach(each -> use.positions()
+                            .add(evaluator.bound(each, arguments.get(first).span())));
+        } else if (many && takes(use, values.size() - first)) {
+            for (int i = first; i < values.size(); i++) {
+                use.positions()
+                        .add(evaluator.bound(values.get(i), arguments.get(i).span()));
+            }
+        }
+    }
+
+    private static boolean takes(SqlUse use, int values) {
+        return Expansion.of(use.text()).stream().map(Alternative::atUse).allMatch(text -> parameters(text) == values);
+    }
+
+    /** How many values a statement takes: one for each {@code ?}, and one for each name or number. */
+    public static int parameters(SqlText statement) {
+        List<String> names = Lexer.tokens(statement, Dialects.detect(statement)).list().stream()
+                .filter(token -> token.kind() == TokenKind.PARAMETER)
+                .map(Token::value)
+                .toList();
+        return (int) names.stream().filter(String::isEmpty).count()
+                + (int) names.stream()
+                        .filter(name -> !name.isEmpty())
+                        .distinct()
+                        .count();
+    }
+}

@@ -1,0 +1,235 @@
+package dev.fencing.code.models.mapping;
+
+import dev.fencing.code.library.EntityMapping;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.tree.Annotation;
+import dev.fencing.code.tree.Field;
+import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.tree.TypeDeclaration;
+import dev.fencing.table.MappedClass;
+import dev.fencing.table.TableName;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The classes of a module that are mapped to tables, and the tables that they are mapped to. */
+public final class Entities {
+
+    /**
+     * A class whose objects are rows.
+     *
+     * @param name as queries call it
+     * @param rows the tables that hold its attributes; more than one where the mapping leaves it open
+     * @param collections the tables that its collections are kept in
+     * @param tracked whether the provider writes by itself what changes in an object
+     */
+    public record Entity(Known in, String name, List<TableName> rows, List<TableName> collections, boolean tracked) {
+        public Entity {
+            rows = List.copyOf(rows);
+            collections = List.copyOf(collections);
+        }
+
+        /** Those that a change of an object may write. */
+        public List<TableName> tables() {
+            return Stream.concat(rows.stream(), collections.stream()).distinct().toList();
+        }
+    }
+
+    private static final int DEEPEST = 3;
+
+    private final ProgramIndex module;
+    private final EntityTables tables;
+    private final NamingStrategies strategies;
+    private final Map<String, Entity> entities = new LinkedHashMap<>();
+    private final Map<String, List<Entity>> below = new HashMap<>();
+
+    private Entities(ProgramIndex module) {
+        this.module = module;
+        this.tables = new EntityTables(module);
+        this.strategies = NamingStrategies.of(module);
+    }
+
+    public static Entities of(ProgramIndex module) {
+        return module.shared(Entities.class, "", () -> collect(module));
+    }
+
+    private static Entities collect(ProgramIndex module) {
+        Entities found = new Entities(module);
+        for (SourceFile file : module.files()) {
+            file.types().forEach(type -> found.add(new Known(file, type)));
+        }
+        for (SourceFile file : module.files()) {
+            file.imports().stream()
+                    .filter(each -> !each.isStatic() && !each.onDemand())
+                    .forEach(each -> found.of(each.name()));
+        }
+        module.outside().entities().forEach(found::of);
+        return found;
+    }
+
+    public List<Entity> all() {
+        return List.copyOf(entities.values());
+    }
+
+    public Optional<Entity> of(String qualifiedType) {
+        if (!entities.containsKey(qualifiedType) && module.type(qualifiedType).isEmpty()) {
+            module.mappedType(qualifiedType).ifPresent(this::add);
+        }
+        return Optional.ofNullable(entities.get(qualifiedType));
+    }
+
+    /**
+     * The entities that an object may be of if it is only known to be of this type.
+     *
+     * <p>What a type outside the sources extends is not always known. An {@code InternalTask} is then taken to be a
+     * {@code Task}, as such names say.
+     */
+    public List<Entity> below(String qualifiedType) {
+        List<Entity> known = below.getOrDefault(qualifiedType, List.of());
+        if (!known.isEmpty() || module.type(qualifiedType).isPresent()) {
+            return known;
+        }
+        List<Entity> likely = new ArrayList<>();
+        String name = Names.simple(qualifiedType);
+        below.forEach((type, entities) -> {
+            if (module.type(type).isEmpty() && Names.simple(type).endsWith(name)) {
+                likely.addAll(entities);
+            }
+        });
+        return likely;
+    }
+
+    /** The tables of entities that extend one, beside its own: what is done to an object of it may write them, too. */
+    public List<TableName> ofSubclasses(Entity entity) {
+        List<TableName> own = entity.tables();
+        return below.getOrDefault(entity.in().type().qualifiedName(), List.of()).stream()
+                .flatMap(each -> each.tables().stream())
+                .filter(table -> !own.contains(table))
+                .distinct()
+                .toList();
+    }
+
+    /** The entity that the rows of a repository are; a class that is mapped by nothing but its name is one, too. */
+    public Optional<Entity> ofRows(String type) {
+        return of(type).or(() -> module.type(type)
+                .or(() -> module.signature(type).filter(each -> each.type().kind() != TypeDeclaration.Kind.INTERFACE))
+                .map(unmapped -> new Entity(
+                        unmapped,
+                        unmapped.type().name(),
+                        strategies.appliedTo(
+                                EntityTables.byDefault(unmapped.type().name())),
+                        List.of(),
+                        false)));
+    }
+
+    /**
+     * The path of the attribute that a column is mapped to; what the usual strategies make of its name, if no class
+     * says.
+     */
+    public String attribute(Entity entity, String column) {
+        for (String each : module.withSupertypes(entity.in().type().qualifiedName())) {
+            Optional<Known> known = module.mappedType(each);
+            Optional<String> found = module.mapped(each)
+                    .map(mapped -> mapped.attributes().get(column.toLowerCase(Locale.ROOT)))
+                    .or(() -> known.flatMap(type -> attribute(type, column, DEEPEST)));
+            if (found.isPresent()) {
+                return found.get();
+            }
+        }
+        return camelCase(column);
+    }
+
+    /** The column that an attribute is mapped to; what the usual strategies make of its name, if no class says. */
+    public String column(String type, String attribute) {
+        return module.field(type, attribute)
+                .flatMap(field -> column(field.in(), field.field().annotations()))
+                .orElseGet(() -> Names.snakeCase(attribute));
+    }
+
+    /** @param deep how many classes may be embedded in one another */
+    private Optional<String> attribute(Known known, String column, int deep) {
+        for (Field field : known.type().fields()) {
+            String mapped = column(known, field.annotations()).orElse(field.name());
+            if (mapped.equalsIgnoreCase(column) || Names.snakeCase(mapped).equals(column)) {
+                return Optional.of(field.name());
+            }
+        }
+        for (Field field : known.type().fields()) {
+            Optional<String> inside =
+                    embedded(known, field).filter(type -> deep > 0).flatMap(type -> attribute(type, column, deep - 1));
+            if (inside.isPresent()) {
+                return inside.map(attribute -> field.name() + "." + attribute);
+            }
+        }
+        for (Method method : known.type().methods()) {
+            boolean mapped = column(known, method.annotations())
+                    .filter(column::equalsIgnoreCase)
+                    .isPresent();
+            if (mapped && method.name().matches("(get|is)\\p{Lu}.*")) {
+                String property = method.name().substring(method.name().startsWith("get") ? 3 : 2);
+                return Optional.of(Character.toLowerCase(property.charAt(0)) + property.substring(1));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The class whose attributes a field holds as its own. */
+    private Optional<Known> embedded(Known in, Field field) {
+        return module.mappedType(module.names(in.file())
+                        .qualified(field.type(), in.type().qualifiedName()))
+                .filter(type -> tables.has(type, EntityMapping::isEmbedded));
+    }
+
+    private Optional<String> column(Known in, List<Annotation> annotations) {
+        return annotations.stream()
+                .filter(each -> EntityMapping.isColumn(tables.type(in, each)))
+                .flatMap(each -> tables.text(each, "name", in).or(() -> tables.text(each, "value", in)).stream())
+                .findFirst();
+    }
+
+    public static String camelCase(String column) {
+        StringBuilder camel = new StringBuilder();
+        boolean upper = false;
+        for (int i = 0; i < column.length(); i++) {
+            char c = column.charAt(i);
+            if (c == '_') {
+                upper = true;
+            } else {
+                camel.append(upper ? Character.toUpperCase(c) : c);
+                upper = false;
+            }
+        }
+        return camel.toString();
+    }
+
+    private void add(Known known) {
+        TypeDeclaration type = known.type();
+        boolean tracked = tables.has(known, EntityMapping::isEntity)
+                || module.mapped(type.qualifiedName()).isPresent();
+        if (tracked || tables.has(known, EntityMapping::isTable)) {
+            boolean readOnly = tables.has(known, EntityMapping::isReadOnly)
+                    || module.mapped(type.qualifiedName())
+                            .filter(MappedClass::readOnly)
+                            .isPresent();
+            Entity entity = new Entity(
+                    known,
+                    tables.name(known),
+                    strategies.appliedTo(tables.ofRows(known)),
+                    strategies.appliedTo(tables.ofCollections(known)),
+                    tracked && !readOnly);
+            entities.put(type.qualifiedName(), entity);
+            module.withSupertypes(type.qualifiedName())
+                    .forEach(each -> below.computeIfAbsent(each, key -> new ArrayList<>())
+                            .add(entity));
+        }
+        type.types().forEach(inner -> add(new Known(known.file(), inner)));
+    }
+}

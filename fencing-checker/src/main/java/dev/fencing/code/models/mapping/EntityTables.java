@@ -1,0 +1,179 @@
+package dev.fencing.code.models.mapping;
+
+import dev.fencing.code.library.EntityMapping;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.tree.Annotation;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Field;
+import dev.fencing.code.tree.Method;
+import dev.fencing.table.MappedClass;
+import dev.fencing.table.TableName;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** The tables that an entity is kept in, by its own mapping and by those of the entities that it extends. */
+final class EntityTables {
+
+    /** How entities that extend each other share tables. */
+    private enum Inheritance {
+        /** All are rows of the topmost one's table. */
+        SINGLE_TABLE,
+        /** A row is spread over the tables of the entity and of all that it extends. */
+        JOINED,
+        /** A row stands in the entity's own table alone. */
+        TABLE_PER_CLASS
+    }
+
+    private final ProgramIndex module;
+
+    EntityTables(ProgramIndex module) {
+        this.module = module;
+    }
+
+    /** Those that hold the attributes of an object. */
+    List<TableName> ofRows(Known entity) {
+        List<Known> line = line(entity);
+        Inheritance inheritance = inheritance(line);
+        Set<TableName> tables = new LinkedHashSet<>();
+        for (Known each : line) {
+            boolean itself = each.type().equals(entity.type());
+            if (!itself && inheritance == Inheritance.TABLE_PER_CLASS) {
+                continue;
+            }
+            List<TableName> named = module.mapped(each.type().qualifiedName())
+                    .map(MappedClass::tables)
+                    .filter(all -> !all.isEmpty())
+                    .orElseGet(() -> named(each, each.type().annotations(), EntityMapping::isTable));
+            boolean hasOwn = isEntity(each) && (inheritance != Inheritance.SINGLE_TABLE || isTopmost(each, line));
+            tables.addAll(named.isEmpty() && hasOwn ? byDefault(name(each)) : named);
+            tables.addAll(named(each, each.type().annotations(), EntityMapping::isSecondaryTable));
+        }
+        return List.copyOf(tables);
+    }
+
+    /** Those that its collections are kept in. */
+    List<TableName> ofCollections(Known entity) {
+        Set<TableName> tables = new LinkedHashSet<>();
+        for (Known each : line(entity)) {
+            for (Field field : each.type().fields()) {
+                tables.addAll(named(each, field.annotations(), EntityMapping::isCollectionTable));
+            }
+            for (Method method : each.type().methods()) {
+                tables.addAll(named(each, method.annotations(), EntityMapping::isCollectionTable));
+            }
+        }
+        return List.copyOf(tables);
+    }
+
+    /** The entity and all that it extends, as far as they are among the sources. */
+    private List<Known> line(Known entity) {
+        return module.withSupertypes(entity.type().qualifiedName()).stream()
+                .flatMap(type -> module.mappedType(type).stream())
+                .toList();
+    }
+
+    private Inheritance inheritance(List<Known> line) {
+        // What a mapping file says of it is not read: then each table may be written.
+        boolean mapped = line.stream()
+                .anyMatch(each -> module.mapped(each.type().qualifiedName()).isPresent());
+        for (Known each : line) {
+            for (Annotation annotation : each.type().annotations()) {
+                if (EntityMapping.isInheritance(type(each, annotation))) {
+                    String strategy = annotation
+                            .value("strategy")
+                            .map(EntityTables::constant)
+                            .orElse("");
+                    return switch (strategy) {
+                        case "JOINED" -> Inheritance.JOINED;
+                        case "TABLE_PER_CLASS" -> Inheritance.TABLE_PER_CLASS;
+                        default -> Inheritance.SINGLE_TABLE;
+                    };
+                }
+            }
+        }
+        return mapped ? Inheritance.JOINED : Inheritance.SINGLE_TABLE;
+    }
+
+    private static String constant(Expression value) {
+        return value instanceof Expression.Select select
+                ? select.name()
+                : value instanceof Expression.Name name ? name.name() : "";
+    }
+
+    private boolean isTopmost(Known entity, List<Known> line) {
+        return line.subList(line.indexOf(entity) + 1, line.size()).stream().noneMatch(this::isEntity);
+    }
+
+    private boolean isEntity(Known known) {
+        return has(known, EntityMapping::isEntity)
+                || module.mapped(known.type().qualifiedName()).isPresent();
+    }
+
+    /** Whether an annotation of a class is of a kind. */
+    boolean has(Known known, Predicate<String> kind) {
+        return known.type().annotations().stream().anyMatch(each -> kind.test(type(known, each)));
+    }
+
+    /** What queries call an entity. */
+    String name(Known known) {
+        Optional<MappedClass> mapped = module.mapped(known.type().qualifiedName());
+        if (mapped.isPresent()) {
+            return mapped.get().name();
+        }
+        return known.type().annotations().stream()
+                .filter(each -> EntityMapping.isEntity(type(known, each)))
+                .flatMap(each -> text(each, "name", known).stream())
+                .findFirst()
+                .orElse(known.type().name());
+    }
+
+    private List<TableName> named(Known in, List<Annotation> annotations, Predicate<String> kind) {
+        List<TableName> tables = new ArrayList<>();
+        for (Annotation annotation : annotations) {
+            if (kind.test(type(in, annotation))) {
+                Optional<String> schema = text(annotation, "schema", in);
+                text(annotation, "name", in)
+                        .or(() -> text(annotation, "value", in))
+                        .map(name -> schema.map(each -> each + "." + name).orElse(name))
+                        .flatMap(TableName::parse)
+                        .ifPresent(tables::add);
+                annotation.value("value").ifPresent(value -> tables.addAll(named(in, contained(value), kind)));
+            }
+        }
+        return tables;
+    }
+
+    /** {@code @SecondaryTables({@SecondaryTable(name = "a"), @SecondaryTable(name = "b")})} */
+    private static List<Annotation> contained(Expression value) {
+        List<Expression> all = value instanceof Expression.Array array ? array.elements() : List.of(value);
+        return all.stream()
+                .filter(Expression.Annotated.class::isInstance)
+                .map(each -> ((Expression.Annotated) each).annotation())
+                .toList();
+    }
+
+    /** The table of an entity that names none, by each of the usual strategies. */
+    static List<TableName> byDefault(String name) {
+        TableName plain = TableName.of(name);
+        TableName snake = TableName.of(Names.snakeCase(name));
+        return plain.equals(snake) ? List.of(plain) : List.of(plain, snake);
+    }
+
+    String type(Known in, Annotation annotation) {
+        return module.names(in.file()).qualified(annotation.type(), "");
+    }
+
+    /** The text that an annotation says for an element. */
+    Optional<String> text(Annotation annotation, String element, Known in) {
+        return annotation
+                .value(element)
+                .flatMap(value -> module.strings(value, in).stream().findFirst())
+                .filter(found -> !found.isBlank());
+    }
+}

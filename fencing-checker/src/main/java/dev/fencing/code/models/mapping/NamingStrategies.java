@@ -1,0 +1,74 @@
+package dev.fencing.code.models.mapping;
+
+import dev.fencing.code.library.EntityMapping;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.table.TableName;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * The tables that entities are kept in where the project names tables by a strategy of its own.
+ *
+ * <p>What the strategy does with a name is not worked out. Its texts say enough: each is an ending that it may leave
+ * off ({@code StockEntity} is kept in {@code stock}), or something that it may put before or behind a name
+ * ({@code app_stock}).
+ */
+public final class NamingStrategies {
+
+    private static final Pattern PART = Pattern.compile("[A-Za-z]\\w{0,19}");
+    private static final int MOST_PARTS = 12;
+
+    private final Set<String> parts = new LinkedHashSet<>();
+
+    private NamingStrategies() {}
+
+    public static NamingStrategies of(ProgramIndex module) {
+        NamingStrategies found = new NamingStrategies();
+        for (SourceFile file : module.files()) {
+            boolean names = file.types().stream()
+                    .flatMap(type -> module.withSupertypes(type.qualifiedName()).stream())
+                    .anyMatch(EntityMapping::isNamingStrategy);
+            if (names) {
+                Trees.forEachExpression(file, found::read);
+            }
+        }
+        return found;
+    }
+
+    private void read(Expression expression) {
+        if (expression instanceof Expression.Text text
+                && PART.matcher(text.text().text()).matches()
+                && parts.size() < MOST_PARTS) {
+            parts.add(text.text().text().toLowerCase(Locale.ROOT));
+        }
+    }
+
+    /** Each table, and what the project's strategies may make of its name. */
+    List<TableName> appliedTo(List<TableName> tables) {
+        Set<TableName> all = new LinkedHashSet<>(tables);
+        for (TableName table : tables) {
+            Set<String> stems = new LinkedHashSet<>(List.of(table.name()));
+            parts.stream()
+                    .filter(part -> table.name().endsWith(part))
+                    .map(part -> table.name()
+                            .substring(0, table.name().length() - part.length())
+                            .replaceFirst("_$", ""))
+                    .filter(stem -> !stem.isEmpty())
+                    .forEach(stems::add);
+            for (String stem : stems) {
+                all.add(new TableName(table.schema(), stem));
+                for (String part : parts) {
+                    all.add(new TableName(table.schema(), part + stem));
+                    all.add(new TableName(table.schema(), stem + part));
+                }
+            }
+        }
+        return List.copyOf(all);
+    }
+}

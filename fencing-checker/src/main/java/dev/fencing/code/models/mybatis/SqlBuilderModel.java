@@ -1,0 +1,131 @@
+package dev.fencing.code.models.mybatis;
+
+import dev.fencing.code.library.MyBatis;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.spi.Evaluator;
+import dev.fencing.code.spi.LibraryModel;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.value.Clauses;
+import dev.fencing.code.value.Value;
+import dev.fencing.code.value.Variable;
+import dev.fencing.text.TextExpression;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Models the {@code SQL} builder of MyBatis. */
+public final class SqlBuilderModel implements LibraryModel {
+
+    private static final String THIS = "this";
+
+    private final MethodState body;
+    private final Evaluator evaluator;
+
+    public SqlBuilderModel(MethodState body, Evaluator evaluator) {
+        this.body = body;
+        this.evaluator = evaluator;
+    }
+
+    @Override
+    public Optional<Value> onValue(Expression.Call call, Value receiver, Optional<String> owner) {
+        return receiver instanceof Value.Clauses clauses ? Optional.of(on(call, clauses)) : Optional.empty();
+    }
+
+    @Override
+    public Optional<Value> onCall(Expression.Call call, Optional<String> owner, List<Operation> operations) {
+        return onItself(call).or(() -> begins(call, operations));
+    }
+
+    @Override
+    public Optional<Value> onNew(Expression.New made, String type, List<Operation> operations) {
+        return operations.stream().anyMatch(Operation.BeginsClauses.class::isInstance)
+                ? Optional.of(made(made))
+                : Optional.empty();
+    }
+
+    /** {@code new SQL()}, or {@code new SQL() {{ UPDATE("stock"); }}} with what its initializers add. */
+    Value made(Expression.New made) {
+        made.arguments().forEach(evaluator::read);
+        Value.Clauses begun = new Value.Clauses(new Clauses(made.span()), List.of());
+        if (made.body().isEmpty()) {
+            return begun;
+        }
+        body.variables().open();
+        Variable itself = body.variables().declare(THIS, body.qualified(made.type()), List.of(), made.span());
+        itself.set(evaluator.kept(begun, itself));
+        evaluator.closures().inner(made.body().get(), Optional.empty());
+        Value built = itself.value().in(List.of());
+        body.variables().close(Variable::read);
+        return built;
+    }
+
+    /** A call without a receiver in such a class's own initializer. */
+    Optional<Value> onItself(Expression.Call call) {
+        if (call.receiver().isPresent() || MyBatis.step(call.name()).isEmpty()) {
+            return Optional.empty();
+        }
+        return body.variables()
+                .find(THIS)
+                .map(Variable::value)
+                .filter(Value.Clauses.class::isInstance)
+                .map(value -> on(call, (Value.Clauses) value));
+    }
+
+    /**
+     * A call on a builder of which nothing is known yet, as on a parameter: what is begun here is followed from here.
+     */
+    Optional<Value> begins(Expression.Call call, List<Operation> operations) {
+        if (operations.stream().noneMatch(Operation.AddsClause.class::isInstance)) {
+            return Optional.empty();
+        }
+        Optional<Variable> variable = call.receiver()
+                .filter(Expression.Name.class::isInstance)
+                .flatMap(name -> body.variables().find(((Expression.Name) name).name()));
+        Value begun = new Value.Clauses(new Clauses(call.span()), List.of());
+        variable.ifPresent(each -> each.set(evaluator.kept(begun, each)));
+        return Optional.of(
+                on(call, (Value.Clauses) variable.map(Variable::value).orElse(begun)));
+    }
+
+    Value on(Expression.Call call, Value.Clauses before) {
+        List<Operation> steps = MyBatis.step(call.name());
+        Clauses clauses = before.clauses();
+        for (Operation step : steps) {
+            if (step instanceof Operation.AddsClause adds) {
+                Span where = call.arguments().isEmpty()
+                        ? call.span()
+                        : call.arguments().get(0).span();
+                return changed(before, clauses.with(adds.clause(), parts(call.arguments()), where));
+            } else if (step instanceof Operation.EndsGroup ends) {
+                return changed(before, clauses.group(ends.joiner()));
+            } else if (step instanceof Operation.BeginsRow) {
+                return changed(before, clauses.nextRow());
+            } else if (step instanceof Operation.GivesText) {
+                return new Value.Text(clauses.text());
+            } else if (step instanceof Operation.Keeps) {
+                call.arguments().forEach(evaluator::read);
+                return before;
+            }
+        }
+        call.arguments().forEach(evaluator::read);
+        return changed(before, clauses.unknown());
+    }
+
+    private Value changed(Value.Clauses before, Clauses after) {
+        return before.update(new Value.Clauses(after, List.of()));
+    }
+
+    private List<TextExpression> parts(List<Expression> arguments) {
+        List<TextExpression> parts = new ArrayList<>();
+        for (Expression argument : arguments) {
+            if (argument instanceof Expression.Array array) {
+                array.elements().forEach(each -> parts.add(evaluator.text(evaluator.read(each), each.span())));
+            } else {
+                parts.add(evaluator.text(evaluator.read(argument), argument.span()));
+            }
+        }
+        return parts;
+    }
+}

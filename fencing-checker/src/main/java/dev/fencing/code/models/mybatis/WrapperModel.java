@@ -1,0 +1,260 @@
+package dev.fencing.code.models.mybatis;
+
+import dev.fencing.code.library.Libraries;
+import dev.fencing.code.library.Library;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.library.Operation.Outcome;
+import dev.fencing.code.library.Operation.Verb;
+import dev.fencing.code.models.builders.QueryBuilderModel;
+import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.models.mapping.Entities.Entity;
+import dev.fencing.code.models.orm.QueryParts;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.spi.Evaluator;
+import dev.fencing.code.spi.LibraryModel;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Statement;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.LambdaParameters.Purpose;
+import dev.fencing.code.types.Repositories;
+import dev.fencing.code.value.BuiltStatement;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.code.value.Value;
+import dev.fencing.code.value.Value.Fragment;
+import dev.fencing.code.value.Wrapper;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Models the condition wrappers of MyBatis-Plus. */
+public final class WrapperModel implements LibraryModel {
+
+    private static final Library LIBRARY = Libraries.ALL.named("MyBatis-Plus");
+
+    private final MethodState body;
+    private final Evaluator evaluator;
+    private final QueryBuilderModel builders;
+
+    public WrapperModel(MethodState body, Evaluator evaluator, QueryBuilderModel builders) {
+        this.body = body;
+        this.evaluator = evaluator;
+        this.builders = builders;
+    }
+
+    @Override
+    public Optional<Value> onValue(Expression.Call call, Value receiver, Optional<String> owner) {
+        return receiver instanceof Value.Wrapped wrapper ? Optional.of(on(call, wrapper)) : Optional.empty();
+    }
+
+    @Override
+    public Optional<Value> onCall(Expression.Call call, Optional<String> owner, List<Operation> operations) {
+        return begun(call, operations);
+    }
+
+    @Override
+    public Optional<Value> onNew(Expression.New made, String type, List<Operation> operations) {
+        return begun(LibraryModel.asCall(made), operations);
+    }
+
+    /** What a call or a constructor begins to gather. */
+    Optional<Value> begun(Expression.Call call, List<Operation> operations) {
+        Optional<Operation.Gathers> gathers = operations.stream()
+                .filter(Operation.Gathers.class::isInstance)
+                .map(Operation.Gathers.class::cast)
+                .findFirst();
+        List<String> tables = gathers.filter(Operation.Gathers::own).isPresent() ? own(call) : List.of();
+        if (gathers.isEmpty() || (gathers.get().own() && tables.isEmpty())) {
+            return Optional.empty();
+        }
+        Wrapper wrapper = new Wrapper(call.span(), body.memory(), LIBRARY);
+        if (!gathers.get().own() && !call.arguments().isEmpty()) {
+            // What an entity holds is compared, too.
+            wrapper.narrow();
+        }
+        return Optional.of(new Value.Wrapped(wrapper, tables));
+    }
+
+    /** The tables of the entity that is named by its class, its mapper or what the call is made on. */
+    private List<String> own(Expression.Call call) {
+        if (call.arguments().isEmpty()) {
+            return tables(new QueryParts(body, evaluator).entity(call));
+        }
+        Expression first = call.arguments().get(0);
+        Optional<String> named = evaluator.elementTypes().ofClass(first).stream()
+                .findFirst()
+                .or(() -> new Repositories(body.module())
+                        .of(first, body, evaluator)
+                        .filter(Repositories.Rows::sure)
+                        .flatMap(rows -> rows.types().stream().findFirst()));
+        return tables(named.flatMap(Entities.of(body.module())::ofRows));
+    }
+
+    private static List<String> tables(Optional<Entity> entity) {
+        return entity.stream()
+                .flatMap(each -> each.rows().stream())
+                .map(Object::toString)
+                .toList();
+    }
+
+    /** A call that is given what was gathered, and runs it on the rows of what it is made on. */
+    public Optional<Value> run(Expression.Call call, Verb verb) {
+        if (call.arguments().isEmpty()) {
+            return Optional.empty();
+        }
+        Expression last = call.arguments().get(call.arguments().size() - 1);
+        if (!(evaluator.read(last) instanceof Value.Wrapped gathered)) {
+            return Optional.empty();
+        }
+        Optional<Entity> entity = new QueryParts(body, evaluator).entity(call).or(() -> named(last));
+        if (entity.isEmpty()) {
+            return Optional.empty();
+        }
+        Value.Wrapped all = new Value.Wrapped(gathered.wrapper(), tables(entity));
+        return Optional.of(run(
+                call, all, verb, call.arguments().subList(0, call.arguments().size() - 1)));
+    }
+
+    /** The entity that a wrapper is for by its type, or by the getters that name its columns. */
+    private Optional<Entity> named(Expression wrapper) {
+        Stream<String> getters = Trees.expressionsIn(wrapper).stream()
+                .filter(Expression.Reference.class::isInstance)
+                .flatMap(each -> evaluator.types().named(((Expression.Reference) each).target()).stream());
+        return Stream.concat(evaluator.elementTypes().of(wrapper).stream(), getters)
+                .flatMap(type -> Entities.of(body.module()).ofRows(type).stream())
+                .findFirst();
+    }
+
+    /** @param entities objects whose attributes are stored as well */
+    private Value run(Expression.Call call, Value.Wrapped gathered, Verb verb, List<Expression> entities) {
+        List<BuiltStatement> statements = gathered.statements(verb, call.span());
+        for (Expression entity : entities) {
+            stored(entity, statements);
+        }
+        for (BuiltStatement statement : statements) {
+            SqlUse use = evaluator.use(statement);
+            body.execute(call, use, Outcome.COUNT);
+        }
+        return Value.other(evaluator.written(call.span()));
+    }
+
+    private void stored(Expression entity, List<BuiltStatement> statements) {
+        Value value = evaluator.read(entity);
+        Span at = entity.span();
+        if (value instanceof Value.Made made) {
+            String type = evaluator.types().of(entity).orElse("");
+            made.values().all().forEach((name, bound) -> {
+                Fragment column = Fragment.of(Entities.of(body.module()).column(type, name), at);
+                boolean sure = made.values().isSure(name);
+                statements.forEach(each -> each.assign(column, Fragment.parameter("value_" + name, bound), sure));
+            });
+        } else if (!(value instanceof Value.Plain plain
+                && plain.literal().filter("null"::equals).isPresent())) {
+            statements.forEach(each -> {
+                each.assign(Fragment.unknown(at), Fragment.unknown(at), true);
+                each.leaveOpen();
+            });
+        }
+    }
+
+    /** A call on what gathers. */
+    Value on(Expression.Call call, Value.Wrapped gathered) {
+        Wrapper wrapper = gathered.wrapper();
+        List<Operation> steps = LIBRARY.ofSteps(call.name());
+        if (steps.isEmpty()) {
+            call.arguments().forEach(evaluator::read);
+            wrapper.widen();
+            return gathered;
+        }
+        Operation step = steps.get(0);
+        if (step instanceof Operation.RunsPart runs) {
+            return run(call, gathered, runs.verb(), call.arguments());
+        }
+        List<Expression> arguments = call.arguments();
+        // A condition in front of the others says whether anything is added at all.
+        boolean asks =
+                arguments.size() > 1 && !isColumn(arguments.get(0)) && !(arguments.get(0) instanceof Expression.Lambda);
+        if (asks) {
+            evaluator.read(arguments.get(0));
+        }
+        List<Expression> rest = asks ? arguments.subList(1, arguments.size()) : arguments;
+        add(step, rest, wrapper, !asks, call.span());
+        return gathered;
+    }
+
+    private void add(Operation step, List<Expression> arguments, Wrapper wrapper, boolean sure, Span at) {
+        if (step instanceof Operation.Assigns && arguments.size() > 1) {
+            Fragment value = builders.value(arguments.get(1));
+            wrapper.assign(column(arguments.get(0)).then(" = ", at), sure ? value : Fragment.unknown(at));
+        } else if (step instanceof Operation.Writes) {
+            wrapper.assign(
+                    Fragment.NONE,
+                    builders.written(arguments).filter(any -> sure).orElseGet(() -> Fragment.unknown(at)));
+        } else if (step instanceof Operation.Compares compares && arguments.size() == compares.operands()) {
+            Fragment so = column(arguments.get(0)).then(" " + compares.operator() + " ", at);
+            restrict(wrapper, arguments.size() < 2 ? so : so.then(builders.value(arguments.get(1))), sure);
+        } else if (step instanceof Operation.Restricts restricts) {
+            if (restricts.joiner().equals("OR")) {
+                wrapper.nextGroup();
+            }
+            if (!arguments.isEmpty()) {
+                restrict(wrapper, condition(arguments, at), sure);
+            }
+        } else {
+            arguments.forEach(evaluator::read);
+            if (!(step instanceof Operation.Keeps)) {
+                wrapper.narrow();
+            }
+        }
+    }
+
+    private static void restrict(Wrapper wrapper, Fragment condition, boolean sure) {
+        if (sure) {
+            wrapper.restrict(condition);
+        } else {
+            wrapper.narrow();
+        }
+    }
+
+    /** {@code "writer_epoch < {0}", epoch}, or what {@code each -> each.isNull("sku").or().eq("sku", sku)} adds. */
+    private Fragment condition(List<Expression> arguments, Span at) {
+        if (arguments.get(0) instanceof Expression.Lambda lambda) {
+            Wrapper inner = new Wrapper(at, body.memory(), LIBRARY);
+            evaluator.closures().once(lambda, Optional.of(new Value.Wrapped(inner, List.of())), Purpose.UNKNOWN);
+            return inner.condition().orElseGet(() -> Fragment.unknown(at));
+        }
+        return builders.written(arguments).orElseGet(() -> Fragment.unknown(at));
+    }
+
+    /** A column that is named in text, or by the getter of its attribute. */
+    private Fragment column(Expression expression) {
+        return attribute(expression)
+                .map(name -> Fragment.of(name, expression.span()))
+                .orElseGet(() -> evaluator.read(expression) instanceof Value.Text text
+                        ? Fragment.of(text.text())
+                        : Fragment.unknown(expression.span()));
+    }
+
+    private boolean isColumn(Expression expression) {
+        return attribute(expression).isPresent() || evaluator.read(expression) instanceof Value.Text;
+    }
+
+    private Optional<String> attribute(Expression expression) {
+        if (expression instanceof Expression.Reference reference) {
+            String type = evaluator.types().named(reference.target()).orElse("");
+            return Optional.of(Entities.of(body.module()).column(type, Names.property(reference.name())));
+        }
+        if (expression instanceof Expression.Lambda lambda
+                && lambda.body() instanceof Statement.Return returned
+                && returned.value().isPresent()) {
+            Expression given = returned.value().get();
+            return given instanceof Expression.Select select
+                    ? Optional.of(Names.snakeCase(select.name()))
+                    : given instanceof Expression.Call call && call.arguments().isEmpty()
+                            ? Optional.of(Names.snakeCase(Names.property(call.name())))
+                            : Optional.empty();
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,49 @@
+package dev.fencing.code.models.orm;
+
+import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.state.EnclosingMember;
+import dev.fencing.code.types.Repositories;
+import dev.fencing.code.types.Repositories.Rows;
+import dev.fencing.text.Alternative;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Where a query says {@code #{#entityName}}, Spring Data puts the name of the entity that its repository is for. */
+public final class EntityNames {
+
+    private static final Pattern PLACE = Pattern.compile("#\\{\\s*+#entityName\\s*+}");
+
+    private final ProgramIndex module;
+
+    public EntityNames(ProgramIndex module) {
+        this.module = module;
+    }
+
+    /** The texts that a query comes to: one for each entity that the repository may be for. */
+    public List<Alternative> filledIn(Alternative query, EnclosingMember place) {
+        if (!query.atUse().text().contains("#entityName")) {
+            return List.of(query);
+        }
+        Optional<Rows> rows = new Repositories(module).of(place.className());
+        List<Alternative> all = rows.stream()
+                .flatMap(this::names)
+                .distinct()
+                .map(name -> new Alternative(
+                        query.atUse().replace(PLACE, name),
+                        query.atHome().replace(PLACE, name),
+                        query.constants(),
+                        query.parameters()))
+                .toList();
+        return all.isEmpty() ? List.of(query) : all;
+    }
+
+    private Stream<String> names(Rows rows) {
+        Entities entities = Entities.of(module);
+        return rows.types().stream()
+                .flatMap(type -> rows.sure() ? entities.ofRows(type).stream() : entities.below(type).stream())
+                .map(Entities.Entity::name);
+    }
+}

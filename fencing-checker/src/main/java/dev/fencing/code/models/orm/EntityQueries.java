@@ -1,0 +1,213 @@
+package dev.fencing.code.models.orm;
+
+import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.models.mapping.Entities.Entity;
+import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.FenceChecker;
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.JavaPlace;
+import dev.fencing.rule.JavaPlace.Permission;
+import dev.fencing.rule.Notation;
+import dev.fencing.rule.WriteContext;
+import dev.fencing.rule.WriteSite;
+import dev.fencing.sql.SqlSource;
+import dev.fencing.sql.SqlText;
+import dev.fencing.table.Declarations;
+import dev.fencing.table.FencedTable;
+import dev.fencing.table.TableName;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Statements that name entities and attributes where SQL names tables and columns (JPQL, HQL). The check is the same,
+ * with each entity of a fenced table as a table of its own.
+ */
+public final class EntityQueries {
+
+    /** Hibernate counts up the version of what it updates so. */
+    private static final Pattern VERSIONED =
+            Pattern.compile("(?<=\\bupdate\\s{1,20})versioned\\s++", Pattern.CASE_INSENSITIVE);
+
+    private static final Pattern KEEPS_ROWS = Pattern.compile("\\s*+(?:update|insert)\\b", Pattern.CASE_INSENSITIVE);
+
+    /**
+     * The entities that some kind of statement writes.
+     *
+     * @param tables by their names, the fenced tables that it then writes
+     * @param epochs by their names, the attributes that hold the epoch
+     * @param declarations the entities, as tables
+     */
+    private record Written(
+            Map<TableName, FencedTable> tables,
+            Map<TableName, String> epochs,
+            Declarations declarations,
+            FenceChecker checker) {}
+
+    private final Written changed;
+    private final Written deleted;
+
+    private EntityQueries(Written changed, Written deleted) {
+        this.changed = changed;
+        this.deleted = deleted;
+    }
+
+    /**
+     * What is deleted is gone from each table that a row is spread over, from those of the entities that extend it, and
+     * from its collections. What is changed is changed where it stands.
+     */
+    public static EntityQueries of(Entities entities, Declarations declared, LocalDate today) {
+        return new EntityQueries(
+                written(entities, Entity::rows, declared, today),
+                written(
+                        entities,
+                        each -> Stream.concat(each.tables().stream(), entities.ofSubclasses(each).stream())
+                                .toList(),
+                        declared,
+                        today));
+    }
+
+    private static Written written(
+            Entities entities, Function<Entity, List<TableName>> tablesOf, Declarations declared, LocalDate today) {
+        Map<TableName, FencedTable> tables = new LinkedHashMap<>();
+        Map<TableName, String> epochs = new LinkedHashMap<>();
+        List<FencedTable> asTables = new ArrayList<>();
+        for (Entity entity : entities.all()) {
+            Optional<FencedTable> table = tablesOf.apply(entity).stream()
+                    .flatMap(each -> declared.fenced(each).stream())
+                    .findFirst();
+            TableName name = TableName.of(entity.name());
+            if (table.isPresent() && tables.putIfAbsent(name, table.get()) == null) {
+                String epoch = "";
+                if (table.get().hasEpochColumn()) {
+                    epoch = entities.attribute(entity, table.get().epochColumn());
+                    epochs.put(name, epoch);
+                }
+                asTables.add(new FencedTable(
+                        name,
+                        column(epoch),
+                        table.get().comparison(),
+                        table.get().sequenceColumn().map(column -> column(entities.attribute(entity, column))),
+                        table.get().repository(),
+                        table.get().fence()));
+            }
+        }
+        Declarations declarations = new Declarations(asTables, List.of());
+        return new Written(tables, epochs, declarations, new FenceChecker(declarations, today));
+    }
+
+    /** Translates the tables in a context to the entities that are mapped to them. */
+    public WriteContext inEntities(WriteContext context) {
+        if (context.nonJobTables().isEmpty()) {
+            return context;
+        }
+        Map<TableName, String> entities = new HashMap<>();
+        deleted.tables()
+                .forEach((entity, table) ->
+                        context.nonJobReason(table.name()).ifPresent(reason -> entities.put(entity, reason)));
+        return new WriteContext(context.inFencedTransaction(), context.generated(), entities);
+    }
+
+    /** The entities of fenced tables, as tables. */
+    public Declarations declarations() {
+        return deleted.declarations();
+    }
+
+    /** What is wrong with a statement; the tables in what is found are those that the entities are mapped to. */
+    public CheckResult check(SqlSource source, JavaPlace place) {
+        Written written = KEEPS_ROWS.matcher(source.text().text()).lookingAt() ? changed : deleted;
+        JavaPlace inEntities = new JavaPlace(
+                permission(place.permission(), written),
+                place.claims(),
+                place.moduleHasClaims(),
+                place.run(),
+                place.bindings(),
+                place.method(),
+                inEntities(place.context()));
+        SqlSource plain = new SqlSource(source.path(), plain(source.text(), written), source.dialect());
+        CheckResult found = written.checker().java(plain, inEntities, Notation.ENTITIES);
+        return new CheckResult(
+                found.findings().stream().map(each -> inTables(each, written)).toList(),
+                found.sites().stream().map(each -> inTables(each, written)).toList());
+    }
+
+    /**
+     * What is wrong with a text of which nobody knows whether it names tables or entities: it is right if it is right
+     * in either.
+     *
+     * @param asSql what was found in it as SQL
+     */
+    public CheckResult inEither(SqlSource source, JavaPlace place, CheckResult asSql) {
+        boolean right = asSql.isAccepted() && !asSql.sites().isEmpty();
+        if (right || declarations().isEmpty()) {
+            return asSql;
+        }
+        CheckResult asQuery = check(source, place);
+        boolean isQuery = !asQuery.sites().isEmpty();
+        boolean isSql = !asSql.findings().isEmpty();
+        return isQuery && (!isSql || asQuery.findings().isEmpty()) ? asQuery : asSql;
+    }
+
+    /** The statement as SQL would say it: an attribute of an embedded object is a column like any other. */
+    private static SqlText plain(SqlText query, Written written) {
+        SqlText plain = query.replace(VERSIONED, "");
+        for (String epoch : Set.copyOf(written.epochs().values())) {
+            if (epoch.contains(".")) {
+                plain = plain.replace(
+                        Pattern.compile("\\b" + epoch.replace(".", "\\s*+\\.\\s*+") + "\\b"), column(epoch));
+            }
+        }
+        return plain;
+    }
+
+    private static String column(String attribute) {
+        return attribute.replace('.', '_').toLowerCase(Locale.ROOT);
+    }
+
+    private static Permission permission(Permission permission, Written written) {
+        if (permission instanceof Permission.FencedWrite write
+                && !write.tables().isEmpty()) {
+            List<TableName> names = written.tables().entrySet().stream()
+                    .filter(each -> write.tables().stream()
+                            .anyMatch(table -> each.getValue().name().matches(table)))
+                    .map(Map.Entry::getKey)
+                    .toList();
+            return names.isEmpty() ? new Permission.None() : new Permission.FencedWrite(names, write.className());
+        }
+        return permission;
+    }
+
+    private static Finding inTables(Finding finding, Written written) {
+        return finding.table()
+                .map(name -> {
+                    String epoch = written.epochs().getOrDefault(TableName.of(name), name);
+                    return finding.of(table(name, written)).calling(column(epoch), epoch);
+                })
+                .orElse(finding);
+    }
+
+    /** The attribute that holds the epoch of an entity, which a statement names. */
+    public Optional<String> epoch(String entity) {
+        return Optional.ofNullable(deleted.epochs().get(TableName.of(entity)));
+    }
+
+    private static WriteSite inTables(WriteSite site, Written written) {
+        return new WriteSite(
+                table(site.table(), written), site.kind(), site.path(), site.start(), site.status(), site.note());
+    }
+
+    private static String table(String entity, Written written) {
+        return Optional.ofNullable(written.tables().get(TableName.of(entity)))
+                .map(each -> each.name().toString())
+                .orElse(entity);
+    }
+}

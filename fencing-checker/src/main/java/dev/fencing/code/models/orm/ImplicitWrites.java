@@ -1,0 +1,291 @@
+package dev.fencing.code.models.orm;
+
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.models.generated.BuilderNames;
+import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.models.mapping.Entities.Entity;
+import dev.fencing.code.models.mapping.StoredRecords;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.spi.Evaluator;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.state.Problem;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Statement;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.tree.WrittenType;
+import dev.fencing.code.types.Repositories;
+import dev.fencing.code.types.Repositories.Rows;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.code.value.Value;
+import dev.fencing.code.value.Variable;
+import dev.fencing.rule.Rule;
+import dev.fencing.sql.SqlText;
+import dev.fencing.table.TableName;
+import dev.fencing.text.TextExpression;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Records writes whose SQL a library generates from an entity or a table name. */
+public final class ImplicitWrites {
+
+    private static final Pattern TYPE_ARGUMENT = Pattern.compile("new\\s+[\\w.]+\\s*<\\s*([\\w.]+)");
+
+    private final MethodState body;
+    private final Evaluator evaluator;
+
+    public ImplicitWrites(MethodState body, Evaluator evaluator) {
+        this.body = body;
+        this.evaluator = evaluator;
+    }
+
+    /** What is passed is written: each entity or record among the arguments, or else what the library names. */
+    public void arguments(Expression.Call call, Operation.WritesEntity writes) {
+        Expression passed = call.arguments().get(writes.entity());
+        List<String> variables = types(passed).filter(this::isVariable).toList();
+        if (!variables.isEmpty()) {
+            variables.forEach(each -> open(call.span(), call.name(), standsFor(each)));
+            return;
+        }
+        boolean known = false;
+        for (Expression each : call.arguments()) {
+            known |= isKnown(call, each);
+        }
+        if (!known) {
+            unmapped(passed)
+                    .ifPresentOrElse(
+                            entity -> add(body, entity, call.span(), call.name()),
+                            () -> open(
+                                    call.span(),
+                                    call.name(),
+                                    Set.of(evaluator.types().of(passed).orElse(Names.OBJECT))));
+        }
+    }
+
+    /** Spring Data takes a class for an entity that nothing says it is. */
+    private Optional<Entity> unmapped(Expression passed) {
+        Entities entities = Entities.of(body.module());
+        return types(passed)
+                .filter(type -> entities.below(type).isEmpty())
+                .flatMap(type -> entities.ofRows(type).stream())
+                .findFirst();
+    }
+
+    /** Notes that an argument is written, if it is known to be a row. */
+    private boolean isKnown(Expression.Call call, Expression passed) {
+        Optional<Entity> entity = entity(passed);
+        Optional<String> record = types(passed)
+                .filter(type -> StoredRecords.isOne(type, body.module()))
+                .findFirst();
+        if (entity.isPresent()) {
+            add(body, entity.get(), call.span(), call.name());
+            if (!(passed instanceof Expression.New)) {
+                subclasses(entity.get(), call.span(), call.name());
+            }
+        } else if (record.isPresent()) {
+            add(body, record.get(), call.span(), call.name());
+        }
+        return entity.isPresent() || record.isPresent();
+    }
+
+    private boolean isVariable(String type) {
+        return body.module().variables().isVariable(type, body.place().scope());
+    }
+
+    private Set<String> standsFor(String type) {
+        return body.module().variables().standsFor(type, body.place().scope());
+    }
+
+    /** An object is written of which only types above are known. */
+    private void open(Span at, String method, Set<String> types) {
+        TextExpression table = TextExpression.hole(at.start());
+        if (types.contains(Names.OBJECT)) {
+            add(body, table, at, method);
+            return;
+        }
+        if (types.stream().anyMatch(StoredRecords::isAny)) {
+            add(body, table, at, method).amongAll();
+            return;
+        }
+        List<TableName> tables = types.stream()
+                .flatMap(type -> Entities.of(body.module()).below(type).stream())
+                .flatMap(entity -> entity.tables().stream())
+                .toList();
+        if (!tables.isEmpty()) {
+            add(body, table, at, method).among(tables);
+        }
+    }
+
+    /** A row of a result set is written, of a table that the query names if it is there to be seen. */
+    public void row(Expression.Call call) {
+        Optional<TextExpression> query = call.receiver()
+                .filter(Expression.Name.class::isInstance)
+                .map(evaluator::read)
+                .filter(Value.Read.class::isInstance)
+                .map(value -> ((Value.Read) value).query());
+        Optional<TableName> table = query.flatMap(ReadTables::only);
+        if (table.isPresent()) {
+            add(body, literal(table.get().toString(), call.span()), call.span(), call.name());
+            return;
+        }
+        body.problems()
+                .add(new Problem(
+                        Rule.UnverifiableWrite,
+                        call.span(),
+                        Optional.empty(),
+                        call.name()
+                                + "() writes a row of the table that was read, which may be a fenced one, and carries"
+                                + " no epoch of a claim.",
+                        Optional.of("Write the statement out, with the epoch of the claim, in a @FencedWrite method."),
+                        query));
+    }
+
+    /** What the receiver is for is written: the rows of a repository, or a record's own. */
+    public void own(Expression.Call call) {
+        Optional<Expression> receiver = call.receiver().filter(each -> !Trees.isItself(each));
+        if (receiver.isEmpty()) {
+            own(body.place().className(), call.span(), call.name());
+            return;
+        }
+        new Repositories(body.module())
+                .of(receiver.get(), body, evaluator)
+                .ifPresentOrElse(
+                        rows -> rows(rows, call.span(), call.name()),
+                        () -> evaluator
+                                .types()
+                                .named(receiver.get())
+                                .or(() -> evaluator.types().of(receiver.get()))
+                                .ifPresent(type -> own(type, call.span(), call.name())));
+    }
+
+    /** What a type is for is written: the rows of a repository, or those that are objects of the type itself. */
+    public void own(String type, Span at, String method) {
+        Optional<Rows> rows = new Repositories(body.module()).of(type);
+        Optional<Entity> entity = Entities.of(body.module()).of(type);
+        if (rows.isPresent()) {
+            rows(rows.get(), at, method);
+        } else if (entity.isPresent()) {
+            add(body, entity.get(), at, method);
+        } else {
+            StoredRecords.of(type, body.module()).ifPresent(record -> add(body, record, at, method));
+        }
+    }
+
+    /** Rows of a repository are written. */
+    private void rows(Rows rows, Span at, String method) {
+        if (rows.sure()) {
+            rows.types().stream()
+                    .flatMap(type -> Entities.of(body.module()).ofRows(type).stream())
+                    .forEach(entity -> {
+                        add(body, entity, at, method);
+                        subclasses(entity, at, method);
+                    });
+        } else {
+            open(at, method, rows.types());
+        }
+    }
+
+    private static void add(MethodState body, String record, Span at, String method) {
+        if (StoredRecords.isAny(record)) {
+            add(body, TextExpression.hole(at.start()), at, method).amongAll();
+            return;
+        }
+        add(body, literal(StoredRecords.table(record, body.module()), at), at, method);
+    }
+
+    /** An object may be of an entity that extends the one that is named, with rows in more tables. */
+    private void subclasses(Entity entity, Span at, String method) {
+        List<TableName> more = Entities.of(body.module()).ofSubclasses(entity);
+        if (!more.isEmpty()) {
+            add(body, TextExpression.hole(at.start()), at, method).among(more, entity.tables());
+        }
+    }
+
+    /** Notes that a library writes an entity's tables here. */
+    private static void add(MethodState body, Entity entity, Span at, String method) {
+        for (TableName table : entity.tables()) {
+            add(body, literal(table.toString(), at), at, method);
+        }
+    }
+
+    /** The table of this name is written. */
+    public void table(Expression.Call call, Expression table) {
+        Value named = evaluator.read(table);
+        Optional<TextExpression> name = named instanceof Value.Text text
+                ? Optional.of(text.text())
+                : new BuilderNames(body, evaluator).table(table).map(Value.Fragment::text);
+        if (name.isPresent()) {
+            add(body, name.get(), table.span(), call.name());
+        } else {
+            TextExpression unknown = literal("TRUNCATE TABLE ", table.span())
+                    .then(TextExpression.hole(table.span().start()));
+            body.uses().add(new SqlUse(unknown, table.span(), true, Optional.empty()));
+        }
+    }
+
+    /** A table is written by a statement that carries no epoch, whatever it is. */
+    public static SqlUse add(MethodState body, TextExpression table, Span at, String method) {
+        SqlUse use = new SqlUse(
+                literal("TRUNCATE TABLE ", at).then(table), at, true, Optional.empty(), Operation.Language.SQL);
+        use.generated(method + "(), whose statement the library makes up");
+        body.uses().add(use);
+        return use;
+    }
+
+    private static TextExpression literal(String text, Span at) {
+        return new TextExpression.Literal(
+                SqlText.builder().appendAt(text, at.start()).build());
+    }
+
+    /** The entity that an expression gives, or that its elements are. */
+    private Optional<Entity> entity(Expression expression) {
+        Entities entities = Entities.of(body.module());
+        Expression at = expression;
+        while (at instanceof Expression.Call call
+                && call.name().equals("merge")
+                && call.arguments().size() == 1) {
+            at = call.arguments().get(0);
+        }
+        return types(at).flatMap(type -> entities.of(type).stream()).findFirst();
+    }
+
+    private Stream<String> types(Expression expression) {
+        if (expression instanceof Expression.ClassLiteral type) {
+            return Stream.of(body.qualified(type.type()));
+        }
+        // A compiler tells of a variable's type only what it must extend.
+        Optional<String> declared = expression instanceof Expression.Name name
+                ? body.variables().find(name.name()).map(Variable::type).filter(this::isVariable)
+                : Optional.empty();
+        return Stream.concat(
+                declared.or(() -> evaluator.types().of(expression)).stream(),
+                evaluator.elementTypes().of(expression).stream());
+    }
+
+    /**
+     * Records a writer for the entity in {@code new Writer<Entity>()}. A diamond takes it from the variable or return
+     * type.
+     */
+    public void typeArgument(Span created) {
+        List<String> candidates = new ArrayList<>();
+        Matcher explicit = TYPE_ARGUMENT.matcher(body.file().written(created));
+        if (explicit.lookingAt()) {
+            candidates.add(explicit.group(1));
+        }
+        body.place().method().ifPresent(method -> {
+            Trees.forEachStatement(method, each -> {
+                if (each instanceof Statement.Local local && local.span().contains(created)) {
+                    candidates.addAll(local.arguments());
+                }
+            });
+            candidates.addAll(method.resultArguments());
+        });
+        String type = candidates.stream().findFirst().map(body::qualified).orElse(WrittenType.ANY);
+        rows(new Rows(standsFor(type), !isVariable(type)), created, "write");
+    }
+}

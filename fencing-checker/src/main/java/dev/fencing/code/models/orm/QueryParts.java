@@ -1,0 +1,81 @@
+package dev.fencing.code.models.orm;
+
+import dev.fencing.code.library.Operation.Verb;
+import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.models.mapping.Entities.Entity;
+import dev.fencing.code.spi.Evaluator;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.Repositories;
+import dev.fencing.code.types.Repositories.Rows;
+import dev.fencing.code.value.Value;
+import dev.fencing.sql.SqlText;
+import dev.fencing.text.Expansion;
+import dev.fencing.text.TextExpression;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Queries of which the code says only a part, {@code stocks.update("quantity = 0 where sku = ?1", sku)}: the entity is
+ * the one that the receiver is for.
+ */
+public final class QueryParts {
+
+    private final MethodState body;
+    private final Evaluator evaluator;
+
+    public QueryParts(MethodState body, Evaluator evaluator) {
+        this.body = body;
+        this.evaluator = evaluator;
+    }
+
+    /** The whole query that a call runs whose first argument is the part. */
+    public Optional<TextExpression> whole(Expression.Call call, Verb verb) {
+        Expression part = call.arguments().get(0);
+        if (!(evaluator.read(part) instanceof Value.Text text)) {
+            return Optional.empty();
+        }
+        return entity(call)
+                .map(entity -> literal(beginning(verb, entity.name(), text), part.span())
+                        .then(text.text()));
+    }
+
+    /** The entity whose rows a call is for, by what it is made on. */
+    public Optional<Entity> entity(Expression.Call call) {
+        Optional<Expression> receiver = call.receiver().filter(each -> !Trees.isItself(each));
+        Repositories repositories = new Repositories(body.module());
+        Optional<Rows> rows = receiver.isPresent()
+                ? repositories.of(receiver.get(), body, evaluator)
+                : repositories.of(body.place().className());
+        Optional<String> itself = receiver.isPresent()
+                ? evaluator
+                        .types()
+                        .named(receiver.get())
+                        .or(() -> evaluator.types().of(receiver.get()))
+                : Optional.of(body.place().className());
+        return rows.filter(Rows::sure)
+                .flatMap(each -> each.types().stream().findFirst())
+                .or(() -> itself)
+                .flatMap(Entities.of(body.module())::ofRows);
+    }
+
+    private static TextExpression literal(String text, Span at) {
+        return new TextExpression.Literal(
+                SqlText.builder().appendAt(text, at.start()).build());
+    }
+
+    private static String beginning(Verb verb, String entity, Value.Text part) {
+        String first = Expansion.only(part.text())
+                .map(text -> text.strip().toLowerCase(Locale.ROOT).split("\\s", 2)[0])
+                .orElse("");
+        boolean updates = verb == Verb.UPDATE;
+        return switch (first) {
+            case "update", "delete" -> "";
+            case "from" -> updates ? "UPDATE " : "DELETE ";
+            case "set", "where" -> (updates ? "UPDATE " : "DELETE FROM ") + entity + " ";
+            default -> updates ? "UPDATE " + entity + " SET " : "DELETE FROM " + entity + " WHERE ";
+        };
+    }
+}

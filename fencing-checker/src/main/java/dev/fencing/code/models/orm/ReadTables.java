@@ -1,0 +1,57 @@
+package dev.fencing.code.models.orm;
+
+import dev.fencing.sql.Dialects;
+import dev.fencing.sql.Lexer;
+import dev.fencing.sql.SqlText;
+import dev.fencing.sql.Tokens;
+import dev.fencing.table.TableName;
+import dev.fencing.text.Alternative;
+import dev.fencing.text.Expansion;
+import dev.fencing.text.TextExpression;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/** The table that a result set writes its rows back to: the only one that its query reads. */
+final class ReadTables {
+
+    /** What may follow the table and its other name in a query of one table. */
+    private static final Set<String> ENDS = Set.of("WHERE", "ORDER", "FOR", "LIMIT", "FETCH", "OFFSET", ";");
+
+    private ReadTables() {}
+
+    /** The table of a query that reads one alone; empty if that cannot be told. */
+    static Optional<TableName> only(TextExpression query) {
+        List<Alternative> all = Expansion.of(query);
+        if (all.size() != 1 || all.get(0).atUse().hasHoles()) {
+            return Optional.empty();
+        }
+        SqlText text = all.get(0).atUse();
+        Tokens tokens = Lexer.tokens(text, Dialects.detect(text));
+        List<Integer> froms = IntStream.range(0, tokens.size())
+                .filter(at -> tokens.is(at, "FROM"))
+                .boxed()
+                .toList();
+        if (!tokens.is(0, "SELECT") || froms.size() != 1) {
+            return Optional.empty();
+        }
+        int first = froms.get(0) + 1;
+        int end = first;
+        while (end < tokens.size() && (end == first || tokens.is(end, ".") || tokens.is(end - 1, "."))) {
+            end++;
+        }
+        int alias = tokens.is(end, "AS") ? end + 1 : end;
+        int next = isName(tokens, alias) ? alias + 1 : alias;
+        boolean alone = next >= tokens.size() || ENDS.stream().anyMatch(word -> tokens.is(next, word));
+        return alone && end > first
+                ? TableName.parse(text.text()
+                        .substring(
+                                tokens.get(first).start(), tokens.get(end - 1).end()))
+                : Optional.empty();
+    }
+
+    private static boolean isName(Tokens tokens, int at) {
+        return at < tokens.size() && tokens.get(at).isName() && ENDS.stream().noneMatch(word -> tokens.is(at, word));
+    }
+}

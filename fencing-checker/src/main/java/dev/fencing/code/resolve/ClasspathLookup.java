@@ -1,0 +1,56 @@
+package dev.fencing.code.resolve;
+
+import dev.fencing.code.tree.TypeDeclaration;
+import dev.fencing.code.value.Callee;
+import java.util.List;
+import java.util.Optional;
+
+/** Looks up classes that have no source. */
+public interface ClasspathLookup {
+
+    /** The value of a constant text field. */
+    Optional<String> constant(String type, String field);
+
+    /** The methods of a type, its supertypes' included, that have this name and so many parameters. */
+    List<Callee> methods(String type, String name, int arguments);
+
+    /** The qualified names of all types that a type extends or implements, directly or not. */
+    List<String> supertypes(String type);
+
+    /** A class that is mapped to a table, or that such classes extend or embed, with its fields and annotations. */
+    Optional<TypeDeclaration> mapped(String type);
+
+    /** The declaration of a compiled class: qualified names throughout, and no method bodies. */
+    default Optional<TypeDeclaration> signature(String type) {
+        return mapped(type);
+    }
+
+    /** Whether a class with this qualified name exists. */
+    default boolean exists(String type) {
+        return !supertypes(type).isEmpty();
+    }
+
+    /** The qualified names of compiled entities, which a query can name without an import. */
+    default List<String> entities() {
+        return List.of();
+    }
+
+    /** Whether a class of this module that is not being recompiled has a {@code @ClaimStatement} method. */
+    default boolean hasClaimStatements() {
+        return false;
+    }
+
+    /**
+     * Whether a compiled method or class with this simple name may involve the annotations or the runtime of Fencing.
+     */
+    default boolean mayUseFencing(String name) {
+        return true;
+    }
+
+    /**
+     * Whether a constructor of a compiled class may take an epoch or token. This is cheaper than {@link #signature}.
+     */
+    default boolean mayHoldEpoch(String type) {
+        return true;
+    }
+}

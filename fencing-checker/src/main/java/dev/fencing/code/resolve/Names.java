@@ -1,0 +1,189 @@
+package dev.fencing.code.resolve;
+
+import dev.fencing.code.library.FencingRuntime;
+import dev.fencing.code.library.Libraries;
+import dev.fencing.code.tree.Annotation;
+import dev.fencing.code.tree.SourceFile;
+import dev.fencing.table.TableName;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Resolves the type names of one file through its imports and package. */
+public final class Names {
+
+    private static final Pattern ACCESSOR = Pattern.compile("(?:set|get|is|with)(\\p{Lu}.*)");
+    public static final String OBJECT = "java.lang.Object";
+    private static final String ANNOTATIONS = "dev.fencing.annotations.";
+    private static final Set<String> OURS = Set.of(
+            "ClaimStatement",
+            "ClaimTable",
+            "EpochComparison",
+            "ExecutesSql",
+            "FencedHandler",
+            "FencedTable",
+            "FencedWrite",
+            "FencingEpoch",
+            "NonJobWriter",
+            "UnfencedWriteAllowed");
+    private static final Set<String> JAVA_LANG = Set.of(
+            "String",
+            "StringBuilder",
+            "StringBuffer",
+            "CharSequence",
+            "Object",
+            "Class",
+            "Long",
+            "Integer",
+            "System",
+            "Math",
+            "Exception",
+            "RuntimeException",
+            "Throwable",
+            "Error",
+            "Runnable",
+            "Iterable");
+
+    private final SourceFile file;
+    private final Set<String> known;
+    private final ClasspathLookup outside;
+    private final Map<String, Optional<String>> found = new HashMap<>();
+
+    /** {@code known} is the qualified names of all types among the sources. */
+    public Names(SourceFile file, Set<String> known, ClasspathLookup outside) {
+        this.outside = outside;
+        this.file = file;
+        this.known = known;
+    }
+
+    /**
+     * The qualified name of a type as written inside {@code within}; the name as it is written if nothing tells.
+     *
+     * @param within the qualified name of the type around it; empty for none
+     */
+    public String qualified(String written, String within) {
+        int dot = written.indexOf('.');
+        String first = dot < 0 ? written : written.substring(0, dot);
+        String rest = dot < 0 ? "" : written.substring(dot);
+        if (!first.isEmpty() && Character.isLowerCase(first.charAt(0)) && dot > 0) {
+            return written;
+        }
+        String key = first + "@" + within;
+        Optional<String> type = found.get(key);
+        if (type == null) {
+            type = find(first, within);
+            found.put(key, type);
+        }
+        return type.map(each -> each + rest).orElse(written);
+    }
+
+    /** A type's name without what stands around it. */
+    public static String simple(String qualified) {
+        return qualified.substring(qualified.lastIndexOf('.') + 1);
+    }
+
+    private Optional<String> find(String name, String within) {
+        for (String around = within; !around.isEmpty(); around = parent(around)) {
+            if (around.endsWith("." + name) || around.equals(name)) {
+                return Optional.of(around);
+            }
+            if (known.contains(around + "." + name)) {
+                return Optional.of(around + "." + name);
+            }
+        }
+        for (SourceFile.Import each : file.imports()) {
+            if (!each.onDemand() && each.name().endsWith("." + name)) {
+                return Optional.of(each.name());
+            }
+        }
+        String here = file.packageName().isEmpty() ? name : file.packageName() + "." + name;
+        if (exists(here)) {
+            return Optional.of(here);
+        }
+        for (SourceFile.Import each : file.imports()) {
+            String there = each.name() + "." + name;
+            if (each.onDemand() && (exists(there) || Libraries.ALL.knows(there) || isOurs(there))) {
+                return Optional.of(there);
+            }
+        }
+        return JAVA_LANG.contains(name) ? Optional.of("java.lang." + name) : Optional.empty();
+    }
+
+    private boolean exists(String qualified) {
+        String name = simple(qualified);
+        return known.contains(qualified)
+                || (!name.isEmpty()
+                        && Character.isUpperCase(name.charAt(0))
+                        && !JAVA_LANG.contains(name)
+                        && outside.exists(qualified));
+    }
+
+    private static boolean isOurs(String qualified) {
+        return qualified.startsWith(ANNOTATIONS) && OURS.contains(qualified.substring(ANNOTATIONS.length()));
+    }
+
+    private static String parent(String qualified) {
+        int dot = qualified.lastIndexOf('.');
+        return dot < 0 ? "" : qualified.substring(0, dot);
+    }
+
+    /** Whether an annotation is one of ours, and this one. */
+    public boolean isOurs(Annotation annotation, String name) {
+        return annotation.is(name) && qualified(annotation.type(), "").equals(ANNOTATIONS + name);
+    }
+
+    public Optional<Annotation> ours(List<Annotation> annotations, String name) {
+        return annotations.stream().filter(each -> isOurs(each, name)).findFirst();
+    }
+
+    /** The class from which a static import takes a name. */
+    public List<String> staticOwners(String name) {
+        return file.imports().stream()
+                .filter(SourceFile.Import::isStatic)
+                .filter(each -> each.onDemand() || each.name().endsWith("." + name))
+                .map(each -> each.onDemand() ? each.name() : parent(each.name()))
+                .toList();
+    }
+
+    public static boolean isToken(String type) {
+        return type.equals(FencingRuntime.TOKEN) || type.equals("FencingToken");
+    }
+
+    /** Whether a type, as written, is one of text. */
+    public static boolean isTextType(String type) {
+        return type.equals("String") || type.equals("java.lang.String") || type.equals("CharSequence");
+    }
+
+    /** {@code PurchaseOrderLine} is {@code purchase_order_line}, {@code SKUPrice} is {@code sku_price}. */
+    public static String snakeCase(String name) {
+        StringBuilder snake = new StringBuilder();
+        for (int i = 0; i < name.length(); i++) {
+            char c = name.charAt(i);
+            boolean upper = Character.isUpperCase(c);
+            boolean starts = i > 0
+                    && upper
+                    && (!Character.isUpperCase(name.charAt(i - 1))
+                            || (i + 1 < name.length() && Character.isLowerCase(name.charAt(i + 1))));
+            snake.append(starts ? "_" : "").append(Character.toLowerCase(c));
+        }
+        return snake.toString();
+    }
+
+    public static TableName table(String written) {
+        return TableName.parse(written).orElseGet(() -> TableName.of(written));
+    }
+
+    /** {@code setEpoch}, {@code getEpoch}, {@code epoch} */
+    public static String property(String method) {
+        Matcher accessor = ACCESSOR.matcher(method);
+        if (!accessor.matches()) {
+            return method;
+        }
+        String name = accessor.group(1);
+        return Character.toLowerCase(name.charAt(0)) + name.substring(1);
+    }
+}

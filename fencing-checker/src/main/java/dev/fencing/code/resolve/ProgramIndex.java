@@ -1,0 +1,306 @@
+package dev.fencing.code.resolve;
+
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Field;
+import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.tree.TypeDeclaration;
+import dev.fencing.code.tree.WrittenType;
+import dev.fencing.code.value.Callee;
+import dev.fencing.table.MappedClass;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** The source files that are compiled together, with lookups into their class path. */
+public final class ProgramIndex {
+
+    public static final String FENCED_OUT = "dev.fencing.runtime.FencedOutException";
+
+    /** A type and the file that it stands in. */
+    public record Known(SourceFile file, TypeDeclaration type) {
+        public boolean isSame(Known other) {
+            return file.path().equals(other.file.path()) && type.span().equals(other.type.span());
+        }
+    }
+
+    /** A field and where it stands. */
+    public record KnownField(Known in, Field field) {
+        public String qualifiedName() {
+            return in.type().qualifiedName() + "." + field.name();
+        }
+    }
+
+    /** Evaluates constant string expressions, which needs the dataflow analysis. */
+    @FunctionalInterface
+    public interface Constants {
+        List<String> evaluate(ProgramIndex index, Expression value, Known in);
+    }
+
+    private final Constants constants;
+    private final Map<Class<?>, Map<String, Object>> shared = new HashMap<>();
+    private final List<SourceFile> files;
+    private final ClasspathLookup outside;
+    private final Map<String, Known> types = new HashMap<>();
+    private final Map<String, MappedClass> mapped = new HashMap<>();
+    private final Map<String, Optional<Known>> mappedTypes = new HashMap<>();
+    private final Map<String, Optional<Known>> signatures = new HashMap<>();
+    private final Map<String, Names> names = new HashMap<>();
+    private final Set<String> mentions = new HashSet<>();
+    private final Map<String, Set<String>> subclasses = new HashMap<>();
+    private final Map<String, List<String>> supertypes = new HashMap<>();
+
+    private final boolean claims;
+
+    private final Map<String, MemberUsers> memberUsers = new HashMap<>();
+    private Optional<ConstantUsers> constantUsers = Optional.empty();
+    private Optional<Implementations> implementations = Optional.empty();
+
+    private final TypeVariables variables = new TypeVariables(this);
+    private final Methods methods = new Methods(this);
+
+    public ProgramIndex(
+            List<SourceFile> files, ClasspathLookup outside, List<MappedClass> mapped, Constants constants) {
+        this.constants = constants;
+        this.files = List.copyOf(files);
+        mapped.forEach(each -> this.mapped.putIfAbsent(each.type(), each));
+        this.outside = outside;
+        for (SourceFile file : files) {
+            file.types().forEach(type -> add(file, type));
+        }
+        for (SourceFile file : files) {
+            names.put(file.path(), new Names(file, types.keySet(), outside));
+        }
+
+        claims = outside.hasClaimStatements() || types.values().stream().anyMatch(this::claimsIn);
+    }
+
+    /** What a mapping file says of a class. */
+    public Optional<MappedClass> mapped(String qualifiedType) {
+        return Optional.ofNullable(mapped.get(qualifiedType));
+    }
+
+    private void add(SourceFile file, TypeDeclaration type) {
+        types.putIfAbsent(type.qualifiedName(), new Known(file, type));
+        type.types().forEach(inner -> add(file, inner));
+    }
+
+    private void mention(SourceFile file) {
+        Trees.forEachExpression(file, expression -> {
+            if (expression instanceof Expression.Name name) {
+                mentions.add(file.path() + "#" + name.name());
+                names(file)
+                        .staticOwners(name.name())
+                        .forEach(owner -> mentions.add(Names.simple(owner) + "." + name.name()));
+            } else if (expression instanceof Expression.Select select) {
+                if (select.target() instanceof Expression.Name target) {
+                    mentions.add(target.name() + "." + select.name());
+                } else if (select.target() instanceof Expression.Select target) {
+                    mentions.add(target.name() + "." + select.name());
+                }
+            }
+        });
+    }
+
+    private boolean claimsIn(Known known) {
+        return known.type().methods().stream()
+                .anyMatch(method -> names(known.file())
+                        .ours(method.annotations(), "ClaimStatement")
+                        .isPresent());
+    }
+
+    public List<SourceFile> files() {
+        return files;
+    }
+
+    public boolean hasClaims() {
+        return claims;
+    }
+
+    /** A parameter of a method that is declared among the sources. */
+    public Optional<Parameter> parameter(Callee callee, int index) {
+        return methods.declaration(callee)
+                .filter(method -> index < method.parameters().size())
+                .map(method -> method.parameters().get(index));
+    }
+
+    public MemberUsers memberUsers(SourceFile file) {
+        return memberUsers.computeIfAbsent(file.path(), path -> new MemberUsers(file));
+    }
+
+    public ConstantUsers constantUsers() {
+        ConstantUsers known = constantUsers.orElseGet(() -> new ConstantUsers(this));
+        constantUsers = Optional.of(known);
+        return known;
+    }
+
+    public Implementations implementations() {
+        Implementations known = implementations.orElseGet(() -> new Implementations(this));
+        implementations = Optional.of(known);
+        return known;
+    }
+
+    public TypeVariables variables() {
+        return variables;
+    }
+
+    public Methods methods() {
+        return methods;
+    }
+
+    public ClasspathLookup outside() {
+        return outside;
+    }
+
+    public Names names(SourceFile file) {
+        Names known = names.get(file.path());
+        return known != null ? known : new Names(file, types.keySet(), outside);
+    }
+
+    public Optional<Known> type(String qualified) {
+        return Optional.ofNullable(types.get(qualified));
+    }
+
+    /** A type among the sources, or one that they use and that is mapped to a table. */
+    public Optional<Known> mappedType(String qualified) {
+        Optional<Known> here = type(qualified);
+        return here.isPresent() || qualified.startsWith("java.")
+                ? here
+                : mappedTypes.computeIfAbsent(
+                        qualified, name -> outside.mapped(name).map(ProgramIndex::withoutSource));
+    }
+
+    /** A type among the sources, or else the signature of one on the class path that is not part of the JDK. */
+    public Optional<Known> signature(String qualified) {
+        Optional<Known> here = type(qualified);
+        return here.isPresent() || qualified.startsWith("java.")
+                ? here
+                : signatures.computeIfAbsent(
+                        qualified, name -> outside.signature(name).map(ProgramIndex::withoutSource));
+    }
+
+    private static Known withoutSource(TypeDeclaration type) {
+        return new Known(new SourceFile("", "", "", List.of(), List.of(), List.of(type)), type);
+    }
+
+    /** Whether anything among the sources mentions a field, apart from the field itself. */
+    public boolean mentions(KnownField field) {
+        if (mentions.isEmpty()) {
+            files.forEach(this::mention);
+        }
+        return mentions.contains(field.in().file().path() + "#" + field.field().name())
+                || mentions.contains(
+                        field.in().type().name() + "." + field.field().name())
+                || mentions.contains("this." + field.field().name())
+                || subclasses(field.in().type().qualifiedName()).stream()
+                        .anyMatch(path ->
+                                mentions.contains(path + "#" + field.field().name()));
+    }
+
+    /** The files in which a field of a type can be called by its name alone, because a type there inherits it. */
+    private Set<String> subclasses(String type) {
+        if (subclasses.isEmpty()) {
+            types.forEach((name, known) -> withSupertypes(name)
+                    .forEach(each -> subclasses
+                            .computeIfAbsent(each, any -> new HashSet<>())
+                            .add(known.file().path())));
+        }
+        return subclasses.getOrDefault(type, Set.of());
+    }
+
+    /** A type, and all that it extends or implements. */
+    public List<String> withSupertypes(String qualified) {
+        return supertypes.computeIfAbsent(qualified, this::line);
+    }
+
+    private List<String> line(String qualified) {
+        Set<String> found = new LinkedHashSet<>();
+        Deque<String> rest = new ArrayDeque<>(List.of(qualified));
+        while (!rest.isEmpty()) {
+            String next = rest.pop();
+            if (!found.add(next)) {
+                continue;
+            }
+            Optional<Known> known = type(next);
+            if (known.isPresent()) {
+                for (WrittenType written : known.get().type().supertypes()) {
+                    rest.add(names(known.get().file()).qualified(written.name(), next));
+                }
+            } else {
+                found.addAll(outside.supertypes(next));
+            }
+        }
+        return List.copyOf(found);
+    }
+
+    /** Whether a type is one of exceptions, whose text is a message. */
+    public boolean isThrown(String qualified) {
+        return withSupertypes(qualified).stream()
+                .anyMatch(type -> type.endsWith("Exception") || type.endsWith("Error") || type.endsWith("Throwable"));
+    }
+
+    /** A field of a type or of its supertypes, if it stands among the sources. */
+    public Optional<KnownField> field(String type, String name) {
+        return field(type, name, this::type);
+    }
+
+    /** A field of a type or of its supertypes, in the sources or on the class path. */
+    public Optional<KnownField> fieldSignature(String type, String name) {
+        return field(type, name, this::signature);
+    }
+
+    private Optional<KnownField> field(String type, String name, Function<String, Optional<Known>> lookup) {
+        for (String each : withSupertypes(type)) {
+            Optional<Known> known = lookup.apply(each);
+            if (known.isPresent()) {
+                for (Field field : known.get().type().fields()) {
+                    if (field.name().equals(name)) {
+                        return Optional.of(new KnownField(known.get(), field));
+                    }
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns a named or anonymous class and its supertypes among the sources, nearest first. */
+    public List<Known> hierarchy(Known type) {
+        return Stream.concat(
+                        Stream.of(type),
+                        type.type().supertypes().stream()
+                                .flatMap(
+                                        parent -> withSupertypes(names(type.file())
+                                                        .qualified(
+                                                                parent.name(),
+                                                                type.type().qualifiedName()))
+                                                .stream())
+                                .flatMap(name -> type(name).stream()))
+                .toList();
+    }
+
+    /** Returns the string, or the strings of an array, that an annotation element holds. */
+    public List<String> strings(Expression value, Known in) {
+        return constants.evaluate(this, value, in);
+    }
+
+    /** Returns the one instance of something that a higher layer derives from this index, creating it on first use. */
+    public <T> T shared(Class<T> type, String key, Supplier<T> create) {
+        Map<String, Object> instances = shared.computeIfAbsent(type, any -> new HashMap<>());
+        Object instance = instances.get(key);
+        if (instance == null) {
+            instance = create.get();
+            instances.put(key, instance);
+        }
+        return type.cast(instance);
+    }
+}

@@ -1,0 +1,26 @@
+package dev.fencing.code.spi;
+
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.TypeDeclaration;
+import dev.fencing.code.types.LambdaParameters.Purpose;
+import dev.fencing.code.value.Value;
+import java.util.Optional;
+
+/** Evaluates lambdas and local classes. {@code first} is the first argument, if it is known. */
+public interface Closures {
+
+    /** Evaluates a lambda that runs any number of times. */
+    Value lambda(Expression.Lambda lambda, Optional<Value> first, Purpose purpose);
+
+    /** Evaluates a lambda that runs exactly once. */
+    Value once(Expression.Lambda lambda, Optional<Value> first, Purpose purpose);
+
+    /** Evaluates a lambda that binds the parameters of a statement. */
+    Value bind(Expression.Lambda lambda, Value.Prepared statement, Purpose purpose);
+
+    /** Evaluates the members of a local or anonymous class. */
+    void inner(TypeDeclaration type, Optional<Value> first);
+
+    /** Returns the closure that a variable holds, or else the expression itself. */
+    Expression resolve(Expression expression);
+}

@@ -1,0 +1,74 @@
+package dev.fencing.code.spi;
+
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.types.TypeResolver;
+import dev.fencing.code.value.BuiltStatement;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.code.value.Value;
+import dev.fencing.code.value.Variable;
+import dev.fencing.rule.Bindings.Source;
+import dev.fencing.text.TextExpression;
+import java.util.List;
+import java.util.Optional;
+
+/** What a library model may ask of the analysis. */
+public interface Evaluator extends TypeResolver {
+
+    MethodState body();
+
+    /** Evaluates an expression in the current store. */
+    Value read(Expression expression);
+
+    /** Evaluates the elements of an array or list. */
+    Value row(List<Expression> elements);
+
+    /** Converts a value to a string, with holes for what is unknown. */
+    TextExpression text(Value value, Span at);
+
+    /** Returns source text, shortened for a message. */
+    String written(Span span);
+
+    SqlUse.Bound bound(Value value, Span at);
+
+    /** Returns a value as a variable holds it. */
+    Value kept(Value value, Variable variable);
+
+    /** Records the SQL of a built statement. */
+    SqlUse use(BuiltStatement statement);
+
+    /** Records that SQL escapes or, if {@code run} is set, is executed. */
+    void consume(Value value, Span at, boolean run);
+
+    /** Records that SQL is stored under a name, which may show that it is only a message. */
+    void consume(Value value, Span at, String into);
+
+    /** Records that a string is a message. */
+    void tell(Value value, Span at);
+
+    /** Whether the arguments of a logging call are being evaluated. */
+    boolean isLogging();
+
+    Closures closures();
+
+    /** Evaluates a method, and reports what it does at the call. */
+    void invoke(ProgramIndex.Known in, Method method, List<Value> arguments, Span call);
+
+    /** Returns the join of a value and its fallback, which may be a supplier. */
+    Value orElse(Value value, Expression fallback);
+
+    /** Returns the origin of a bean property, or nothing if the type has no such property. */
+    Optional<Source> property(String type, String path, String written);
+
+    /** Whether instances of a type hold an epoch or token. */
+    boolean holdsEpoch(String type);
+
+    /** Returns an evaluator for the field initializers of another class. */
+    Evaluator in(ProgramIndex.Known type);
+
+    /** Returns another model of the same body. */
+    <T extends LibraryModel> T model(Class<T> type);
+}

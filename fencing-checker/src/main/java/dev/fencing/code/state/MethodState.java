@@ -1,0 +1,249 @@
+package dev.fencing.code.state;
+
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Statement;
+import dev.fencing.code.value.Callee;
+import dev.fencing.code.value.Memory;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.code.value.Value;
+import dev.fencing.code.value.Variables;
+import dev.fencing.rule.Bindings.Source;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** The variables of one member, and the SQL and calls that are recorded while it is evaluated. */
+public final class MethodState {
+
+    /** What is passed to a parameter that carries the epoch. */
+    public record Passed(String to, Span at, Source source) {}
+
+    /**
+     * A use of a text with the arguments of a call in it that reached a parameter.
+     *
+     * @param inPlace whether the text that the method gives back is read in place of the call
+     */
+    public record Handed(Callee callee, Span call, List<Value> arguments, List<Span> spans, boolean inPlace) {}
+
+    /**
+     * An assignment.
+     *
+     * @param field the field of the object itself that it is to, if it is to none of the variables
+     * @param value what the field or variable holds then
+     */
+    public record Assigned(Expression.Assignment at, Optional<KnownField> field, Value value) {
+        public Assigned unknown() {
+            return new Assigned(at, field, Value.unknown());
+        }
+    }
+
+    /** A call that executes SQL, and what it returns. */
+    public record Execution(SqlUse use, Operation.Outcome outcome) {}
+
+    private final ProgramIndex module;
+    private final EnclosingMember place;
+    private final Variables variables;
+
+    private final List<SqlUse> uses = new ArrayList<>();
+    private final IdentityHashMap<SqlUse, Permissions.Rights> implementing = new IdentityHashMap<>();
+    private final IdentityHashMap<Expression, CallSite> calls = new IdentityHashMap<>();
+    private final IdentityHashMap<Expression, List<Execution>> executed = new IdentityHashMap<>();
+    private final IdentityHashMap<Expression, MethodState> inlined = new IdentityHashMap<>();
+    private final Map<Span, Callee> unfollowed = new LinkedHashMap<>();
+    private final Set<Span> claimLoops = new HashSet<>();
+    private final List<Statement> code = new ArrayList<>();
+    private final List<Passed> passed = new ArrayList<>();
+    private final List<Handed> handed = new ArrayList<>();
+    private final List<Problem> problems = new ArrayList<>();
+    private final List<Assigned> assigned = new ArrayList<>();
+    private final Set<Span> effects = new LinkedHashSet<>();
+
+    private final Set<Span> executions = new LinkedHashSet<>();
+    private final int depth;
+    private final Budget budget;
+    private final Receiver receiver;
+    private final Optional<Span> instead;
+
+    public MethodState(ProgramIndex module, EnclosingMember place) {
+        this(module, place, new Receiver(Optional.empty()));
+    }
+
+    public MethodState(ProgramIndex module, EnclosingMember place, Receiver receiver) {
+        this(module, place, receiver, 0, new Budget(), new Memory(), Optional.empty());
+    }
+
+    private MethodState(
+            ProgramIndex module,
+            EnclosingMember place,
+            Receiver receiver,
+            int depth,
+            Budget budget,
+            Memory memory,
+            Optional<Span> instead) {
+        this.instead = instead;
+        this.module = module;
+        this.place = place;
+        this.depth = depth;
+        this.budget = budget;
+        this.receiver = receiver;
+        this.variables = new Variables(memory);
+        variables.open();
+    }
+
+    /**
+     * For a helper that is read in place of its call.
+     *
+     * @param call where it is called, if it stands in another file: what it does is seen there
+     */
+    public MethodState inside(EnclosingMember helper, Optional<Span> call, Receiver target) {
+        return new MethodState(module, helper, target, depth + 1, budget, memory(), instead.or(() -> call));
+    }
+
+    /** Where something is seen by those who look at the file whose code is being read. */
+    public Span seen(Span at) {
+        return instead.orElse(at);
+    }
+
+    public ProgramIndex module() {
+        return module;
+    }
+
+    public EnclosingMember place() {
+        return place;
+    }
+
+    public SourceFile file() {
+        return place.in().file();
+    }
+
+    public Names names() {
+        return module.names(file());
+    }
+
+    /** The qualified name of a type as written here. */
+    public String qualified(String type) {
+        return names().qualified(type, place.className());
+    }
+
+    public Variables variables() {
+        return variables;
+    }
+
+    public List<SqlUse> uses() {
+        return uses;
+    }
+
+    /** What stands in code that implements a method may write what that method may. */
+    public void permit(int firstUse, Callee implemented) {
+        Permissions.Rights rights = Permissions.rights(implemented, Optional.empty(), place.className());
+        if (rights.isSome()) {
+            uses.subList(firstUse, uses.size())
+                    .forEach(use -> implementing.merge(use, rights, Permissions.Rights::and));
+        }
+    }
+
+    /** What a text may do where it stands. */
+    public Permissions.Rights rights(SqlUse use) {
+        Permissions.Rights own = new Permissions.Rights(place.permission(), place.claims(), false);
+        return implementing.getOrDefault(use, own).and(own);
+    }
+
+    public IdentityHashMap<Expression, CallSite> calls() {
+        return calls;
+    }
+
+    /** Returns the bodies of the callees that were evaluated with this method's arguments. */
+    public IdentityHashMap<Expression, MethodState> inlined() {
+        return inlined;
+    }
+
+    /** Returns the calls that were not evaluated because of a limit. */
+    public Map<Span, Callee> unfollowed() {
+        return unfollowed;
+    }
+
+    /** Returns the loops and lambdas in which each iteration has its own claim. */
+    public Set<Span> claimLoops() {
+        return claimLoops;
+    }
+
+    /** Returns the method body or initializer that was evaluated, if any. */
+    public List<Statement> code() {
+        return code;
+    }
+
+    public Memory memory() {
+        return variables.memory();
+    }
+
+    public Receiver receiver() {
+        return receiver;
+    }
+
+    public Budget budget() {
+        return budget;
+    }
+
+    /** Records that a call executes SQL. */
+    public void execute(Expression call, SqlUse use, Operation.Outcome outcome) {
+        use.positions().complete();
+        executed.computeIfAbsent(call, key -> new ArrayList<>()).add(new Execution(use, outcome));
+        if (outcome == Operation.Outcome.NOTHING) {
+            use.discardCount(seen(call.span()));
+        }
+    }
+
+    public List<Execution> executedBy(Expression call) {
+        return executed.getOrDefault(call, List.of());
+    }
+
+    public List<Passed> passed() {
+        return passed;
+    }
+
+    public List<Handed> handed() {
+        return handed;
+    }
+
+    public List<Problem> problems() {
+        return problems;
+    }
+
+    /** What is given to fields and variables here. */
+    public List<Assigned> assigned() {
+        return assigned;
+    }
+
+    /** The calls that reach beyond the database. */
+    public Set<Span> effects() {
+        return effects;
+    }
+
+    /** The calls that run an execution from its beginning to its end. */
+    public Set<Span> executions() {
+        return executions;
+    }
+
+    /** Whether the budget allows evaluating one more callee. */
+    public boolean mayInline() {
+        return budget.allowsCall(depth);
+    }
+
+    /** Adds SQL that a callee executes, with the permissions that it has there. */
+    public void adopt(SqlUse use, MethodState callee) {
+        uses.add(use);
+        implementing.put(use, callee.rights(use));
+    }
+}

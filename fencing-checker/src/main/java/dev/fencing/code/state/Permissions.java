@@ -1,0 +1,224 @@
+package dev.fencing.code.state;
+
+import dev.fencing.code.models.mapping.SqlProviders;
+import dev.fencing.code.resolve.MemberUsers;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ReferencingMember;
+import dev.fencing.code.tree.Field;
+import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.value.Callee;
+import dev.fencing.rule.JavaPlace.Permission;
+import dev.fencing.table.TableName;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Determines what the members of a class may write. A private member inherits what all of its users may do. */
+public final class Permissions {
+
+    /** What a method may do. */
+    public record Rights(Permission permission, boolean claims, boolean lent) {
+        public boolean isSome() {
+            return claims || permission instanceof Permission.FencedWrite;
+        }
+
+        /** What code may do that stands in two methods, one in the other. */
+        public Rights and(Rights other) {
+            Permission both = permission instanceof Permission.FencedWrite ? permission : other.permission;
+            if (permission instanceof Permission.FencedWrite one
+                    && other.permission instanceof Permission.FencedWrite two) {
+                boolean all = one.tables().isEmpty() || two.tables().isEmpty();
+                List<TableName> tables = Stream.concat(one.tables().stream(), two.tables().stream())
+                        .distinct()
+                        .toList();
+                both = new Permission.FencedWrite(all ? List.of() : tables, one.className());
+            }
+            return new Rights(both, claims || other.claims, false);
+        }
+    }
+
+    private static final Rights NONE = new Rights(new Permission.None(), false, false);
+
+    private final ProgramIndex module;
+    private final ProgramIndex.Known known;
+    private final IdentityHashMap<Method, Optional<Rights>> rights = new IdentityHashMap<>();
+    private final IdentityHashMap<Method, Optional<Rights>> ofCallers = new IdentityHashMap<>();
+    private final IdentityHashMap<Method, Boolean> checkedAtCallers = new IdentityHashMap<>();
+    private final IdentityHashMap<Field, Optional<Rights>> ofFields = new IdentityHashMap<>();
+
+    private Permissions(ProgramIndex module, ProgramIndex.Known known) {
+        this.module = module;
+        this.known = known;
+    }
+
+    public static Permissions of(ProgramIndex module, ProgramIndex.Known type) {
+        return module.shared(Permissions.class, type.type().qualifiedName(), () -> new Permissions(module, type));
+    }
+
+    public Rights rights(Method method) {
+        Optional<Rights> done = rights.get(method);
+        if (done != null) {
+            return done.orElse(NONE);
+        }
+        rights.put(method, Optional.empty());
+        Rights found =
+                own(method).or(() -> provided(method)).or(() -> lent(method)).orElse(NONE);
+        rights.put(method, Optional.of(found));
+        return found;
+    }
+
+    private Optional<Rights> own(Method method) {
+        return Optional.of(rights(
+                        module.methods().callee(known, method),
+                        module.methods().declared(known, method),
+                        known.type().qualifiedName()))
+                .filter(Rights::isSome);
+    }
+
+    /**
+     * What a method may do by its annotations.
+     *
+     * @param declared the method that it implements, whose annotations count for it
+     */
+    public static Rights rights(Callee itself, Optional<Callee> declared, String className) {
+        boolean claims = itself.claims() || declared.filter(Callee::claims).isPresent();
+        Optional<List<String>> tables = itself.fencedTables().or(() -> declared.flatMap(Callee::fencedTables));
+        Permission permission = tables.<Permission>map(names -> new Permission.FencedWrite(
+                        names.stream().map(Names::table).toList(), className))
+                .orElse(new Permission.None());
+        return new Rights(permission, claims, false);
+    }
+
+    /** Whether a method is a job's handler, or a private one that such a handler calls. */
+    public boolean handles(Method method) {
+        Deque<Method> rest = new ArrayDeque<>(List.of(method));
+        Set<Method> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+        while (!rest.isEmpty()) {
+            Method next = rest.pop();
+            if (module.names(known.file())
+                    .ours(next.annotations(), "FencedHandler")
+                    .isPresent()) {
+                return true;
+            }
+            if (seen.add(next) && next.isPrivate()) {
+                users().of(known, next).forEach(caller -> caller.method().ifPresent(rest::push));
+            }
+        }
+        return false;
+    }
+
+    /** What all the mapper's methods may do that run the text which a method gives. */
+    private Optional<Rights> provided(Method method) {
+        return SqlProviders.of(module).usersOf(known, method).stream()
+                .map(user -> Permissions.of(module, user.in()).rights(user.method()))
+                .reduce(Permissions::common);
+    }
+
+    private MemberUsers users() {
+        return module.memberUsers(known.file());
+    }
+
+    /** What all the callers of a private method may do. */
+    private Optional<Rights> lent(Method method) {
+        if (!method.isPrivate()) {
+            return Optional.empty();
+        }
+        return common(users().of(known, method))
+                .map(found -> new Rights(
+                        found.permission(), found.claims(), found.permission() instanceof Permission.FencedWrite));
+    }
+
+    /** What all the callers of a method may do, which run a text that it only gives back. */
+    public Rights ofCallers(Method method) {
+        Rights own = rights(method);
+        if (method.isPrivate() || own.isSome()) {
+            return own;
+        }
+        Optional<Rights> done = ofCallers.get(method);
+        if (done != null) {
+            return done.orElse(NONE);
+        }
+        ofCallers.put(method, Optional.empty());
+        // Who calls what it implements may reach it.
+        List<ProgramIndex.Known> types = module.withSupertypes(known.type().qualifiedName()).stream()
+                .flatMap(type -> module.type(type).stream())
+                .toList();
+        Rights found = module.files().stream()
+                .map(module::memberUsers)
+                .flatMap(users -> types.stream().flatMap(type -> users.of(type, method).stream()))
+                .map(user -> user.method()
+                        .map(Permissions.of(module, user.in())::ofCallers)
+                        .orElse(NONE))
+                .reduce(Permissions::common)
+                .orElse(NONE);
+        ofCallers.put(method, Optional.of(found));
+        return found;
+    }
+
+    /**
+     * What all the methods may do that use a private field, or a constant: the statement that it holds is theirs, and
+     * is run nowhere else.
+     */
+    public Rights rights(Field field) {
+        Optional<Rights> done = ofFields.get(field);
+        if (done != null) {
+            return done.orElse(NONE);
+        }
+        ofFields.put(field, Optional.empty());
+        List<ReferencingMember> all = field.isPrivate()
+                ? users().of(known, field)
+                : field.isFinal() ? module.constantUsers().of(new ProgramIndex.KnownField(known, field)) : List.of();
+        Rights found = common(all).orElse(NONE);
+        ofFields.put(field, Optional.of(found));
+        return found;
+    }
+
+    private Optional<Rights> common(List<ReferencingMember> users) {
+        return users.stream()
+                .map(user -> user.field()
+                        .map(Permissions.of(module, user.in())::rights)
+                        .or(() -> user.method().map(Permissions.of(module, user.in())::rights))
+                        .orElse(NONE))
+                .reduce(Permissions::common);
+    }
+
+    private static Rights common(Rights one, Rights other) {
+        Permission permission = new Permission.None();
+        if (one.permission() instanceof Permission.FencedWrite left
+                && other.permission() instanceof Permission.FencedWrite right) {
+            List<TableName> tables = left.tables().isEmpty()
+                    ? right.tables()
+                    : right.tables().isEmpty()
+                            ? left.tables()
+                            : left.tables().stream()
+                                    .filter(right.tables()::contains)
+                                    .toList();
+            boolean nothing = tables.isEmpty()
+                    && !(left.tables().isEmpty() && right.tables().isEmpty());
+            permission = nothing ? permission : new Permission.FencedWrite(tables, left.className());
+        }
+        return new Rights(permission, one.claims() && other.claims(), false);
+    }
+
+    /** Whether every call of a method is visible, so that its bindings can be checked with each caller's arguments. */
+    public boolean isCheckedAtCallers(Method method) {
+        return method.isPrivate()
+                && checkedAtCallers.computeIfAbsent(
+                        method,
+                        key -> !method.name().equals("<init>")
+                                && users().isOnlyCalled(known, method)
+                                && (rights(method).lent()
+                                        || method.parameters().stream().anyMatch(Permissions::isLong)));
+    }
+
+    public static boolean isLong(Parameter parameter) {
+        return parameter.type().equals("long") || parameter.type().equals("Long");
+    }
+}

@@ -1,0 +1,241 @@
+package dev.fencing.code.summary;
+
+import dev.fencing.code.library.Callbacks;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.results.CallFacts;
+import dev.fencing.code.results.Fact;
+import dev.fencing.code.results.ParameterSummary;
+import dev.fencing.code.results.RejectionSummary;
+import dev.fencing.code.results.ResultAnalysis;
+import dev.fencing.code.state.CallSite;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.value.Callee;
+import dev.fencing.code.value.SqlUse;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Describes the calls of an evaluated body to the analysis of rejected writes. */
+public final class BodyCalls implements CallFacts {
+
+    private static final CallSite UNRESOLVED = new CallSite("", Optional.empty(), List.of(), false, false);
+
+    private final MethodState body;
+    private final MethodSummaries summaries;
+    private final Predicate<SqlUse> countMatters;
+    private final BiPredicate<CallSite, Span> exempt;
+    private final IdentityHashMap<Expression, RejectionSummary> known = new IdentityHashMap<>();
+    private final List<ResultAnalysis.Defect> inCallees = new ArrayList<>();
+    private boolean assumesFailure;
+
+    /** {@code exempt} selects the calls whose result reveals nothing, because another fence covers them. */
+    public BodyCalls(
+            MethodState body,
+            MethodSummaries summaries,
+            Predicate<SqlUse> countMatters,
+            BiPredicate<CallSite, Span> exempt) {
+        this.body = body;
+        this.summaries = summaries;
+        this.countMatters = countMatters;
+        this.exempt = exempt;
+    }
+
+    /** Returns the defects in callees that execute SQL on behalf of this body. */
+    public List<ResultAnalysis.Defect> defectsInCallees() {
+        return inCallees;
+    }
+
+    private CallSite site(Expression call) {
+        return body.calls().getOrDefault(call, UNRESOLVED);
+    }
+
+    @Override
+    public RejectionSummary summary(Expression call) {
+        return body.calls().containsKey(call) ? known.computeIfAbsent(call, this::summarize) : RejectionSummary.NONE;
+    }
+
+    private RejectionSummary summarize(Expression call) {
+        CallSite site = site(call);
+        if (exempt.test(site, call.span())) {
+            return RejectionSummary.NONE;
+        }
+        if (site.is(Operation.Answers.class)) {
+            return RejectionSummary.returning(site.is(Operation.Fences.class) ? Fact.REJECTED_OUTCOME : Fact.OPAQUE);
+        }
+        MethodState inlined = body.inlined().get(call);
+        if (inlined != null && executes(inlined)) {
+            BodyCalls nested = new BodyCalls(inlined, summaries, countMatters, exempt);
+            ResultAnalysis analysis = ResultAnalysis.of(inlined.code().get(0), nested);
+            analysis.defects()
+                    .forEach(each -> inCallees.add(
+                            new ResultAnalysis.Defect(each.kind(), inlined.seen(each.at()), each.name())));
+            inCallees.addAll(nested.inCallees);
+            return analysis.summary();
+        }
+        for (MethodState.Execution execution : body.executedBy(call)) {
+            Operation.Outcome outcome = execution.outcome();
+            if (outcome != Operation.Outcome.NOTHING
+                    && !(outcome == Operation.Outcome.FLAG && execution.use().isAsked())
+                    && countMatters.test(execution.use())) {
+                return RejectionSummary.returning(
+                        outcome == Operation.Outcome.COUNT
+                                ? MethodSummaries.rejectedValue(
+                                        site.callee().map(Callee::result).orElse("int"))
+                                : Fact.OPAQUE);
+            }
+        }
+        return site.callee()
+                .filter(callee -> callee.answers() || callee.signals() || summaries.sharesClaim(site))
+                .map(summaries::rejection)
+                .orElse(RejectionSummary.NONE);
+    }
+
+    private boolean executes(MethodState callee) {
+        return callee.calls().keySet().stream()
+                        .flatMap(call -> callee.executedBy(call).stream())
+                        .anyMatch(each -> countMatters.test(each.use()))
+                || callee.inlined().values().stream().anyMatch(this::executes);
+    }
+
+    @Override
+    public boolean hasEffect(Expression call) {
+        CallSite site = site(call);
+        return site.is(Operation.Fences.class)
+                || body.effects().contains(call.span())
+                || body.executedBy(call).stream()
+                        .anyMatch(each -> summaries.sql().areFenced(each.use()))
+                || body.uses().stream()
+                        .anyMatch(use -> use.generated().isPresent()
+                                && use.at().equals(call.span())
+                                && summaries.sql().areFenced(use))
+                || (summaries.sharesClaim(site)
+                        && site.callee().filter(summaries::hasEffect).isPresent());
+    }
+
+    @Override
+    public boolean logs(Expression call) {
+        return site(call).logs();
+    }
+
+    @Override
+    public boolean mayStop(Expression call) {
+        return Callbacks.mayStop(name(call))
+                || site(call).callee().filter(summaries::mayStop).isPresent();
+    }
+
+    @Override
+    public boolean retries(Expression call, Span earlier) {
+        CallSite site = site(call);
+        boolean recursive = summaries.sharesClaim(site)
+                && site.callee()
+                        .equals(body.place()
+                                .method()
+                                .map(method -> body.module()
+                                        .methods()
+                                        .callee(body.place().in(), method)));
+        String written = body.file().written(call.span());
+        return recursive
+                || (hasEffect(call)
+                        && body.calls().keySet().stream()
+                                .anyMatch(other -> earlier.contains(other.span())
+                                        && site(other).callee().isPresent()
+                                        && body.file().written(other.span()).equals(written)));
+    }
+
+    @Override
+    public Optional<ParameterSummary> parameter(Expression call, int index, Fact argument) {
+        return site(call).callee().flatMap(callee -> summaries.parameter(callee, index, argument));
+    }
+
+    @Override
+    public Optional<ResultAnalysis> withFailingCallback(Expression call, int index, Set<String> thrown) {
+        return site(call)
+                .callee()
+                .filter(callee -> index < callee.parameters() && !assumesFailure)
+                .flatMap(summaries::body)
+                .map(callee -> {
+                    String parameter = callee.place()
+                            .method()
+                            .orElseThrow()
+                            .parameters()
+                            .get(index)
+                            .name();
+                    BodyCalls facts = new BodyCalls(callee, summaries, use -> false, (site, at) -> true);
+                    facts.assumesFailure = true;
+                    for (Expression each : callee.calls().keySet()) {
+                        if (each instanceof Expression.Call use
+                                && Stream.concat(use.receiver().stream(), use.arguments().stream())
+                                        .anyMatch(operand -> operand instanceof Expression.Name name
+                                                && name.name().equals(parameter))) {
+                            facts.known.put(each, RejectionSummary.throwing(thrown));
+                        }
+                    }
+                    return ResultAnalysis.of(callee.code().get(0), facts);
+                });
+    }
+
+    @Override
+    public Callbacks.Flow flow(Expression call) {
+        return site(call).callee().flatMap(body.module().methods()::declaration).isPresent()
+                ? Callbacks.Flow.UNKNOWN
+                : Callbacks.flow(name(call));
+    }
+
+    @Override
+    public boolean discardsCallbackResult(Expression call, int index) {
+        String owner = call instanceof Expression.New created
+                ? body.qualified(created.type())
+                : site(call).owner();
+        Optional<Callee> callee = call instanceof Expression.New created
+                ? body.module()
+                        .methods()
+                        .method(owner, "<init>", created.arguments().size())
+                : site(call).callee();
+        return Callbacks.takesRunnable(owner, name(call))
+                || callee.filter(each -> index < each.parameterTypes().size()
+                                && returnsNothing(each.parameterTypes().get(index)))
+                        .isPresent();
+    }
+
+    private boolean returnsNothing(String functionalType) {
+        return body.module()
+                .type(functionalType)
+                .map(type -> type.type().methods().stream()
+                        .anyMatch(method -> method.body().isEmpty() && method.isVoid()))
+                .orElse(Callbacks.returnsNothing(functionalType));
+    }
+
+    @Override
+    public boolean iterates(Expression call) {
+        return Callbacks.iterates(
+                name(call),
+                body.calls().keySet().stream()
+                        .filter(each -> each.span().start() == call.span().start())
+                        .map(BodyCalls::name)
+                        .collect(Collectors.toSet()));
+    }
+
+    @Override
+    public boolean claimsPerIteration(Span loop) {
+        return body.claimLoops().contains(loop);
+    }
+
+    @Override
+    public boolean runsExecution(Span code) {
+        return body.executions().stream().anyMatch(code::contains);
+    }
+
+    private static String name(Expression call) {
+        return call instanceof Expression.Call invoked
+                ? invoked.name()
+                : call instanceof Expression.Reference reference ? reference.name() : "<init>";
+    }
+}

@@ -1,0 +1,309 @@
+package dev.fencing.code.summary;
+
+import dev.fencing.code.library.Libraries;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.library.Persistence;
+import dev.fencing.code.library.QueryDsl;
+import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.tree.Annotation;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Field;
+import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.tree.TypeDeclaration;
+import dev.fencing.code.types.Repositories;
+import dev.fencing.table.Declarations;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/**
+ * Selects the members that need evaluating: those that contain a SQL sink, a SQL-like string or a fencing annotation,
+ * or that name a member which does. Without types it goes by names, which selects more than necessary.
+ */
+public final class Demand {
+
+    private static final List<String> VERBS =
+            List.of("update", "delete", "insert", "merge", "replace", "truncate", "upsert", "copy", "load");
+
+    /** The start of a write, or a verb to which the table may be appended. */
+    private static final Pattern WRITE = Pattern.compile("(?:^|[;()>/\\n])\\s{0,200}+(?:" + String.join("|", VERBS)
+            + ")\\s|\\b(?:delete\\s+from|insert\\s+into|merge\\s+into|truncate|update\\s+\\S+\\s+set)\\b");
+
+    private static final int MAX_CALLBACK_PARAMETERS = 4;
+    private static final Set<String> INERT_ANNOTATIONS = Set.of("Override", "Deprecated", "SuppressWarnings");
+
+    private final ProgramIndex module;
+    private final MethodSummaries summaries;
+    private final Set<String> mappers = new HashSet<>();
+    private final Set<String> tables = new HashSet<>();
+    private final Set<String> seedFiles = new HashSet<>();
+
+    /** Simple names of the members and types through which SQL or a claim can leave its file. */
+    private final Set<String> names = new HashSet<>();
+
+    private final Map<List<?>, Boolean> typedCalls = new HashMap<>();
+    private final Map<String, Boolean> untypedCalls = new HashMap<>();
+
+    public Demand(ProgramIndex module, MethodSummaries summaries, Set<String> mapperMethods, Declarations declared) {
+        declared.fenced().forEach(table -> tables.add(table.name().name()));
+        declared.claims().forEach(table -> tables.add(table.name().name()));
+        mapperMethods.forEach(method -> mappers.add(method.substring(0, Math.max(0, method.lastIndexOf('.')))));
+        this.module = module;
+        this.summaries = summaries;
+        Map<String, List<String>> dependents = new HashMap<>();
+        for (SourceFile file : module.files()) {
+            boolean fencing = usesFencing(file);
+            boolean sql = hasSqlLiteral(file.text());
+            if (fencing || sql) {
+                seedFiles.add(file.path());
+            }
+            file.types()
+                    .forEach(type -> index(
+                            type,
+                            fencing,
+                            sql,
+                            (from, to) -> dependents
+                                    .computeIfAbsent(from, key -> new ArrayList<>())
+                                    .add(to)));
+        }
+        Deque<String> pending = new ArrayDeque<>(names);
+        while (!pending.isEmpty()) {
+            dependents.getOrDefault(pending.pop(), List.of()).stream()
+                    .filter(names::add)
+                    .forEach(pending::push);
+        }
+    }
+
+    /** Returns a test for the members of a file, by their positions; nothing if no member needs evaluating. */
+    public Optional<Predicate<Span>> in(SourceFile file) {
+        if (seedFiles.contains(file.path())
+                || file.types().stream()
+                        .anyMatch(type -> module.type(type.qualifiedName()).isEmpty() || isDeclarative(type))) {
+            return Optional.of(member -> true);
+        }
+        TreeSet<Integer> triggers = new TreeSet<>();
+        Trees.forEachExpression(file, each -> {
+            if (isTrigger(each, file)) {
+                triggers.add(each.span().start());
+            }
+        });
+        Predicate<Span> triggered = member ->
+                !triggers.subSet(member.start(), true, member.end(), true).isEmpty();
+        // A private helper is checked through its callers.
+        return triggers.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        file.types().stream().anyMatch(type -> hasPrivate(type, triggered))
+                                ? member -> true
+                                : triggered);
+    }
+
+    private static boolean hasPrivate(TypeDeclaration type, Predicate<Span> triggered) {
+        return type.methods().stream().anyMatch(method -> method.isPrivate() && triggered.test(method.span()))
+                || type.types().stream().anyMatch(inner -> hasPrivate(inner, triggered));
+    }
+
+    /** Whether a framework may write on behalf of the type, because of its annotations, mapping or supertypes. */
+    private boolean isDeclarative(TypeDeclaration type) {
+        return isAnnotated(type.annotations(), type)
+                || Entities.of(module).of(type.qualifiedName()).isPresent()
+                || (type.kind() == TypeDeclaration.Kind.INTERFACE
+                        && (mappers.contains(type.qualifiedName())
+                                || Repositories.isWriter(type.qualifiedName(), module)))
+                || type.fields().stream().anyMatch(field -> isAnnotated(field.annotations(), type))
+                || type.methods().stream().anyMatch(method -> isAnnotated(method.annotations(), type))
+                || type.types().stream().anyMatch(this::isDeclarative);
+    }
+
+    private boolean isAnnotated(List<Annotation> annotations, TypeDeclaration type) {
+        for (Annotation annotation : annotations) {
+            if (!INERT_ANNOTATIONS.contains(annotation.type())
+                    && module.type(type.qualifiedName())
+                            .filter(in ->
+                                    !Libraries.ALL.knows(module.names(in.file()).qualified(annotation.type(), "")))
+                            .isEmpty()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean isTrigger(Expression expression, SourceFile file) {
+        if (expression instanceof Expression.Call call) {
+            return isTrigger(call.facts().owner(), call.name(), call.arguments().size());
+        } else if (expression instanceof Expression.Reference reference) {
+            Optional<String> owner = reference.target().facts().type();
+            return IntStream.rangeClosed(0, MAX_CALLBACK_PARAMETERS)
+                    .anyMatch(count -> isTrigger(owner, reference.name(), count));
+        } else if (expression instanceof Expression.New created) {
+            return names.contains(Names.simple(created.type()))
+                    || isTrigger(
+                            created.facts()
+                                    .type()
+                                    .filter(type -> !type.isEmpty())
+                                    .or(() -> Optional.of(module.names(file).qualified(created.type(), ""))),
+                            "<init>",
+                            created.arguments().size());
+        }
+        return expression instanceof Expression.TooDeep || isSql(expression) || names.contains(name(expression));
+    }
+
+    private boolean isTrigger(Optional<String> owner, String method, int arguments) {
+        if (names.contains(method)) {
+            return true;
+        }
+        if (owner.isEmpty()) {
+            return untypedCalls.computeIfAbsent(
+                    method,
+                    key -> Libraries.ALL.maySink(method)
+                            || Persistence.isWrapped(method)
+                            || module.outside().mayUseFencing(method));
+        }
+        return typedCalls.computeIfAbsent(
+                List.of(owner.get(), method, arguments), key -> isRelevant(owner.get(), method, arguments));
+    }
+
+    private boolean isRelevant(String owner, String method, int arguments) {
+        List<String> types = module.withSupertypes(owner);
+        for (String type : types) {
+            if (Libraries.ALL.operations(type, method).stream().anyMatch(Operation::isSink)) {
+                return true;
+            }
+        }
+        if (owner.startsWith("java.")) {
+            return false;
+        }
+        return (Persistence.isWrapped(method) && !Entities.of(module).all().isEmpty())
+                || module.methods().named(types, method, arguments).stream()
+                        .anyMatch(callee -> callee.answers()
+                                || callee.signals()
+                                || !callee.texts().isEmpty()
+                                || QueryDsl.begins(callee.result()).isPresent()
+                                || summaries.takesClaim(callee));
+    }
+
+    private void index(TypeDeclaration type, boolean fencing, boolean sql, BiConsumer<String, String> depends) {
+        if (fencing) {
+            names.add(type.name());
+        }
+        for (Field field : type.fields()) {
+            field.initializer()
+                    .ifPresent(value -> Trees.forEachExpression(value, each -> export(each, field.name(), depends)));
+        }
+        for (Method method : type.methods()) {
+            String name = method.name().equals("<init>") ? type.name() : method.name();
+            boolean handlesStrings = isString(method.result());
+            for (Parameter parameter : method.parameters()) {
+                depends.accept(Names.simple(parameter.type()), name);
+                handlesStrings |= isString(parameter.type());
+            }
+            if (fencing || method.result().endsWith("Clause")) {
+                names.add(name);
+            } else if (sql && handlesStrings) {
+                Trees.forEachExpression(method, each -> export(each, name, depends));
+            }
+        }
+        type.types().forEach(inner -> index(inner, fencing, sql, depends));
+    }
+
+    private static boolean isString(String type) {
+        return type.contains("String") || type.endsWith("CharSequence");
+    }
+
+    private void export(Expression expression, String member, BiConsumer<String, String> depends) {
+        if (isSql(expression)) {
+            names.add(member);
+        } else if (!name(expression).isEmpty()) {
+            depends.accept(name(expression), member);
+        }
+    }
+
+    private static String name(Expression expression) {
+        if (expression instanceof Expression.Call call) {
+            return call.name();
+        }
+        return expression instanceof Expression.Name name
+                ? name.name()
+                : expression instanceof Expression.Select select ? select.name() : "";
+    }
+
+    private static boolean usesFencing(SourceFile file) {
+        return file.text().contains("dev.fencing.")
+                || file.text().contains("Fenced")
+                || file.text().contains("Fencing");
+    }
+
+    private boolean isSql(Expression expression) {
+        return expression instanceof Expression.Text text
+                ? looksLikeSql(text.text().text())
+                : expression.facts().constant().filter(this::looksLikeSql).isPresent();
+    }
+
+    private boolean looksLikeSql(String text) {
+        String lower = text.toLowerCase(Locale.ROOT);
+        for (String table : tables) {
+            if (lower.contains(table)) {
+                return true;
+            }
+        }
+        for (String verb : VERBS) {
+            if (lower.contains(verb)) {
+                return WRITE.matcher(lower).find();
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Searches the source text after each quote, up to the next quote or line end, which is cheaper than walking the
+     * tree.
+     */
+    private boolean hasSqlLiteral(String source) {
+        for (int quote = source.indexOf('"'); quote >= 0; ) {
+            int next = source.indexOf('"', quote + 1);
+            int end = quote + 1;
+            boolean block = source.startsWith("\"\"\"", quote);
+            if (block) {
+                next = Math.max(source.indexOf("\"\"\"", quote + 3), quote + 3);
+                end = next;
+            }
+            while (end < next && source.charAt(end) != '\n') {
+                end++;
+            }
+            if ((block || end == next)
+                    && looksLikeSql(source.substring(quote + 1, end)
+                            .replace("\\n", "\n")
+                            .replace("\\t", " "))) {
+                return true;
+            }
+            quote = block ? source.indexOf('"', next + 3) : next;
+        }
+        return false;
+    }
+
+    /** Whether an initializer is more than a single word or a logger. */
+    public static boolean mayWrite(Expression initializer) {
+        if (initializer instanceof Expression.Text text) {
+            return text.text().text().chars().anyMatch(Character::isWhitespace);
+        }
+        return !(initializer instanceof Expression.Call call && call.name().equals("getLogger"));
+    }
+}

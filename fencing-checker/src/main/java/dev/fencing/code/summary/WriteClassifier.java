@@ -1,0 +1,56 @@
+package dev.fencing.code.summary;
+
+import dev.fencing.code.library.Operation.Language;
+import dev.fencing.code.models.mybatis.MapperScripts;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.rule.Outcomes;
+import dev.fencing.rule.WriteContext;
+import dev.fencing.sql.SqlText;
+import dev.fencing.text.Alternative;
+import dev.fencing.text.Expansion;
+import java.util.List;
+import java.util.function.BiPredicate;
+
+/** Classifies SQL by whether it writes a fenced table and whether its update count matters. */
+public final class WriteClassifier {
+
+    private final Outcomes outcomes;
+    private final Outcomes outcomesOfQueries;
+
+    public WriteClassifier(Outcomes outcomes, Outcomes outcomesOfQueries) {
+
+        this.outcomes = outcomes;
+        this.outcomesOfQueries = outcomesOfQueries;
+    }
+
+    /** Whether the number of rows that a text writes says something. */
+    public boolean matters(SqlUse use, Alternative text) {
+        return isAny(use, text, Outcomes::matters);
+    }
+
+    /** The same in a known context, which names tables for SQL and entities for entity queries. */
+    public boolean matters(SqlUse use, Alternative text, WriteContext tables, WriteContext entities) {
+        return isAny(use, text, (each, sql) -> each.matters(sql, each.equals(outcomes) ? tables : entities));
+    }
+
+    /** Whether a text is run that writes a fenced table. */
+    boolean areFenced(SqlUse use) {
+        return use.isRun() && Expansion.of(use.text()).stream().anyMatch(each -> isAny(use, each, Outcomes::areFenced));
+    }
+
+    private boolean isAny(SqlUse use, Alternative text, BiPredicate<Outcomes, SqlText> wanted) {
+        return MapperScripts.of(text, use.language()).orElse(List.of()).stream()
+                .anyMatch(each -> (use.language() != Language.ENTITIES && wanted.test(outcomes, each.atUse()))
+                        || (takesEntities(use) && wanted.test(outcomesOfQueries, each.atUse())));
+    }
+
+    private static boolean takesEntities(SqlUse use) {
+        return use.language() == Language.ENTITIES || use.language() == Language.UNKNOWN;
+    }
+
+    /** Whether the update count of this SQL may reveal a rejection. */
+    public boolean writes(SqlUse use) {
+        return Expansion.of(use.text()).stream()
+                .anyMatch(each -> (each.isUnknown() && use.isRun()) || matters(use, each));
+    }
+}

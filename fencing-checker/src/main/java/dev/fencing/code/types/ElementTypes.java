@@ -1,0 +1,210 @@
+package dev.fencing.code.types;
+
+import dev.fencing.code.library.Callbacks;
+import dev.fencing.code.library.Libraries;
+import dev.fencing.code.resolve.Methods;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.Repositories.Rows;
+import dev.fencing.code.value.Callee;
+import dev.fencing.code.value.Variable;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The types of what is inside an expression's value: a list's elements, an optional's content, what a query gives.
+ *
+ * <p>A chain of calls is taken to hand on what it began with, unless one of its calls says more.
+ */
+public final class ElementTypes {
+
+    private static final int LONGEST_CHAIN = 20;
+
+    /** What gives one of those that its receiver holds: of a map, a value. */
+    private static final Set<String> ONE_OF_THEM = Set.of(
+            "get",
+            "getOrDefault",
+            "computeIfAbsent",
+            "remove",
+            "getFirst",
+            "getLast",
+            "next",
+            "peek",
+            "poll",
+            "take",
+            "element",
+            "orElse",
+            "orElseGet",
+            "orElseThrow",
+            "getAcquire",
+            "getPlain",
+            "join",
+            "getNow",
+            "call",
+            "apply",
+            "getValue",
+            "getObject",
+            "getIfAvailable",
+            "getIfUnique");
+
+    private final MethodState body;
+    private final TypeResolver resolver;
+
+    public ElementTypes(MethodState body, TypeResolver resolver) {
+        this.body = body;
+        this.resolver = resolver;
+    }
+
+    /** Qualified names, as far as anything is known. */
+    public List<String> of(Expression expression) {
+        Optional<Expression> at = Optional.of(expression);
+        boolean values = false;
+        for (int i = 0; i < LONGEST_CHAIN && at.isPresent(); i++) {
+            List<String> own = own(at.get());
+            if (!own.isEmpty()) {
+                return values ? own.subList(own.size() - 1, own.size()) : own;
+            }
+            values |= at.get() instanceof Expression.Call call && call.name().equals("values");
+            at = at.get() instanceof Expression.Call call ? holder(call) : Optional.empty();
+        }
+        return List.of();
+    }
+
+    /** What a call hands on: its receiver's elements, or its argument's, as {@code Flux.fromIterable(skus)} does. */
+    private Optional<Expression> holder(Expression.Call call) {
+        boolean ofType = call.receiver().flatMap(resolver.types()::named).isPresent();
+        return ofType && call.arguments().size() == 1
+                ? Optional.of(call.arguments().get(0)).filter(each -> !(each instanceof Expression.Lambda))
+                : call.receiver();
+    }
+
+    /**
+     * The type of what a call gives which asks something that holds such things for one of them. Only what is told by
+     * its type alone is looked for: tokens, and what libraries write with.
+     */
+    Optional<String> oneOf(String asked, Expression holder) {
+        List<String> held = ONE_OF_THEM.contains(asked) ? of(holder) : List.of();
+        return held.stream()
+                .skip(Math.max(0, held.size() - 1))
+                .filter(type -> Names.isToken(type)
+                        || ((body.module().type(type).isPresent() || Libraries.ALL.knows(type)) && !isMapped(holder))
+                        || Repositories.isWriter(type, body.module()))
+                .findFirst();
+    }
+
+    private List<String> own(Expression expression) {
+        if (expression instanceof Expression.Name name) {
+            return body.variables()
+                    .find(name.name())
+                    .map(Variable::arguments)
+                    .or(() -> resolver.types().field(name.name()).map(this::ofField))
+                    .orElse(List.of());
+        } else if (expression instanceof Expression.Select select && Trees.isThis(select.target())) {
+            return resolver.types().field(select.name()).map(this::ofField).orElse(List.of());
+        } else if (expression instanceof Expression.New made) {
+            return named(made.arguments());
+        } else if (expression instanceof Expression.Call call) {
+            return ofCall(call);
+        }
+        return List.of();
+    }
+
+    private List<String> ofField(KnownField field) {
+        return body.module()
+                .variables()
+                .ofField(field, body.place().scope())
+                .type()
+                .arguments();
+    }
+
+    private List<String> qualified(List<String> written, Known in) {
+        Names names = body.module().names(in.file());
+        return written.stream()
+                .map(each -> names.qualified(each, in.type().qualifiedName()))
+                .toList();
+    }
+
+    /** The types whose classes are among arguments. */
+    public List<String> named(List<Expression> arguments) {
+        return arguments.stream()
+                .flatMap(each -> each instanceof Expression.ClassLiteral literal
+                        ? Stream.of(body.qualified(literal.type()))
+                        : classIn(each))
+                .toList();
+    }
+
+    /** What a {@code Class<T>} is the class of. */
+    private Stream<String> classIn(Expression expression) {
+        boolean isClass = (expression instanceof Expression.Name || expression instanceof Expression.Select)
+                && resolver.types()
+                        .of(expression)
+                        .filter("java.lang.Class"::equals)
+                        .isPresent();
+        return isClass ? own(expression).stream() : Stream.empty();
+    }
+
+    /** The types that a class may be of which an expression gives; none, if it gives no class. */
+    public Set<String> ofClass(Expression expression) {
+        return named(List.of(expression)).stream()
+                .flatMap(type ->
+                        body.module().variables().standsFor(type, body.place().scope()).stream())
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    private List<String> ofCall(Expression.Call call) {
+        List<String> classes = named(call.arguments());
+        if (!classes.isEmpty()) {
+            return classes;
+        }
+        if (Callbacks.wraps(call.name()) && call.arguments().size() == 1) {
+            Optional<String> content = resolver.types()
+                    .of(call.arguments().get(0))
+                    .filter(type -> body.module().type(type).isPresent());
+            if (content.isPresent()) {
+                return List.of(content.get());
+            }
+        }
+        Optional<String> record = RecordTypes.many(call, resolver.types());
+        if (record.isPresent()) {
+            return List.of(record.get());
+        }
+        Optional<Callee> callee = resolver.callees().callee(call);
+        Optional<Known> in = callee.flatMap(found -> body.module().type(found.owner()));
+        if (callee.isPresent() && in.isPresent()) {
+            Optional<Method> method = body.module().methods().of(in.get(), call.name()).stream()
+                    .filter(each -> Methods.takes(each, call.arguments().size()))
+                    .findFirst();
+            List<String> result = method.map(each -> qualified(each.resultArguments(), in.get()))
+                    .orElse(List.of());
+            if (!result.isEmpty()) {
+                return result;
+            }
+        }
+        Optional<KnownField> got =
+                callee.isPresent() ? Optional.empty() : new GeneratedMethods(body.module(), resolver).field(call);
+        if (got.isPresent()) {
+            return ofField(got.get());
+        }
+        return call.receiver()
+                .flatMap(receiver -> new Repositories(body.module()).of(receiver, body, resolver))
+                .filter(Rows::sure)
+                .map(rows -> List.copyOf(rows.types()))
+                .orElse(List.of());
+    }
+
+    /** Whether a callback in the chain may have changed the element type. */
+    private static boolean isMapped(Expression holder) {
+        return Trees.expressionsIn(holder).stream()
+                .anyMatch(each ->
+                        each instanceof Expression.Call call && Callbacks.flow(call.name()) == Callbacks.Flow.MAP);
+    }
+}

@@ -1,0 +1,116 @@
+package dev.fencing.code.types;
+
+import dev.fencing.code.library.Libraries;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.resolve.TypeVariables;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.value.Variable;
+import java.util.Optional;
+
+/** Resolves the type of an expression. */
+public final class ExpressionTypes {
+
+    private final MethodState body;
+    private final TypeResolver resolver;
+
+    public ExpressionTypes(MethodState body, TypeResolver resolver) {
+        this.body = body;
+        this.resolver = resolver;
+    }
+
+    /** The qualified name of an expression's type, as far as the sources or the compiler tell. */
+    public Optional<String> of(Expression expression) {
+        if (expression.facts().type().isPresent()) {
+            return expression.facts().type();
+        }
+        if (expression instanceof Expression.Name name) {
+            return body.variables()
+                    .find(name.name())
+                    .map(Variable::type)
+                    .filter(type -> !type.isEmpty())
+                    .map(type ->
+                            body.module().variables().erased(type, body.place().scope()))
+                    .or(() -> field(name.name()).map(this::of))
+                    .or(() -> new UndeclaredTypes(body).ofName(name.name()));
+        } else if (expression instanceof Expression.Select select) {
+            return Trees.isThis(select.target())
+                    ? field(select.name()).map(this::of).or(() -> new UndeclaredTypes(body).ofMember(select.name()))
+                    : of(select.target())
+                            .or(() -> named(select.target()))
+                            .flatMap(owner -> body.module()
+                                    .field(owner, select.name())
+                                    .map(this::of)
+                                    .or(() -> Libraries.typeOfField(owner, select.name())));
+        } else if (expression instanceof Expression.Call call) {
+            return resolver.callees().typeOf(call);
+        } else if (expression instanceof Expression.New made) {
+            return Optional.of(body.qualified(made.type()));
+        } else if (expression instanceof Expression.Cast cast) {
+            return Optional.of(body.qualified(cast.type()));
+        } else if (expression instanceof Expression.Conditional conditional) {
+            return of(conditional.whenTrue()).or(() -> of(conditional.whenFalse()));
+        } else if (expression instanceof Expression.Text) {
+            return Optional.of("java.lang.String");
+        }
+        return Optional.empty();
+    }
+
+    /** The type that an expression names, if it is the name of a type and not a value. */
+    public Optional<String> named(Expression expression) {
+        if (expression instanceof Expression.Name name) {
+            boolean isValue = body.variables().find(name.name()).isPresent()
+                    || field(name.name()).isPresent();
+            return isValue || !isCapital(name.name()) ? Optional.empty() : Optional.of(body.qualified(name.name()));
+        }
+        if (expression instanceof Expression.Select select && isCapital(select.name())) {
+            return path(select).filter(path -> isType(path, select)).map(body::qualified);
+        }
+        return Optional.empty();
+    }
+
+    /** A field of the class around the code, of one around that, or of what they extend. */
+    public Optional<KnownField> field(String name) {
+        String type = body.place().className();
+        while (true) {
+            Optional<KnownField> found = body.module().field(type, name);
+            int dot = type.lastIndexOf('.');
+            if (found.isPresent() || dot < 0) {
+                return found;
+            }
+            type = type.substring(0, dot);
+            if (body.module().type(type).isEmpty()) {
+                return Optional.empty();
+            }
+        }
+    }
+
+    public String of(KnownField field) {
+        TypeVariables variables = body.module().variables();
+        TypeVariables.Seen seen = variables.ofField(field, body.place().scope());
+        return variables.erased(seen.type().name(), seen.scope());
+    }
+
+    private boolean isType(String path, Expression.Select select) {
+        boolean constant = select.name().chars().noneMatch(Character::isLowerCase)
+                && select.name().length() > 1;
+        return !constant || body.module().type(body.qualified(path)).isPresent();
+    }
+
+    private static boolean isCapital(String name) {
+        return !name.isEmpty() && Character.isUpperCase(name.charAt(0));
+    }
+
+    private static Optional<String> path(Expression expression) {
+        StringBuilder path = new StringBuilder();
+        Expression at = expression;
+        while (at instanceof Expression.Select select) {
+            path.insert(0, "." + select.name());
+            at = select.target();
+        }
+        return at instanceof Expression.Name name
+                ? Optional.of(path.insert(0, name.name()).toString())
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,62 @@
+package dev.fencing.code.types;
+
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.tree.Expression;
+import java.util.Optional;
+import java.util.Set;
+
+/** Infers the getters and builders that processors such as Lombok generate. */
+public final class GeneratedMethods {
+
+    private static final int LONGEST_CHAIN = 50;
+    private static final Set<String> BEGINNINGS = Set.of("builder", "newBuilder");
+
+    private final ProgramIndex module;
+    private final TypeResolver resolver;
+
+    public GeneratedMethods(ProgramIndex module, TypeResolver resolver) {
+        this.module = module;
+        this.resolver = resolver;
+    }
+
+    /** The type of what a call gives. */
+    public Optional<String> typeOf(Expression.Call call) {
+        return built(call).or(() -> field(call).map(resolver.types()::of));
+    }
+
+    /** The field that a getter gives: {@code getStock()}, {@code isOpen()}, {@code stock()}. */
+    public Optional<KnownField> field(Expression.Call call) {
+        if (!call.arguments().isEmpty()) {
+            return Optional.empty();
+        }
+        String property = Names.property(call.name());
+        return call.receiver().flatMap(resolver.types()::of).flatMap(owner -> module.field(owner, property));
+    }
+
+    /** The type of what {@code Stock.builder().quantity(1).build()} gives, or {@code stock.toBuilder().build()}. */
+    private Optional<String> built(Expression.Call call) {
+        return call.name().equals("build") ? builtBy(call) : Optional.empty();
+    }
+
+    /** Returns the type that is being built if the call is a step of a builder. */
+    public Optional<String> builtBy(Expression.Call call) {
+        Optional<Expression> at = call.receiver();
+        for (int i = 0; i < LONGEST_CHAIN && at.isPresent() && at.get() instanceof Expression.Call step; i++) {
+            if (step.name().equals("toBuilder")) {
+                return step.receiver().flatMap(resolver.types()::of);
+            }
+            if (BEGINNINGS.contains(step.name())) {
+                return step.receiver()
+                        .flatMap(resolver.types()::named)
+                        .filter(type -> module.signature(type).isPresent());
+            }
+            at = step.receiver();
+        }
+        return at.flatMap(resolver.types()::of)
+                .filter(type -> type.endsWith("Builder") && type.contains("."))
+                .map(type -> type.substring(0, type.lastIndexOf('.')))
+                .filter(type -> module.signature(type).isPresent());
+    }
+}

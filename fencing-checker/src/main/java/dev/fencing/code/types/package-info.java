@@ -1,0 +1,5 @@
+/** Resolves the types of expressions and the targets of calls, with or without a compiler. */
+@NullMarked
+package dev.fencing.code.types;
+
+import org.jspecify.annotations.NullMarked;
