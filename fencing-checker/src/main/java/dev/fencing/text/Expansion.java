@@ -115,11 +115,11 @@ public final class Expansion {
 
     /** Whether no more may be said: text that is put together of itself again and again has no end. */
     private boolean isSpent(TextExpression next, int alternatives) {
-        leaves--;
+        leaves -= 1 + alternatives / MANY;
         if (next instanceof Literal literal) {
             characters -= (long) literal.text().length() * alternatives;
         }
-        return leaves < 0 || characters < 0;
+        return (!complete && combinations == MAX_COMBINATIONS) || leaves < 0 || characters < 0;
     }
 
     private List<Piece> append(List<Piece> found, TextExpression next, Place top, int depth) {
@@ -188,6 +188,9 @@ public final class Expansion {
 
     /** Different paths often build the same string, which must not count towards the limit twice. */
     private static List<Piece> distinct(Collection<Piece> pieces) {
+        if (pieces.size() <= MANY / 4) {
+            return List.copyOf(pieces);
+        }
         Map<List<?>, Piece> byValue = new LinkedHashMap<>();
         for (Piece piece : pieces) {
             Alternative value = piece.join();

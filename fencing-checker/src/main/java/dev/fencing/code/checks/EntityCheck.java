@@ -65,8 +65,9 @@ public final class EntityCheck {
                             "The provider writes each changed "
                                     + known.type().name() + " to the fenced table " + table.get()
                                     + " by itself, without the epoch of the claim.",
-                            Optional.of("Mark the entity with Hibernate's @Immutable and write by statements that carry"
-                                    + " the epoch; if it is only read, say so with @UnfencedWriteAllowed.")));
+                            Optional.of("Change it only in a fenced transaction, with guards installed, and say so with"
+                                    + " @UnfencedWriteAllowed. Use Hibernate's @Immutable only if nothing changes"
+                                    + " the entity: it discards changes without an error.")));
         }
     }
 

@@ -27,6 +27,7 @@ import dev.fencing.rule.Finding;
 import dev.fencing.rule.Notation;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.Sentences;
+import dev.fencing.rule.Severity;
 import dev.fencing.rule.WriteContext;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.table.Declarations;
@@ -46,6 +47,8 @@ import java.util.Set;
 
 /** Applies the rules to an evaluated member. */
 public final class MemberChecker {
+
+    private static final int SAMPLE_THRESHOLD = 8;
 
     private final ProgramIndex module;
     private final SourceFile file;
@@ -176,7 +179,19 @@ public final class MemberChecker {
         boolean right = true;
         boolean counts = false;
         boolean leftToCallers = completions.isLeftToCallers(body.place(), use.text(), use.isRun());
-        Expansion.Values values = Expansion.all(use.text());
+        // A sample is enough to show a violation. Only a proof needs every value.
+        List<Alternative> sample = Expansion.of(use.text());
+        boolean violated = sample.size() > SAMPLE_THRESHOLD
+                && sample.stream()
+                        .limit(SAMPLE_THRESHOLD)
+                        .anyMatch(each -> use.isRun()
+                                && !each.atUse().hasHoles()
+                                && findings
+                                        .of(body, use, each, MapperScripts.notation(each, use.language()), false)
+                                        .findings()
+                                        .stream()
+                                        .anyMatch(found -> found.rule().defaultSeverity() == Severity.ERROR));
+        Expansion.Values values = violated ? new Expansion.Values(sample, true) : Expansion.all(use.text());
         if (!values.complete() || body.budget().isExhausted()) {
             use.markIncomplete();
         }

@@ -103,7 +103,9 @@ final class CallInliner {
         if (method.isEmpty()) {
             return text ? overrides.read(callee, call.span()) : Optional.empty();
         }
-        if (!body.mayInline()) {
+        // A string that is built recursively has no finite description.
+        boolean buildsString = text || values.stream().anyMatch(Value.Text.class::isInstance);
+        if ((buildsString && body.isWithin(method.get())) || !body.mayInline()) {
             if (checkedHere) {
                 body.unfollowed().put(body.seen(call.span()), callee);
             }

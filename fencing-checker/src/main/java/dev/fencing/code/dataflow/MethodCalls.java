@@ -290,8 +290,10 @@ final class MethodCalls {
             }
             return;
         }
-        if (owner.filter(type -> Libraries.ALL.knows(type) || type.startsWith("java."))
-                .isEmpty()) {
+        if ((body.place().permission() instanceof Permission.FencedWrite
+                        || values.stream().anyMatch(Value::isClaim))
+                && owner.filter(type -> Libraries.ALL.knows(type) || type.startsWith("java."))
+                        .isEmpty()) {
             texts.forEach(SqlUse::escape);
         }
         for (Value value : values) {

@@ -35,7 +35,8 @@ final class Overrides {
         List<Implementation> all = body.module().implementations().of(open);
         List<Value> given = new ArrayList<>();
         for (Implementation each : all) {
-            Optional<Value> text = body.mayInline() ? text(each, call) : Optional.empty();
+            Optional<Value> text =
+                    !body.isWithin(each.method()) && body.mayInline() ? text(each, call) : Optional.empty();
             if (text.isEmpty()) {
                 return Optional.empty();
             }
@@ -104,7 +105,7 @@ final class Overrides {
     }
 
     private Value evaluate(Implementation target, Expression.Call call, List<Value> arguments) {
-        return body.mayInline()
+        return !body.isWithin(target.method()) && body.mayInline()
                 ? new Invocations(body, evaluator, isOnThis(call) ? body.receiver() : new Receiver(Optional.empty()))
                         .evaluate(target.in(), target.method(), arguments, Optional.of(call.span()))
                         .result()

@@ -72,6 +72,14 @@ public final class FencingRuntime {
             .method(new Gives("dev.fencing.runtime.LeaseKeeper"), "of")
             .method(new BeginsExecution(), "run")
             .method(new Passes(EXECUTION), "run")
+            .types("dev.fencing.runtime.spring.FencedJobs")
+            .method(new BeginsExecution(), "runIfFree", "executeIfFree")
+            .method(new Passes(TRANSACTION), "runIfFree")
+            .method(new Passes(EXECUTION), "executeIfFree")
+            .types("dev.fencing.runtime.spring.FencedTransactions")
+            .method(new Passes(TRANSACTION), "inTransaction", "runInTransaction")
+            .types(EXECUTION)
+            .method(new Passes(TRANSACTION), "joinTransaction")
             .build();
 
     private FencingRuntime() {}

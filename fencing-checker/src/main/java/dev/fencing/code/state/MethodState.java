@@ -5,6 +5,7 @@ import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
@@ -15,6 +16,7 @@ import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Variables;
 import dev.fencing.rule.Bindings.Source;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -71,6 +73,7 @@ public final class MethodState {
     private final Set<Span> effects = new LinkedHashSet<>();
 
     private final Set<Span> executions = new LinkedHashSet<>();
+    private final Set<Method> active = Collections.newSetFromMap(new IdentityHashMap<>());
     private final int depth;
     private final Budget budget;
     private final Receiver receiver;
@@ -108,7 +111,11 @@ public final class MethodState {
      * @param call where it is called, if it stands in another file: what it does is seen there
      */
     public MethodState inside(EnclosingMember helper, Optional<Span> call, Receiver target) {
-        return new MethodState(module, helper, target, depth + 1, budget, memory(), instead.or(() -> call));
+        MethodState callee =
+                new MethodState(module, helper, target, depth + 1, budget, memory(), instead.or(() -> call));
+        callee.active.addAll(active);
+        helper.method().ifPresent(callee.active::add);
+        return callee;
     }
 
     /** Where something is seen by those who look at the file whose code is being read. */
@@ -245,5 +252,10 @@ public final class MethodState {
     public void adopt(SqlUse use, MethodState callee) {
         uses.add(use);
         implementing.put(use, callee.rights(use));
+    }
+
+    /** Whether a call of this method is being evaluated. */
+    public boolean isWithin(Method method) {
+        return active.contains(method);
     }
 }

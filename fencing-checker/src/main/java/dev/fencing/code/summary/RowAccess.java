@@ -53,14 +53,12 @@ public record RowAccess(TableName table, boolean locks, List<Span> stored, List<
         return accesses;
     }
 
-    /** A table without an epoch column is fenced by its transaction, which a stale worker cannot commit. */
     private static Optional<TableName> table(Tokens tokens, int first, Declarations declarations) {
         int end = first + (tokens.is(first + 1, ".") ? 3 : 1);
         return end > tokens.size()
                 ? Optional.empty()
                 : TableName.parse(tokens.part(first, end).asWritten())
                         .flatMap(declarations::fenced)
-                        .filter(FencedTable::hasEpochColumn)
                         .map(FencedTable::name);
     }
 

@@ -10,6 +10,7 @@ import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
+import dev.fencing.code.tree.Trees;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -192,6 +193,9 @@ public final class TransactionFlow {
                 if (varargs
                         ? call.arguments().size() >= fixed
                         : call.arguments().size() == fixed) {
+                    if (call.receiver().isEmpty()) {
+                        connectResult(method, call);
+                    }
                     for (int i = 0; i < fixed; i++) {
                         alias(call.arguments().get(i), parameters.get(i));
                     }
@@ -222,6 +226,19 @@ public final class TransactionFlow {
                     && variable.initializer().orElse(null) instanceof Expression.Call factory
                     && owners.apply(factory).contains(FencingRuntime.STATEMENT)) {
                 factory.arguments().forEach(each -> fenced.add(each.span()));
+            }
+        });
+    }
+
+    /** A method that is not private may be overridden, so its result is unknown. */
+    private void connectResult(Method method, Expression.Call call) {
+        if (!method.isPrivate()) {
+            alias(UNKNOWN, call);
+            return;
+        }
+        Trees.forEachStatement(method, statement -> {
+            if (statement instanceof Statement.Return result) {
+                result.value().ifPresent(value -> alias(value, call));
             }
         });
     }
