@@ -96,9 +96,13 @@ public final class JavaChecker {
     }
 
     private CheckResult analyse(SourceFile file, Predicate<Span> members) {
+        return checker.acrossStatements(sql -> analyse(file, members, sql));
+    }
+
+    private CheckResult analyse(SourceFile file, Predicate<Span> members, FenceChecker sql) {
         FileEvaluator evaluator = new FileEvaluator(module, file, declarations, today, answering, members);
         List<MethodState> bodies = evaluator.read();
-        MemberChecker judge = new MemberChecker(module, file, declarations, checker, queries, summaries, today);
+        MemberChecker judge = new MemberChecker(module, file, declarations, sql, queries, summaries, today);
         bodies.forEach(judge::judge);
         judge.checkFile(bodies);
         CheckResult result = judge.found().result(evaluator.allowances());

@@ -5,6 +5,7 @@ import dev.fencing.code.checks.StatementParameters;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.state.Permissions;
+import dev.fencing.code.summary.ClaimContext;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.TypeDeclaration;
@@ -62,6 +63,10 @@ public final class MapperMethods {
                         .map(SqlUse.Bound::source)
                         .orElseGet(Source.Unknown::new),
                 Optional.of(StatementParameters.named(known, method, epochs)),
-                new WriteContext(false, false, new NonJobWriters(module).of(known, Optional.of(method))));
+                ClaimContext.configured(
+                        module,
+                        known,
+                        Optional.of(method),
+                        new WriteContext(false, false, new NonJobWriters(module).of(known, Optional.of(method)))));
     }
 }

@@ -80,10 +80,10 @@ public final class CheckRun {
         }
         LocalDate today = LocalDate.now(ZoneId.systemDefault());
         FenceChecker checker = new FenceChecker(declarations, today);
-        MigrationCheck migrations = new MigrationCheck(inputs, checker);
-        Schema schema = migrations.schema();
+        Schema schema = new MigrationCheck(inputs, checker).schema();
         notes.addAll(ClaimColumns.unknown(declarations, schema));
-        CheckResult analysed = check(inputs, sources, declarations, today, migrations, checker.knowing(schema));
+        CheckResult analysed = checker.acrossStatements(each ->
+                check(inputs, sources, declarations, today, new MigrationCheck(inputs, each), each.knowing(schema)));
         InputAccount account = new InputAccount(
                 inputs, analysed, sources.ofUnknownEntities(inputs.entityWrites(), declarations, today));
         CheckResult result = UnreadPartCheck.addTo(analysed, account.toReport(), declarations, today);

@@ -41,6 +41,16 @@ class CheckRunTest {
     }
 
     @Test
+    void aClaimInOneFileMakesADeleteInAnotherAReset() throws IOException {
+        write("db/release.sql", "DELETE FROM locks WHERE k = :k AND epoch = :epoch;");
+        CheckConfig locks = config().withTables("", "locks:epoch:-:-:ends");
+        assertThat(findings(locks)).isEmpty();
+
+        write("db/take.sql", "INSERT INTO locks (k, epoch, ends) VALUES (:k, 1, :until);");
+        assertThat(findings(locks)).containsExactly("db/release.sql:1:1 EpochReset");
+    }
+
+    @Test
     void everyWriteOfAScriptCounts() throws IOException {
         write("db/repair.sql", "-- a\r\n\t" + STALE + FENCED + "TRUNCATE inventory;");
 

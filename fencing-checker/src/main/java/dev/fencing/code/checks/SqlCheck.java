@@ -9,6 +9,7 @@ import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.state.EnclosingMember;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.state.Permissions;
+import dev.fencing.code.summary.ClaimContext;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.Bindings;
@@ -184,10 +185,13 @@ final class SqlCheck {
     WriteContext context(MethodState body, SqlUse use) {
         // The provider runs its statements for any caller, and an open statement may store any column.
         boolean unseen = use.isOfProvider() || use.isOpen();
-        return new WriteContext(
-                transactions.covers(body.place(), use),
-                use.generated().isPresent(),
-                unseen ? Map.of() : new NonJobWriters(module).at(body, use));
+        return ClaimContext.of(
+                body,
+                use,
+                new WriteContext(
+                        transactions.covers(body.place(), use),
+                        use.generated().isPresent(),
+                        unseen ? Map.of() : new NonJobWriters(module).at(body, use)));
     }
 
     /** Whether a finding is of a statement that a library makes up, and nothing here says that it concerns us. */

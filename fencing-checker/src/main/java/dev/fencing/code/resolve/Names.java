@@ -22,6 +22,7 @@ public final class Names {
     private static final Set<String> OURS = Set.of(
             "ClaimStatement",
             "ClaimTable",
+            "ConfiguredTable",
             "EpochComparison",
             "ExecutesSql",
             "FencedHandler",

@@ -185,7 +185,7 @@ public final class MethodSummaries {
                         callee,
                         writes,
                         each -> body(each)
-                                .map(body -> body.uses().stream().anyMatch(sql::writes)
+                                .map(body -> body.uses().stream().anyMatch(use -> sql.writes(body, use))
                                         || body.calls().values().stream()
                                                 .anyMatch(site -> site.is(Operation.Answers.class)))
                                 .orElse(each.answers()));
@@ -243,7 +243,7 @@ public final class MethodSummaries {
     }
 
     private CallFacts facts(MethodState body) {
-        return new BodyCalls(body, this, sql::writes, (site, at) -> false);
+        return new BodyCalls(body, this, use -> sql.writes(body, use), (site, at) -> false);
     }
 
     public Optional<MethodState> body(Callee callee) {

@@ -2,6 +2,7 @@ package dev.fencing.code.summary;
 
 import dev.fencing.code.library.Operation.Language;
 import dev.fencing.code.models.mybatis.MapperScripts;
+import dev.fencing.code.state.MethodState;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.Outcomes;
 import dev.fencing.rule.WriteContext;
@@ -49,8 +50,9 @@ public final class WriteClassifier {
     }
 
     /** Whether the update count of this SQL may reveal a rejection. */
-    public boolean writes(SqlUse use) {
+    public boolean writes(MethodState body, SqlUse use) {
         return Expansion.of(use.text()).stream()
-                .anyMatch(each -> (each.isUnknown() && use.isRun()) || matters(use, each));
+                .anyMatch(each -> (each.isUnknown() && use.isRun())
+                        || matters(use, each, ClaimContext.of(body, use, WriteContext.NONE), WriteContext.NONE));
     }
 }

@@ -38,6 +38,18 @@ final class FileScopes {
     FileScopes(SourceFile file) {
         file.types().forEach(this::declareMembers);
         Trees.forEach(file, this::visit, this::visit);
+        sortAndResolve();
+    }
+
+    /** Resolves the names of one method only. */
+    FileScopes(TypeDeclaration type, Method method) {
+        declareMembers(type);
+        Trees.forEachExpression(method, this::visit);
+        Trees.forEachStatement(method, this::visit);
+        sortAndResolve();
+    }
+
+    private void sortAndResolve() {
         expressions.sort(Comparator.comparingInt(expression -> expression.span().start()));
         variables.sort(Comparator.comparingInt(variable -> variable.scope().start()));
         resolveAll();

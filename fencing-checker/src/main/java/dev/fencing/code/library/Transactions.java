@@ -1,0 +1,41 @@
+package dev.fencing.code.library;
+
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** How Spring, Jakarta and JDBI run code in a transaction. */
+public final class Transactions {
+
+    private static final Pattern OPTIONAL = Pattern.compile("\\b(SUPPORTS|NOT_SUPPORTED|NEVER)\\b");
+
+    public static final String ANNOTATION = "Transactional";
+
+    private Transactions() {}
+
+    /** Whether a {@code @Transactional} annotation, as written, guarantees a transaction. */
+    public static boolean isRequiredBy(String annotation) {
+        return !OPTIONAL.matcher(annotation).find();
+    }
+
+    /** Whether a method runs its callback in a transaction that is bound to the thread. */
+    public static boolean bindsToThread(String receiverType, String method) {
+        return (receiverType.endsWith("TransactionTemplate") || receiverType.endsWith("TransactionOperations"))
+                && method.startsWith("execute");
+    }
+
+    /** Whether a method passes its callback a handle that is in a transaction. */
+    public static boolean passesHandle(String method) {
+        return method.equals("inTransaction") || method.equals("useTransaction");
+    }
+
+    /** Whether objects of a type take part in the transaction of the thread. A plain connection does not. */
+    public static boolean joins(String type) {
+        return Stream.of("JdbcTemplate", "JdbcOperations", "JdbcClient", "EntityManager")
+                .anyMatch(type::endsWith);
+    }
+
+    /** Whether a method of a connection or transaction manager may release locks. */
+    public static boolean ends(String method) {
+        return ConnectionWrappers.commits(method) || method.equals("rollback") || method.equals("setAutoCommit");
+    }
+}

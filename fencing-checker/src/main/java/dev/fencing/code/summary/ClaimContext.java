@@ -1,0 +1,83 @@
+package dev.fencing.code.summary;
+
+import dev.fencing.code.models.jdk.WrapperArguments;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.transaction.LockedValues;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Method;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.rule.WriteContext;
+import dev.fencing.sql.BoundValue;
+import dev.fencing.table.TableName;
+import dev.fencing.text.Expansion;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Adds to the context of a statement its configured table and the origin of its bound values. */
+public final class ClaimContext {
+
+    private ClaimContext() {}
+
+    public static WriteContext of(MethodState body, SqlUse use, WriteContext context) {
+        return context.with(
+                tables(body.module(), body.place().in(), body.place().method()),
+                (name, ordinal) -> value(body, use, name, ordinal));
+    }
+
+    /** Adds only the configured table, for a method that has no body. */
+    public static WriteContext configured(
+            ProgramIndex module, Known in, Optional<Method> method, WriteContext context) {
+        return context.with(tables(module, in, method), context.values());
+    }
+
+    private static List<TableName> tables(ProgramIndex module, Known in, Optional<Method> method) {
+        String name = in.type().qualifiedName();
+        return Stream.concat(
+                        method.stream().flatMap(each -> each.annotations().stream()), in.type().annotations().stream())
+                .filter(annotation -> module.names(in.file()).isOurs(annotation, "ConfiguredTable"))
+                .flatMap(annotation -> annotation.value("value").stream())
+                .findFirst()
+                .map(value ->
+                        module.strings(value, in).stream().map(Names::table).toList())
+                .or(() -> name.contains(".")
+                        ? module.type(name.substring(0, name.lastIndexOf('.')))
+                                .map(outer -> tables(module, outer, Optional.empty()))
+                        : Optional.empty())
+                .orElse(List.of());
+    }
+
+    private static Optional<BoundValue> value(MethodState body, SqlUse use, String name, int ordinal) {
+        List<Integer> counts = Expansion.of(use.text()).stream()
+                .map(each -> WrapperArguments.parameters(each.atUse()))
+                .distinct()
+                .toList();
+        Optional<Method> method =
+                body.place().method().filter(each -> each.body().isPresent());
+        if (counts.size() != 1 || method.isEmpty()) {
+            return Optional.empty();
+        }
+        // An array, list or bean binds several parameters at one position in the source.
+        return use.bound(name, ordinal, counts.get(0))
+                .filter(bound -> IntStream.range(0, counts.get(0))
+                                .filter(other -> use.bound("", other, counts.get(0))
+                                        .filter(each -> each.at().equals(bound.at()))
+                                        .isPresent())
+                                .count()
+                        <= 1)
+                .flatMap(bound -> new LockedValues(
+                                body.file(), body.place().in().type(), method.get(), call -> executed(body, call))
+                        .at(bound.at(), use));
+    }
+
+    private static List<SqlUse> executed(MethodState body, Expression call) {
+        return body.executedBy(call).stream()
+                .map(MethodState.Execution::use)
+                .filter(SqlUse::isRun)
+                .toList();
+    }
+}

@@ -1,0 +1,54 @@
+import dev.fencing.annotations.ClaimStatement;
+import dev.fencing.annotations.ClaimTable;
+import dev.fencing.annotations.ConfiguredTable;
+import dev.fencing.annotations.FencingEpoch;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+@ClaimTable(value = "locks", epochColumn = "epoch", statusColumn = "-", leaseColumn = "ends")
+@ConfiguredTable("locks")
+class Locks {
+    private final JdbcTemplate jdbc;
+    private final String table;
+
+    Locks(JdbcTemplate jdbc, String table) {
+        this.jdbc = jdbc;
+        this.table = table;
+    }
+
+    // expect: EpochReset
+    int delete(String name, @FencingEpoch long epoch) {
+        return jdbc.update("DELETE FROM " + table + " WHERE name = ? AND epoch = ?", name, epoch);
+    }
+
+    @ClaimStatement
+    Long acquire(String name) {
+        return jdbc.queryForObject("INSERT INTO " + table + " (name, epoch, ends) VALUES (?, 1, now() + interval '9 s')"
+                + " ON CONFLICT (name) DO UPDATE SET epoch = " + table + ".epoch + 1, ends = excluded.ends"
+                + " WHERE " + table + ".ends < now() RETURNING epoch", Long.class, name);
+    }
+
+    int release(String name, @FencingEpoch long epoch) {
+        return jdbc.update("UPDATE %s SET ends = NULL WHERE name = ? AND epoch = ?".formatted(table), name, epoch);
+    }
+
+    // expect: FencedResultIgnored
+    void releaseUnchecked(String name, @FencingEpoch long epoch) {
+        jdbc.update("UPDATE " + table + " SET ends = NULL WHERE name = ? AND epoch = ?", name, epoch);
+    }
+
+    // expect: FencedResultIgnored
+    void finish(String name, @FencingEpoch long epoch) {
+        release(name, epoch);
+    }
+
+    // expect: UnfencedAcknowledgement
+    int releaseByName(String name) {
+        return jdbc.update("UPDATE " + table + " SET ends = NULL WHERE name = ?", name);
+    }
+
+    // expect: UnverifiableWrite
+    @ConfiguredTable("misspelt")
+    int undeclared(String name) {
+        return jdbc.update("UPDATE " + table + " SET ends = NULL WHERE name = ?", name);
+    }
+}
