@@ -1,6 +1,7 @@
 package dev.fencing.code.dataflow;
 
 import dev.fencing.code.heuristics.SqlShapes;
+import dev.fencing.code.models.jdk.ValueListModel;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.state.Permissions;
@@ -155,14 +156,23 @@ final class CallInliner {
                 : Optional.of(new Value.Kept(new TextExpression.Constant(name, call.start(), text.text(), false)));
     }
 
-    /** Whether the place writes a fenced table, or a method is given what it may put the epoch into or take it from. */
+    /** Whether the callee may handle an epoch. Lists, maps and beans matter only in code that has a claim. */
     private boolean matters(List<Value> values) {
-        return body.place().permission() instanceof Permission.FencedWrite
-                || values.stream()
-                        .anyMatch(value -> value.isClaim()
-                                || Sequences.isList(value)
-                                || value instanceof Value.Named
-                                || value instanceof Value.Made);
+        if (body.place().permission() instanceof Permission.FencedWrite
+                || values.stream().anyMatch(Value::isClaim)) {
+            return true;
+        }
+        return values.stream().anyMatch(ValueListModel::isRow) && hasClaim();
+    }
+
+    private boolean hasClaim() {
+        EpochFields epochs = EpochFields.of(body.module());
+        return body.place().claims()
+                || !body.place().epochs().isEmpty()
+                || epochs.holdsClaim(body.place().className())
+                || body.place().method().stream()
+                        .flatMap(method -> method.parameters().stream())
+                        .anyMatch(each -> epochs.holdsClaim(body.qualified(each.type())));
     }
 
     /** The arguments, each of which remembers where it was passed. */
