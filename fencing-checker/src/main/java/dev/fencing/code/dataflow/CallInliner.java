@@ -41,6 +41,9 @@ final class CallInliner {
 
     /** What a method gives for these arguments, as far as that can be told. */
     Optional<Value> read(Expression.Call call, Callee callee, List<Value> values) {
+        if (TEXTS.contains(callee.result()) && !body.mayInlineString()) {
+            return Optional.empty();
+        }
         // Most methods that return a string are getters of run-time data. One evaluation shows that for all callers.
         boolean summarized = TEXTS.contains(callee.result())
                 && !(body.place().permission() instanceof Permission.FencedWrite)
@@ -64,7 +67,7 @@ final class CallInliner {
             return Optional.empty();
         }
         Optional<Value> result = evaluate(call, callee, values).filter(value -> !(value instanceof Value.Plain));
-        if (result.isPresent() || !body.mayInline()) {
+        if (result.isPresent() || !body.mayInline() || body.isInlined()) {
             opaque.remove(callee);
         }
         return result;

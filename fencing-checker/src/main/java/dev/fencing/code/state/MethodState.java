@@ -15,6 +15,7 @@ import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Variables;
 import dev.fencing.rule.Bindings.Source;
+import dev.fencing.rule.JavaPlace.Permission;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -53,6 +54,8 @@ public final class MethodState {
 
     /** A call that executes SQL, and what it returns. */
     public record Execution(SqlUse use, Operation.Outcome outcome) {}
+
+    private static final int MAX_STRING_DEPTH = 3;
 
     private final ProgramIndex module;
     private final EnclosingMember place;
@@ -257,5 +260,14 @@ public final class MethodState {
     /** Whether a call of this method is being evaluated. */
     public boolean isWithin(Method method) {
         return active.contains(method);
+    }
+
+    /** Most string helpers outside a fenced write build no SQL, so fewer levels of them are evaluated. */
+    public boolean mayInlineString() {
+        return depth < MAX_STRING_DEPTH || place.permission() instanceof Permission.FencedWrite;
+    }
+
+    public boolean isInlined() {
+        return depth > 0;
     }
 }
