@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The findings that were there before the check was adopted, and that it holds back.
@@ -66,7 +67,7 @@ public record Baseline(List<BaselineEntry> entries) {
         List<ReportedFinding> findings = new ArrayList<>();
         List<ReportedFinding> heldBack = new ArrayList<>(report.heldBack());
         for (ReportedFinding finding : report.findings()) {
-            if (take(left, Key.of(finding)) || take(left, Key.legacy(finding))) {
+            if (take(left, Key.of(finding)) || Key.legacy(finding).anyMatch(key -> take(left, key))) {
                 heldBack.add(finding);
             } else {
                 findings.add(finding);
@@ -110,12 +111,10 @@ public record Baseline(List<BaselineEntry> entries) {
             return new Key(finding.place().path(), finding.rule().id(), finding.fingerprint(), BaselineEntry.CURRENT);
         }
 
-        static Key legacy(ReportedFinding finding) {
-            return new Key(
-                    finding.place().path(),
-                    LegacyFingerprints.rule(finding.finding()).id(),
-                    finding.legacyFingerprint(),
-                    BaselineEntry.LEGACY);
+        static Stream<Key> legacy(ReportedFinding finding) {
+            return finding.legacyCandidates().entrySet().stream()
+                    .map(each ->
+                            new Key(finding.place().path(), each.getValue().id(), each.getKey(), BaselineEntry.LEGACY));
         }
 
         static Key of(BaselineEntry entry) {

@@ -6,23 +6,52 @@ import dev.fencing.sql.Chars;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.Collections;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 
 /** Computes the fingerprints of version 1 baselines. Existing files depend on every detail: do not change it. */
 final class LegacyFingerprints {
 
     private static final int LONGEST = 4_000;
 
+    /** Version 1 divided the writes to a claim table differently between these rules. */
+    private static final List<Rule> CLAIM_RULES =
+            List.of(Rule.UnfencedClaim, Rule.UnfencedAcknowledgement, Rule.EpochReset);
+
     private LegacyFingerprints() {}
 
     static String of(Finding finding, Chars text) {
-        String name = rule(finding).id() + "\n" + finding.table().orElse("") + "\n" + statement(finding, text);
+        return hash(rule(finding), finding.table().orElse(""), statement(finding, text));
+    }
+
+    /** Returns every fingerprint, with its rule, under which version 1 may have recorded a finding. */
+    static Map<String, Rule> candidates(Finding finding, Chars text) {
+        String table = finding.table().orElse("");
+        String statement = statement(finding, text);
+        Map<String, Rule> candidates = new LinkedHashMap<>();
+        candidates.put(hash(rule(finding), table, statement), rule(finding));
+        if (CLAIM_RULES.contains(finding.rule())) {
+            CLAIM_RULES.forEach(rule -> candidates.put(hash(rule, table, statement), rule));
+        }
+        // Version 1 resolved no configured placeholders, so it may not have known the table.
+        for (Rule rule : List.of(Rule.UnverifiableWrite, Rule.UnverifiableSql)) {
+            candidates.put(hash(rule, table, statement), rule);
+            candidates.put(hash(rule, "", statement), rule);
+        }
+        return Collections.unmodifiableMap(candidates);
+    }
+
+    private static String hash(Rule rule, String table, String statement) {
+        String name = rule.id() + "\n" + table + "\n" + statement;
         byte[] hash = sha256().digest(name.getBytes(StandardCharsets.UTF_8));
         return HexFormat.of().formatHex(hash, 0, 16);
     }
 
     /** Version 1 reported dynamic SQL past a limit as {@code UnverifiableSql}. */
-    static Rule rule(Finding finding) {
+    private static Rule rule(Finding finding) {
         return finding.rule() == Rule.UnreadInput ? Rule.UnverifiableSql : finding.rule();
     }
 

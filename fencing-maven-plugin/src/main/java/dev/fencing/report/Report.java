@@ -116,7 +116,8 @@ public record Report(
                 fingerprints
                         .computeIfAbsent(path, p -> new Fingerprints(p, text))
                         .of(finding),
-                LegacyFingerprints.of(finding, text));
+                LegacyFingerprints.of(finding, text),
+                LegacyFingerprints.candidates(finding, text));
     }
 
     private static Chars text(String path, Map<String, ? extends CharSequence> texts) {
