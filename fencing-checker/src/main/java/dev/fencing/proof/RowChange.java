@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /** What the assignments of a write do to the status, lease and holder of a claim table's row. */
 record RowChange(ClaimTable table, Scope scope, List<Assignment> assignments) {
 
-    /** The holder's column is not declared. A write that sets neither status nor lease is known as a claim by it. */
+    /** The usual names of the holder's column, for a table that declares none. */
     private static final Pattern HOLDER = Pattern.compile(
             "((lease|lock|claim|current|assigned)_?)?(worker|owner|holder|keeper|leader|claimant|who)(_?(id|name))?"
                     + "|(locked|claimed|leased|held|owned|picked|taken|reserved|acquired)_?by|assigned_?to");
@@ -88,8 +88,10 @@ record RowChange(ClaimTable table, Scope scope, List<Assignment> assignments) {
         return MomentReader.read(assignment.value(), scope, value -> false);
     }
 
-    private static boolean isHolder(Assignment assignment) {
-        return HOLDER.matcher(assignment.column()).matches();
+    private boolean isHolder(Assignment assignment) {
+        return table.holderColumn()
+                .map(assignment.column()::equals)
+                .orElseGet(() -> HOLDER.matcher(assignment.column()).matches());
     }
 
     private static boolean isCleared(Tokens expression) {

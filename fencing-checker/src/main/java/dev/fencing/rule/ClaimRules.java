@@ -35,14 +35,18 @@ final class ClaimRules {
         this.restarts = restarts;
     }
 
-    ClaimSetting setting(Unit.Step step, Write write) {
+    ClaimSetting setting(Unit.Step step, Write write, Guards guards) {
         Dialect dialect = step.unit().source().dialect();
         boolean bound =
                 place instanceof Place.Code && write.at().text() == step.unit().text();
         return new ClaimSetting(
                 place instanceof Place.Code code && code.java().claims(),
                 !SIMULTANEOUS_ASSIGNMENT.contains(dialect.id()),
-                bound ? token -> bindings.value(token, place.context()) : ClaimSetting.NONE.bound(),
+                bound
+                        ? token -> bindings.value(token, place.context())
+                                .map(value -> ConfiguredTables.resolve(
+                                        value, place.context().configuredTables(), guards))
+                        : ClaimSetting.NONE.bound(),
                 locks(step, write, dialect));
     }
 
@@ -81,7 +85,23 @@ final class ClaimRules {
                 .or(() -> bindings.other(sound.uses()).map(what -> ClaimWords.storesOther(table, what)))
                 .or(() -> deletes(write) && restarts.addDelete(table.name())
                         ? Optional.of(ClaimWords.restart(table))
+                        : Optional.empty())
+                .or(() -> sound.acknowledges() && omitsKey(write, table)
+                        ? Optional.of(ClaimWords.withoutKey(table))
                         : Optional.empty());
+    }
+
+    /** Only a declared key is required: a table with one row or a shared counter needs none. */
+    private static boolean omitsKey(Write write, ClaimTable table) {
+        boolean singleTable = (write instanceof Write.Update update
+                        && update.others().isEmpty())
+                || (write instanceof Write.Delete delete && delete.others().isEmpty());
+        return singleTable
+                && table.declaredKey().stream()
+                        .anyMatch(column -> ClaimWords.condition(write).stream()
+                                .flatMap(part -> part.list().stream())
+                                .noneMatch(
+                                        token -> token.isName() && token.value().equalsIgnoreCase(column)));
     }
 
     private static boolean deletes(Write write) {

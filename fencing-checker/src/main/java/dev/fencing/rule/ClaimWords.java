@@ -27,9 +27,14 @@ final class ClaimWords {
                 write instanceof Write.Insert insert && insert.onExisting() instanceof Write.OnExisting.Assigns;
         String fix = inOrder
                 ? "Give every assignment the same condition, and assign the column that it tests last: " + epoch
-                        + " = IF(" + free(table) + ", " + epoch + " + 1, " + epoch + ")"
-                : "Raise the epoch and take only a free row: SET " + epoch + " = " + epoch + " + 1 … WHERE … AND ("
-                        + free(table) + ")";
+                        + " = IF(" + claimable(table) + ", " + epoch + " + 1, " + epoch + ")"
+                : (increments(table, write)
+                                ? "Take only a free row:"
+                                : "Raise the epoch and take only a free row: SET " + epoch + " = " + epoch + " + 1 …")
+                        + " WHERE … AND (" + claimable(table) + ")"
+                        + (hasUnlockedQuery(write)
+                                ? ". If the subquery already tests that, lock its row instead, as with FOR UPDATE"
+                                : "");
         return Fault.of(
                 Rule.UnfencedClaim,
                 "This claim of " + table.name() + " is not fenced because " + why + "."
@@ -40,15 +45,42 @@ final class ClaimWords {
                                 : ""));
     }
 
+    private static boolean increments(ClaimTable table, Write write) {
+        String increment = "(?i)(\\w+\\.)?" + Pattern.quote(table.epochColumn()) + "\\s*\\+\\s*[1-9]\\d*";
+        return write instanceof Write.Update update
+                && update.assignments().stream()
+                        .anyMatch(each -> each.column().equals(table.epochColumn())
+                                && each.value().asWritten().matches(increment));
+    }
+
+    private static boolean hasUnlockedQuery(Write write) {
+        return condition(write).stream()
+                .anyMatch(part -> part.list().stream().anyMatch(token -> token.is("SELECT"))
+                        && part.list().stream().noneMatch(token -> token.is("UPDATE") || token.is("UPDLOCK")));
+    }
+
+    /** A finished job is free too, but must not be claimed again. */
+    private static String claimable(ClaimTable table) {
+        if (!table.hasStatus()) {
+            return free(table);
+        }
+        String expired =
+                table.statusColumn() + " IN " + claimed(table) + " AND " + table.leaseColumn() + " < CURRENT_TIMESTAMP";
+        return table.statusColumn() + " = <the waiting status>" + (table.hasLease() ? " OR " + expired : "");
+    }
+
+    private static String claimed(ClaimTable table) {
+        return table.claimedStatuses().stream()
+                .map(status -> status.matches("(?i)true|false|-?\\d+") ? status : "'" + status + "'")
+                .collect(Collectors.joining(", ", "(", ")"));
+    }
+
     private static String free(ClaimTable table) {
         String expired = table.leaseColumn() + " < CURRENT_TIMESTAMP";
         if (!table.hasStatus()) {
             return table.leaseColumn() + " IS NULL OR " + expired;
         }
-        return table.claimedStatuses().stream()
-                        .map(status -> status.matches("(?i)true|false|-?\\d+") ? status : "'" + status + "'")
-                        .collect(Collectors.joining(", ", table.statusColumn() + " NOT IN (", ")"))
-                + (table.hasLease() ? " OR " + expired : "");
+        return table.statusColumn() + " NOT IN " + claimed(table) + (table.hasLease() ? " OR " + expired : "");
     }
 
     /** Explains why what the statement uses in place of an epoch is none. */
@@ -112,6 +144,12 @@ final class ClaimWords {
         String predicate = table.epochColumn() + " = " + Words.TOKEN;
         String problem =
                 "This write to " + table.name() + " may change a row that another worker holds because " + why + ".";
+        if (discardsRows(write)) {
+            return Fault.of(
+                    Rule.UnfencedAcknowledgement,
+                    problem,
+                    "Removing or replacing rows restarts their epochs. Keep the rows, and claim or release them with UPDATE.");
+        }
         String onlyFree = "AND (" + free(table) + ")";
         if (isFromOutside(table, write)) {
             return Fault.of(
@@ -127,6 +165,35 @@ final class ClaimWords {
                 reachesAll(write)
                         ? "Name the job and its epoch: WHERE <its key> AND " + predicate
                         : "Add to its condition: AND " + predicate);
+    }
+
+    static boolean discardsRows(Write write) {
+        return write instanceof Write.NeverFenced never
+                && (never.kind().contains("TRUNCATE") || never.kind().contains("REPLACE"));
+    }
+
+    static Fault withoutKey(ClaimTable table) {
+        return Fault.of(
+                Rule.UnfencedAcknowledgement,
+                "This write to " + table.name()
+                        + " omits the key, so it may change other workers' rows with the same epoch.",
+                "Name the row in its condition:"
+                        + table.declaredKey().stream()
+                                .map(column -> " AND " + column + " = …")
+                                .collect(Collectors.joining()));
+    }
+
+    /** A numeric status does not show whether the holder completes the job or someone else cancels it. */
+    static Fault orCancellation(ClaimTable table, Write write, Fault fault) {
+        boolean numeric = write instanceof Write.Update update
+                && update.assignments().stream()
+                        .anyMatch(each -> each.column().equals(table.statusColumn())
+                                && each.value().asWritten().matches("-?\\d+"));
+        if (!numeric || isFromOutside(table, write)) {
+            return fault;
+        }
+        String alternative = "\n-- Or, for a caller without an epoch, add only: AND (" + free(table) + ")";
+        return new Fault(fault.rule(), fault.message(), fault.remedy().map(fix -> fix + alternative), fault.edits());
     }
 
     /** Whether the statement looks like a cancellation or a reaper, whose caller has no epoch. */
@@ -145,7 +212,7 @@ final class ClaimWords {
                                         part -> expiry.matcher(part.asWritten()).find()));
     }
 
-    private static List<Tokens> condition(Write write) {
+    static List<Tokens> condition(Write write) {
         if (write instanceof Write.Update update) {
             return update.condition().parts();
         }

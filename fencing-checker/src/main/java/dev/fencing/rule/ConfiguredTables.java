@@ -1,7 +1,9 @@
 package dev.fencing.rule;
 
+import dev.fencing.sql.BoundValue;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.Dialects;
+import dev.fencing.sql.Lexer;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.Statements;
 import dev.fencing.table.Declarations;
@@ -18,6 +20,8 @@ import java.util.stream.Collectors;
 /** Substitutes the table that {@code @ConfiguredTable} declares for a name that is only known at run time. */
 final class ConfiguredTables {
 
+    private static final Pattern SOURCE = Pattern.compile("(?i)\\b(?:FROM|JOIN)\\s+([^\\s,();]+)");
+
     private ConfiguredTables() {}
 
     /** A name that may be several of the tables, or no declared one, stays unknown and is reported. */
@@ -25,10 +29,41 @@ final class ConfiguredTables {
         if (configured.isEmpty()) {
             return text;
         }
+        return substitute(text, text, configured, new Guards(declarations));
+    }
+
+    /** Resolves the table of the query that returned a value, if only one of its tables is unknown. */
+    static BoundValue resolve(BoundValue value, List<TableName> configured, Guards guards) {
+        if (configured.isEmpty() || value.selected().isEmpty()) {
+            return value;
+        }
+        BoundValue.Selected selected = value.selected().get();
+        SqlText query = selected.query().text();
+        List<String> unknown = SOURCE.matcher(query.text())
+                .results()
+                .map(match -> match.group(1))
+                .filter(name -> name.indexOf(SqlText.HOLE) >= 0)
+                .toList();
+        if (unknown.size() != 1) {
+            return value;
+        }
+        // The name resolves exactly as it would as the target of a write.
+        SqlText write = SqlText.builder()
+                .appendWithHoles("DELETE FROM " + unknown.get(0), 0)
+                .build();
+        SqlText resolved = substitute(query, write, configured, guards);
+        return new BoundValue(
+                value.identity(),
+                value.incremented(),
+                Optional.of(
+                        new BoundValue.Selected(Lexer.tokens(resolved, Dialects.detect(resolved)), selected.column())));
+    }
+
+    /** Replaces in {@code text} the unknown targets of {@code writes}. */
+    private static SqlText substitute(SqlText text, SqlText writes, List<TableName> configured, Guards guards) {
         Dialect dialect = Dialects.detect(text);
-        Guards guards = new Guards(declarations);
         SqlText resolved = text;
-        for (var statement : Statements.split(text, dialect)) {
+        for (var statement : Statements.split(writes, dialect)) {
             for (Write write : WriteFinder.writesIn(statement, dialect)) {
                 if (write instanceof Write.ToTable toTable
                         && toTable.target().name() instanceof Target.Name.Partial partial) {

@@ -37,7 +37,12 @@ final class Words {
                 Rule.UnverifiableWrite,
                 "The table that this " + kind + " writes is only known at run time and may be " + which
                         + ", which must not be written without the claim's epoch.",
-                "Write the table's name into the text. If the name is checked before and can only be another's, say so: "
+                "Write the table's name into the text"
+                        + (inJava
+                                ? ", or declare it with @ConfiguredTable(\"" + (tables.size() == 1 ? names : "<table>")
+                                        + "\")"
+                                : "")
+                        + ". If the name is checked before and can only be another's, say so: "
                         + (inJava
                                 ? "@SuppressWarnings(\"" + Rule.UnverifiableWrite + "\")"
                                 : allow(few ? names : "<table>, …")));

@@ -237,9 +237,11 @@ final class WriteJudge {
                         hit.epochColumn().orElse(" "),
                         table.statusColumn(),
                         table.claimedStatuses(),
-                        table.leaseColumn());
+                        table.leaseColumn(),
+                        table.declaredKey(),
+                        table.holderColumn());
         Dialect dialect = step.unit().source().dialect();
-        ClaimSetting setting = claimRules.setting(step, write);
+        ClaimSetting setting = claimRules.setting(step, write, guards);
         ClaimVerdict verdict = ClaimProof.judge(write, seen, rules(step, write), setting);
         boolean claims = verdict instanceof ClaimVerdict.UnfencedClaim;
         if (verdict instanceof ClaimVerdict.Sound sound) {
@@ -262,6 +264,9 @@ final class WriteJudge {
                         ClaimProof.judge(repaired, seen, rules(step, write), ClaimSetting.NONE.with(setting.locks()))
                                 instanceof ClaimVerdict.Sound);
         Fault corrected = corrected(step, write, seen, claims, fault, remedy);
+        if (!claims) {
+            corrected = ClaimWords.orCancellation(table, write, corrected);
+        }
         boolean reset = !(place instanceof Place.Code)
                 && setsOnly(write, hit.epochColumn().orElse(""));
         return new Judged(
@@ -290,6 +295,11 @@ final class WriteJudge {
             boolean claims,
             Fault fault,
             Supplier<Optional<Remedy>> remedy) {
+        if (ClaimWords.discardsRows(write)) {
+            return write.surroundings().kind() == Surroundings.Kind.SCRIPT
+                    ? fault.alsoAdvising(place.withoutClaim(table.name(), write, step.isBound()))
+                    : fault;
+        }
         if (!claims && step.isBound() && ClaimWords.isFromOutside(table, write)) {
             return fault;
         }

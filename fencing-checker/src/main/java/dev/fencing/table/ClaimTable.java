@@ -1,6 +1,7 @@
 package dev.fencing.table;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The table that serialises the claims: the arbiter.
@@ -10,6 +11,7 @@ import java.util.List;
  * @param claimedStatuses the statuses of a job that somebody holds
  * @param leaseColumn when the lease ends, in lower case; {@link #NONE} if claims do not expire
  * @param declaredKey the columns that identify a job, in lower case; empty if they are not declared
+ * @param holderColumn the column that names the holder, in lower case, if it is declared
  */
 public record ClaimTable(
         TableName name,
@@ -17,12 +19,13 @@ public record ClaimTable(
         String statusColumn,
         List<String> claimedStatuses,
         String leaseColumn,
-        List<String> declaredKey) {
+        List<String> declaredKey,
+        Optional<String> holderColumn) {
 
     /** A table with the default key. */
     public ClaimTable(
             TableName name, String epochColumn, String statusColumn, List<String> claimedStatuses, String leaseColumn) {
-        this(name, epochColumn, statusColumn, claimedStatuses, leaseColumn, List.of());
+        this(name, epochColumn, statusColumn, claimedStatuses, leaseColumn, List.of(), Optional.empty());
     }
 
     /** Declares that the table has no such column. An empty name means the same. */
@@ -50,6 +53,11 @@ public record ClaimTable(
 
     /** Returns the same table with these key columns. */
     public ClaimTable withKey(List<String> columns) {
-        return new ClaimTable(name, epochColumn, statusColumn, claimedStatuses, leaseColumn, columns);
+        return new ClaimTable(name, epochColumn, statusColumn, claimedStatuses, leaseColumn, columns, holderColumn);
+    }
+
+    /** Returns the same table with this holder column. */
+    public ClaimTable withHolder(Optional<String> column) {
+        return new ClaimTable(name, epochColumn, statusColumn, claimedStatuses, leaseColumn, declaredKey, column);
     }
 }

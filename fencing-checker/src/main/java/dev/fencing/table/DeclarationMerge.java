@@ -53,13 +53,14 @@ final class DeclarationMerge {
                 String.join("|", one.claimedStatuses()),
                 String.join("|", other.claimedStatuses()));
         agree(one.name(), "lease column", one.leaseColumn(), other.leaseColumn());
+        Optional<String> holder = either(one.name(), "holder column", one.holderColumn(), other.holderColumn());
         if (one.declaredKey().isEmpty()) {
-            return other;
+            return other.withHolder(holder);
         }
         if (!other.declaredKey().isEmpty()) {
             agree(one.name(), "key", String.join("|", one.declaredKey()), String.join("|", other.declaredKey()));
         }
-        return one;
+        return one.withHolder(holder);
     }
 
     private static Optional<String> either(TableName table, String what, Optional<String> one, Optional<String> other) {

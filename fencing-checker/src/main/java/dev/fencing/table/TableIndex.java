@@ -30,6 +30,7 @@ public final class TableIndex {
     private static final String FENCED = "fenced";
     private static final String CLAIM = "claim";
     private static final String KEY = "key";
+    private static final String HOLDER = "holder";
 
     private TableIndex() {}
 
@@ -62,6 +63,16 @@ public final class TableIndex {
                     table.statusColumn(),
                     String.join("\n", table.claimedStatuses()),
                     table.leaseColumn());
+            table.holderColumn()
+                    .ifPresent(column -> line(
+                            text,
+                            HOLDER,
+                            table.name().schema().orElse(""),
+                            table.name().name(),
+                            column,
+                            "",
+                            "",
+                            ""));
             for (String column : table.declaredKey()) {
                 line(text, KEY, table.name().schema().orElse(""), table.name().name(), column, "", "", "");
             }
@@ -95,6 +106,7 @@ public final class TableIndex {
         }
         Map<TableName, Spelling> spellings = new HashMap<>();
         Map<TableName, List<String>> keys = new HashMap<>();
+        Map<TableName, String> holders = new HashMap<>();
         List<FencedTable> fenced = new ArrayList<>();
         List<ClaimTable> claims = new ArrayList<>();
         for (String line : lines.subList(1, lines.size())) {
@@ -127,12 +139,14 @@ public final class TableIndex {
                             fields.get(4),
                             List.of(fields.get(5).split("\n")),
                             fields.get(6)));
+                case HOLDER -> holders.put(name, fields.get(3));
                 case KEY ->
                     keys.computeIfAbsent(name, table -> new ArrayList<>()).add(fields.get(3));
                 default -> throw unknown(line);
             }
         }
-        claims.replaceAll(table -> table.withKey(keys.getOrDefault(table.name(), List.of())));
+        claims.replaceAll(table -> table.withKey(keys.getOrDefault(table.name(), List.of()))
+                .withHolder(Optional.ofNullable(holders.get(table.name()))));
         return new Declarations(fenced, claims, spellings);
     }
 

@@ -45,8 +45,8 @@ public final class TableOptions {
     private static final String NO_VALUE = "true";
 
     private static final Kind FENCED = new Kind("tables", "table:epochColumn:STRICT|REENTRANT:sequenceColumn", 4);
-    private static final Kind CLAIM =
-            new Kind("claimTables", "table:epochColumn:statusColumn:claimed|running:leaseColumn:keyColumns", 6);
+    private static final Kind CLAIM = new Kind(
+            "claimTables", "table:epochColumn:statusColumn:claimed|running:leaseColumn:keyColumns:holderColumn", 7);
 
     private TableOptions() {}
 
@@ -71,7 +71,9 @@ public final class TableOptions {
         }
         List<ClaimTable> claims = new ArrayList<>();
         for (Entry entry : entries(claimTables, CLAIM)) {
-            claims.add(claim(entry).withKey(entry.columns(5)));
+            claims.add(claim(entry)
+                    .withKey(entry.isAbsent(5) ? List.of() : entry.columns(5))
+                    .withHolder(entry.isAbsent(6) ? Optional.empty() : entry.column(6)));
             spellings.put(
                     entry.table(),
                     Spelling.of(entry.fields().get(0), entry.field(1).orElse(""), ""));

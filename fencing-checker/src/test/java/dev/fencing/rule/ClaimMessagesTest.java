@@ -16,7 +16,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class ClaimMessagesTest {
 
-    private static final Declarations TABLES = TableOptions.parse("", "jobs,locks:epoch:-:-:ends");
+    private static final Declarations TABLES =
+            TableOptions.parse("", "jobs,locks:epoch:-:-:ends:-:pod,q:gen:state:running:due:id,n:gen:phase:1|2:due");
 
     @ParameterizedTest
     @ValueSource(strings = {"worker", "ticket", "attempts"})
@@ -48,6 +49,64 @@ final class ClaimMessagesTest {
     void aDeclarationThatCannotTellHeldRowsIsRejected() {
         assertThatThrownBy(() -> TableOptions.parse("", "locks:epoch:-:-:-")).hasMessageContaining("or a lease column");
         assertThatThrownBy(() -> TableOptions.parse("", "locks:epoch:state:-")).hasMessageContaining("for both");
+    }
+
+    @Test
+    void anAcknowledgementNamesTheDeclaredKey() {
+        String complete = "UPDATE q SET state = 'done' WHERE gen = :g";
+
+        assertThat(fix(complete)).contains("AND id =");
+        assertThat(fix("DELETE FROM q WHERE gen = :id")).contains("AND id =");
+        assertThat(findings(complete + " AND q.ID = :id")).isEmpty();
+        assertThat(findings("UPDATE q SET state = 'ready' WHERE due < now()")).isEmpty();
+        assertThat(findings("UPDATE locks SET ends = NULL WHERE epoch = :g")).isEmpty();
+    }
+
+    @Test
+    void changingTheDeclaredHolderMustRaiseTheEpoch() {
+        String takeover = "UPDATE locks SET pod = :w, ends = :t%s WHERE name = :n AND epoch = :g";
+
+        assertThat(findings(takeover.replace("%s", "")))
+                .extracting(Finding::rule)
+                .containsExactly(Rule.UnfencedClaim);
+        assertThat(findings(takeover.replace("%s", ", epoch = epoch + 1"))).isEmpty();
+    }
+
+    @Test
+    void theHolderSurvivesADeclarationWithoutIt() {
+        Declarations plain = TableOptions.parse("", "locks:epoch:-:-:ends");
+
+        assertThat(TABLES.and(plain).claims()).hasSameElementsAs(TABLES.claims());
+        assertThat(plain.and(TABLES).claims()).hasSameElementsAs(TABLES.claims());
+    }
+
+    @Test
+    void aNumericStatusGetsBothFixes() {
+        String cancel = "UPDATE n SET phase = 9 WHERE id = :i ";
+        String condition = "AND (phase NOT IN (1, 2) OR due < CURRENT_TIMESTAMP)";
+
+        assertThat(fix(cancel)).contains("gen = :epoch", condition);
+        assertThat(findings(cancel + condition)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"TRUNCATE locks", "REPLACE INTO locks (name, epoch) VALUES (:n, 1)"})
+    void discardingRowsIsSaidToRestartEpochs(String sql) {
+        assertThat(fix(sql)).contains("restarts their epochs").doesNotContain("AND");
+        assertThat(findings(sql).get(0).message()).doesNotContain("AND");
+    }
+
+    @Test
+    void anUnlockedSubqueryIsToldToLock() {
+        String claim =
+                "UPDATE q SET state = 'running', gen = gen + 1 WHERE id = (SELECT id FROM q WHERE state = 'ready' LIMIT 1";
+
+        assertThat(fix(claim + ")")).contains("FOR UPDATE").doesNotContain("NOT IN", "gen + 1");
+        assertThat(findings(claim + " FOR UPDATE)")).isEmpty();
+    }
+
+    private static String fix(String sql) {
+        return findings(sql).get(0).remedy().orElseThrow();
     }
 
     private static List<Finding> findings(String sql) {

@@ -3,6 +3,7 @@ import dev.fencing.annotations.ClaimTable;
 import dev.fencing.annotations.ConfiguredTable;
 import dev.fencing.annotations.FencingEpoch;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.annotation.Transactional;
 
 @ClaimTable(value = "locks", epochColumn = "epoch", statusColumn = "-", leaseColumn = "ends")
 @ConfiguredTable("locks")
@@ -25,6 +26,29 @@ class Locks {
         return jdbc.queryForObject("INSERT INTO " + table + " (name, epoch, ends) VALUES (?, 1, now() + interval '9 s')"
                 + " ON CONFLICT (name) DO UPDATE SET epoch = " + table + ".epoch + 1, ends = excluded.ends"
                 + " WHERE " + table + ".ends < now() RETURNING epoch", Long.class, name);
+    }
+
+    @ClaimStatement
+    @Transactional
+    public int lockFirst() {
+        String name = jdbc.queryForObject("SELECT name FROM " + table + " WHERE ends < now() LIMIT 1 FOR UPDATE", String.class);
+        return jdbc.update("UPDATE " + table + " SET holder = 'me', epoch = epoch + 1, ends = now() + interval '9 s' WHERE name = ?", name);
+    }
+
+    // expect: UnfencedClaim
+    @ClaimStatement
+    @Transactional
+    public int withoutLock() {
+        String name = jdbc.queryForObject("SELECT name FROM " + table + " WHERE ends < now() LIMIT 1", String.class);
+        return jdbc.update("UPDATE " + table + " SET holder = 'me', epoch = epoch + 1, ends = now() + interval '9 s' WHERE name = ?", name);
+    }
+
+    // expect: UnfencedClaim
+    @ClaimStatement
+    @Transactional
+    public int lockOtherTable() {
+        String name = jdbc.queryForObject("SELECT name FROM " + table + "_archive WHERE ends < now() LIMIT 1 FOR UPDATE", String.class);
+        return jdbc.update("UPDATE " + table + " SET holder = 'me', epoch = epoch + 1, ends = now() + interval '9 s' WHERE name = ?", name);
     }
 
     int release(String name, @FencingEpoch long epoch) {
