@@ -24,6 +24,7 @@
         <test.skip>${skipTests}</test.skip>
         <!-- How long each of the fuzz tests goes on. -->
         <fuzz.duration>4s</fuzz.duration>
+        <fuzz.skip>true</fuzz.skip>
     </properties>
 
     <dependencies>
@@ -103,6 +104,7 @@
                         </goals>
                         <configuration>
                             <argLine>${javac.exports} -Xmx1g</argLine>
+                            <skipTests>${fuzz.skip}</skipTests>
                             <groups>jazzer</groups>
                             <reuseForks>false</reuseForks>
                             <environmentVariables>
@@ -149,6 +151,7 @@
             <properties>
                 <test.skip>true</test.skip>
                 <fuzz.duration>10m</fuzz.duration>
+                <fuzz.skip>false</fuzz.skip>
             </properties>
         </profile>
     </profiles>

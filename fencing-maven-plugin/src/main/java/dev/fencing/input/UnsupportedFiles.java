@@ -13,10 +13,14 @@ import java.util.regex.Pattern;
 final class UnsupportedFiles {
 
     private static final Set<String> SCRIPT_LANGUAGES =
-            Set.of("ps1", "bat", "cmd", "js", "mjs", "cjs", "ts", "php", "lua", "vbs");
+            Set.of("ps1", "bat", "cmd", "php", "lua", "vbs");
+
+/** Most such files are front-end code, so their folder alone does not make them database scripts. */
+private static final Set<String> JAVASCRIPT = Set.of("js", "mjs", "cjs", "ts");
+
     private static final Pattern COMPRESSED_SQL = Pattern.compile("(?i).*\\.sql\\.(?:gz|zip|bz2|xz|zst)");
     private static final Pattern CLIENT =
-            Pattern.compile("(?i)\\b(?:psql|mysql|mariadb|sqlcmd|sqlplus)(?:\\.exe)?[ \\t]++[-$%<]");
+            Pattern.compile("(?i)\\b(?:psql|mysql|mariadb|sqlcmd|sqlplus)(?:\\.exe)?[ \\t]++[-$%<]" + "|\\b(?:knex|sequelize|typeorm|prisma)\\b|(?:require\\(|from )['\"](?:pg|mysql2?|mssql)\\b");
 
     /** A call that writes through an ORM or query builder, which leaves no SQL in a string. */
     private static final Pattern LIBRARY_WRITE =
@@ -32,7 +36,8 @@ final class UnsupportedFiles {
 
     /** Whether a file is a script in a language that is not read. */
     static boolean isScript(Path path) {
-        return SCRIPT_LANGUAGES.contains(TextFile.extension(String.valueOf(path.getFileName())));
+        String extension = TextFile.extension(String.valueOf(path.getFileName()));
+return SCRIPT_LANGUAGES.contains(extension) || JAVASCRIPT.contains(extension);
     }
 
     /**
@@ -53,7 +58,7 @@ final class UnsupportedFiles {
         } else {
             ledger.load(path).ifPresent(file -> {
                 boolean runs = isScript(path)
-                        && (inNamedLocation
+                        && ((inNamedLocation && !JAVASCRIPT.contains(file.extension()))
                                 || namedAsMigration
                                 || CLIENT.matcher(file.chars()).find());
                 if (runs || StatementText.mayWrite(file.chars())) {
