@@ -38,7 +38,7 @@ assert of('bom.sql') == ['hostile/bom.sql:1:1 MissingEpochPredicate']
 assert of('crlf.sql') == ['hostile/crlf.sql:3:3 MissingEpochPredicate']
 assert 'hostile/surrogate.sql:1:30 UnparsableSql' in of('surrogate.sql')
 assert of('broken.xml').every { it.endsWith(' UnparsableSql') } && of('broken.xml').size() == 1
-assert of('entities.xml').size() == 1
+assert of('entities.xml').collect { it.split(' ')[1] } == ['MissingEpochPredicate', 'UnreadInput', 'UnreadInput']
 assert of('deep.yaml').every { it.endsWith(' UnparsableSql') } && of('deep.yaml').size() == 1
 
 // The baseline.

@@ -151,7 +151,8 @@ public final class InputReader {
                 .forEach(file -> UnsupportedFiles.record(
                         file,
                         found.get(file) != Origin.DISCOVERED,
-                        found.get(file) == Origin.NAMED || flyway.isNamedAsMigration(String.valueOf(file.getFileName())),
+                        found.get(file) == Origin.NAMED
+                                || flyway.isNamedAsMigration(String.valueOf(file.getFileName())),
                         ledger));
         Set<String> corrupt = ledger.unreadParts().stream()
                 .filter(part -> part.kind() != UnreadPart.Kind.EXECUTED)

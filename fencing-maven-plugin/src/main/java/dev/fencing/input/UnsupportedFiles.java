@@ -12,15 +12,15 @@ import java.util.regex.Pattern;
 /** Gives a status to the files that no reader understands, or understands only in part. */
 final class UnsupportedFiles {
 
-    private static final Set<String> SCRIPT_LANGUAGES =
-            Set.of("ps1", "bat", "cmd", "php", "lua", "vbs");
+    private static final Set<String> SCRIPT_LANGUAGES = Set.of("ps1", "bat", "cmd", "php", "lua", "vbs");
 
-/** Most such files are front-end code, so their folder alone does not make them database scripts. */
-private static final Set<String> JAVASCRIPT = Set.of("js", "mjs", "cjs", "ts");
+    /** Most such files are front-end code, so their folder alone does not make them database scripts. */
+    private static final Set<String> JAVASCRIPT = Set.of("js", "mjs", "cjs", "ts");
 
     private static final Pattern COMPRESSED_SQL = Pattern.compile("(?i).*\\.sql\\.(?:gz|zip|bz2|xz|zst)");
     private static final Pattern CLIENT =
-            Pattern.compile("(?i)\\b(?:psql|mysql|mariadb|sqlcmd|sqlplus)(?:\\.exe)?[ \\t]++[-$%<]" + "|\\b(?:knex|sequelize|typeorm|prisma)\\b|(?:require\\(|from )['\"](?:pg|mysql2?|mssql)\\b");
+            Pattern.compile("(?i)\\b(?:psql|mysql|mariadb|sqlcmd|sqlplus)(?:\\.exe)?[ \\t]++[-$%<]"
+                    + "|\\b(?:knex|sequelize|typeorm|prisma)\\b|(?:require\\(|from )['\"](?:pg|mysql2?|mssql)\\b");
 
     /** A call that writes through an ORM or query builder, which leaves no SQL in a string. */
     private static final Pattern LIBRARY_WRITE =
@@ -37,7 +37,7 @@ private static final Set<String> JAVASCRIPT = Set.of("js", "mjs", "cjs", "ts");
     /** Whether a file is a script in a language that is not read. */
     static boolean isScript(Path path) {
         String extension = TextFile.extension(String.valueOf(path.getFileName()));
-return SCRIPT_LANGUAGES.contains(extension) || JAVASCRIPT.contains(extension);
+        return SCRIPT_LANGUAGES.contains(extension) || JAVASCRIPT.contains(extension);
     }
 
     /**
