@@ -299,8 +299,6 @@
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
                     <argLine>${javac.exports} -XX:+UseSerialGC</argLine>
-                    <!-- Many of these tests wait for a database or a lease. -->
-                    <forkCount>2</forkCount>
                     <groups>${test.groups}</groups>
                     <excludedGroups>${test.excludedGroups}</excludedGroups>
                     <systemPropertyVariables>
