@@ -1,5 +1,11 @@
 package dev.fencing.maven;
 
+import dev.fencing.driver.CheckConfig;
+import dev.fencing.driver.ConfigurationException;
+import dev.fencing.driver.FailOn;
+import dev.fencing.driver.Locations;
+import dev.fencing.driver.Outputs;
+import dev.fencing.driver.TableIndexes;
 import dev.fencing.input.file.Project;
 import dev.fencing.report.ConsoleReport;
 import dev.fencing.report.Report;

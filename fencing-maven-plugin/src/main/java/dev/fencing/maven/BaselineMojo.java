@@ -1,5 +1,9 @@
 package dev.fencing.maven;
 
+import dev.fencing.driver.Baselines;
+import dev.fencing.driver.CheckConfig;
+import dev.fencing.driver.CheckRun;
+import dev.fencing.driver.Outputs;
 import dev.fencing.report.Baseline;
 import dev.fencing.report.BaselineFile;
 import dev.fencing.report.Counted;

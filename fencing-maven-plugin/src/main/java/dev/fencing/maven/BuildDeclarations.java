@@ -1,5 +1,7 @@
 package dev.fencing.maven;
 
+import dev.fencing.driver.ConfigurationException;
+import dev.fencing.driver.TableIndexes;
 import dev.fencing.source.SourceDeclarations;
 import dev.fencing.table.DeclarationException;
 import dev.fencing.table.Declarations;

@@ -1,5 +1,7 @@
 package dev.fencing.maven;
 
+import dev.fencing.driver.CheckRun;
+import dev.fencing.driver.FailOn;
 import dev.fencing.report.Report;
 import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugins.annotations.LifecyclePhase;

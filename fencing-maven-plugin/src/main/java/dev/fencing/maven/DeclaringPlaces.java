@@ -1,5 +1,7 @@
 package dev.fencing.maven;
 
+import dev.fencing.driver.ConfigurationException;
+import dev.fencing.driver.TableIndexes;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,5 +1,7 @@
 package dev.fencing.maven;
 
+import dev.fencing.driver.GuardRun;
+import dev.fencing.driver.Outputs;
 import dev.fencing.guard.GuardScript;
 import java.nio.file.Path;
 import java.util.Optional;

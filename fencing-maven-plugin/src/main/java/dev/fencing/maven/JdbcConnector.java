@@ -1,5 +1,6 @@
 package dev.fencing.maven;
 
+import dev.fencing.driver.ConfigurationException;
 import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.SQLException;

@@ -1,5 +1,6 @@
 package dev.fencing.maven;
 
+import dev.fencing.driver.Encoding;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableOptions;
 import java.nio.charset.Charset;

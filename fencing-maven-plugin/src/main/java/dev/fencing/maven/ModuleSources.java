@@ -1,5 +1,6 @@
 package dev.fencing.maven;
 
+import dev.fencing.driver.ConfigurationException;
 import dev.fencing.source.JavaFile;
 import dev.fencing.source.SourceDeclarations;
 import java.io.IOException;

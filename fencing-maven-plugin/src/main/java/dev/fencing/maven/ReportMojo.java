@@ -1,5 +1,6 @@
 package dev.fencing.maven;
 
+import dev.fencing.driver.CheckRun;
 import org.apache.maven.plugins.annotations.LifecyclePhase;
 import org.apache.maven.plugins.annotations.Mojo;
 

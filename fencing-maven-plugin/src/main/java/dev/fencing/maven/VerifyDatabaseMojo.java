@@ -1,5 +1,8 @@
 package dev.fencing.maven;
 
+import dev.fencing.driver.ConfigurationException;
+import dev.fencing.driver.DatabaseRun;
+import dev.fencing.driver.FailOn;
 import dev.fencing.report.Report;
 import java.sql.Connection;
 import java.sql.SQLException;

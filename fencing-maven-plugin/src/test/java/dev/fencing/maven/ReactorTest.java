@@ -3,6 +3,8 @@ package dev.fencing.maven;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.fencing.driver.CheckRun;
+import dev.fencing.driver.TableIndexes;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableOptions;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package dev.fencing.maven;
+package dev.fencing.driver;
 
 import dev.fencing.report.HtmlReport;
 import dev.fencing.report.JUnitReport;
@@ -36,7 +36,7 @@ public record Outputs(Path sarif, Path html, Optional<Path> junit) {
     }
 
     /** Writes all of a text or, if that cannot be done, leaves what was there. */
-    static void write(Path file, String text) {
+    public static void write(Path file, String text) {
         try {
             Path folder = Optional.ofNullable(file.toAbsolutePath().getParent()).orElse(file.toAbsolutePath());
             Files.createDirectories(folder);

@@ -1,4 +1,4 @@
-package dev.fencing.maven;
+package dev.fencing.driver;
 
 /**
  * An option that cannot be followed. Its message is one sentence for the user: what, where, and what to write instead.

@@ -1,4 +1,4 @@
-package dev.fencing.maven;
+package dev.fencing.driver;
 
 import dev.fencing.table.Declarations;
 import java.nio.file.Path;
@@ -29,7 +29,7 @@ public record TableIndexes(List<Path> built, List<Path> others, Declarations ann
     }
 
     /** The tables that are declared here, and those that only an index tells. */
-    Declarations and(Declarations here) {
+    public Declarations and(Declarations here) {
         Declarations all = here.and(annotated).and(DeclaredElsewhere.in(others));
         all = all.and(configured.without(all));
         for (Path place : built) {

@@ -1,4 +1,4 @@
-package dev.fencing.maven;
+package dev.fencing.driver;
 
 import dev.fencing.report.Baseline;
 import dev.fencing.report.BaselineFile;
@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param file where it is, or where it would be written
  * @param folder the module's folder
  */
-record Baselines(Path root, Path folder, Path file, Baseline baseline) {
+public record Baselines(Path root, Path folder, Path file, Baseline baseline) {
 
     private static final String NAME = "fencing-baseline.json";
 
@@ -30,7 +30,7 @@ record Baselines(Path root, Path folder, Path file, Baseline baseline) {
     }
 
     /** Where the baseline is to be written: over the one that is there, else where the user says, else at the root. */
-    static Path target(CheckConfig config) {
+    public static Path target(CheckConfig config) {
         return config.baseline()
                 .map(name -> Locations.resolved("fencing.baseline", name, config.folder()))
                 .orElseGet(() -> usual(config.root(), config.folder()));
@@ -40,12 +40,12 @@ record Baselines(Path root, Path folder, Path file, Baseline baseline) {
         return baseline.applyTo(report, this::isOfThisModule);
     }
 
-    static Baselines none(CheckConfig config) {
+    public static Baselines none(CheckConfig config) {
         return new Baselines(config.root(), config.folder(), target(config), Baseline.empty());
     }
 
     /** Whether a file belongs to this module rather than to one in a folder below. */
-    boolean isOfThisModule(String path) {
+    public boolean isOfThisModule(String path) {
         Path file = root.resolve(path).normalize();
         Path own = folder.normalize();
         if (!file.startsWith(own)) {
@@ -59,7 +59,7 @@ record Baselines(Path root, Path folder, Path file, Baseline baseline) {
         return true;
     }
 
-    static Baseline read(Path file) {
+    public static Baseline read(Path file) {
         try {
             return BaselineFile.read(Files.readString(file));
         } catch (CharacterCodingException e) {

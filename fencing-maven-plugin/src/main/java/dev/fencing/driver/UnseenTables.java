@@ -1,4 +1,4 @@
-package dev.fencing.maven;
+package dev.fencing.driver;
 
 import dev.fencing.sql.Chars;
 import dev.fencing.sql.SqlText;

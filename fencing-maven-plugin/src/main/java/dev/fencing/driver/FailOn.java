@@ -1,4 +1,4 @@
-package dev.fencing.maven;
+package dev.fencing.driver;
 
 import dev.fencing.report.Counted;
 import dev.fencing.report.Report;
@@ -9,12 +9,12 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Which findings fail a build. */
-enum FailOn {
+public enum FailOn {
     ERROR,
     WARNING,
     NEVER;
 
-    static FailOn named(String name) {
+    public static FailOn named(String name) {
         for (FailOn failOn : values()) {
             if (failOn.name().equalsIgnoreCase(name.strip())) {
                 return failOn;
@@ -25,7 +25,7 @@ enum FailOn {
     }
 
     /** What fails the build, counted rule by rule. */
-    String verdict(Report report) {
+    public String verdict(Report report) {
         Map<String, Long> rules = report.findings().stream()
                 .filter(f -> this != ERROR || f.severity() == Severity.ERROR)
                 .collect(Collectors.groupingBy(f -> f.rule().id(), TreeMap::new, Collectors.counting()));
@@ -38,7 +38,7 @@ enum FailOn {
         return what + " (" + String.join(", ", counts) + "): each says above what would put it right";
     }
 
-    boolean fails(Report report) {
+    public boolean fails(Report report) {
         return switch (this) {
             case ERROR -> report.errors() > 0;
             case WARNING -> report.errors() + report.warnings() > 0;

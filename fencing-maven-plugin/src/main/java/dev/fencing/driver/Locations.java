@@ -1,4 +1,4 @@
-package dev.fencing.maven;
+package dev.fencing.driver;
 
 import dev.fencing.input.file.Location;
 import java.nio.file.Files;
@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The files and folders that a configuration names, and the usual ones that are there. */
-final class Locations {
+public final class Locations {
 
     private static final int LONGEST = 120;
 
@@ -74,7 +74,7 @@ final class Locations {
         return clean.length() > LONGEST ? clean.substring(0, LONGEST) + "…" : clean;
     }
 
-    static Path resolved(String option, String name, Path folder) {
+    public static Path resolved(String option, String name, Path folder) {
         try {
             return folder.resolve(name.strip()).normalize();
         } catch (InvalidPathException e) {

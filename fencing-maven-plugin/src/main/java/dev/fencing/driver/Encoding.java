@@ -1,15 +1,15 @@
-package dev.fencing.maven;
+package dev.fencing.driver;
 
 import java.nio.charset.Charset;
 import java.nio.charset.IllegalCharsetNameException;
 import java.nio.charset.UnsupportedCharsetException;
 
 /** The encoding of files, as the user names it. */
-final class Encoding {
+public final class Encoding {
 
     private Encoding() {}
 
-    static Charset named(String name) {
+    public static Charset named(String name) {
         try {
             return Charset.forName(name.strip());
         } catch (IllegalCharsetNameException | UnsupportedCharsetException e) {

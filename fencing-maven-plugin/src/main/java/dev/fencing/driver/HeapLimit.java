@@ -1,4 +1,4 @@
-package dev.fencing.maven;
+package dev.fencing.driver;
 
 import dev.fencing.input.file.FileTree;
 import dev.fencing.input.file.InputLedger;

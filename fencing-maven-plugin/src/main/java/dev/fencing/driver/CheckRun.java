@@ -1,4 +1,4 @@
-package dev.fencing.maven;
+package dev.fencing.driver;
 
 import dev.fencing.input.InputReader;
 import dev.fencing.input.Inputs;
@@ -53,7 +53,7 @@ public final class CheckRun {
     }
 
     /** The same, with nothing held back. */
-    static Report withoutBaseline(CheckConfig config) {
+    public static Report withoutBaseline(CheckConfig config) {
         try (ProjectClassPath classPath = new ProjectClassPath(
                 Stream.concat(config.declaring().built().stream(), config.declaring().others().stream())
                         .toList())) {
@@ -181,7 +181,7 @@ public final class CheckRun {
     }
 
     /** The declared tables, as declared. */
-    static List<String> names(Declarations declarations) {
+    public static List<String> names(Declarations declarations) {
         return Stream.concat(
                         declarations.fenced().stream().map(t -> t.name().toString()),
                         declarations.claims().stream().map(t -> t.name().toString()))

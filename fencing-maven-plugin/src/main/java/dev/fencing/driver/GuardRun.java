@@ -1,4 +1,4 @@
-package dev.fencing.maven;
+package dev.fencing.driver;
 
 import dev.fencing.guard.GuardDialect;
 import dev.fencing.guard.GuardScript;
@@ -39,7 +39,7 @@ public final class GuardRun {
     }
 
     /** Where what undoes a migration stands if nobody says: Flyway's name for it, or the same name with its purpose. */
-    static Path undoBeside(Path install) {
+    public static Path undoBeside(Path install) {
         String name = String.valueOf(install.getFileName());
         Matcher versioned = VERSIONED.matcher(name);
         if (versioned.matches()) {
