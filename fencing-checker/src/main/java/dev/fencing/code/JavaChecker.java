@@ -102,10 +102,10 @@ public final class JavaChecker {
     private CheckResult analyse(SourceFile file, Predicate<Span> members, FenceChecker sql) {
         FileEvaluator evaluator = new FileEvaluator(module, file, declarations, today, answering, members);
         List<MethodState> bodies = evaluator.read();
-        MemberChecker judge = new MemberChecker(module, file, declarations, sql, queries, summaries, today);
-        bodies.forEach(judge::judge);
-        judge.checkFile(bodies);
-        CheckResult result = judge.found().result(evaluator.allowances());
+        MemberChecker rules = new MemberChecker(module, file, declarations, sql, queries, summaries, today);
+        bodies.forEach(rules::check);
+        rules.checkFile(bodies);
+        CheckResult result = rules.found().result(evaluator.allowances());
         return suppressions ? Suppressions.in(file).apply(result) : result;
     }
 }

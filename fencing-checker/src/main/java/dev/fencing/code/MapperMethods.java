@@ -7,7 +7,6 @@ import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.state.Permissions;
 import dev.fencing.code.summary.ClaimContext;
 import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.Bindings.Source;
@@ -22,34 +21,24 @@ import java.util.Set;
 /** The methods of interfaces as places of statements: a mapper file holds the text, the interface what may be done. */
 public final class MapperMethods {
 
-    private final ProgramIndex module;
-    private final Map<String, JavaPlace> methods = new HashMap<>();
+    private MapperMethods() {}
 
-    private MapperMethods(ProgramIndex module) {
-        this.module = module;
-    }
-
-    /** Each method's place, by the fully qualified name that a mapper file calls it by. */
+    /** Returns the context of each method, by the qualified name that a mapper file uses for it. */
     public static Map<String, JavaPlace> in(Module sources) {
-        ProgramIndex module = sources.index();
-        MapperMethods found = new MapperMethods(module);
-        for (SourceFile file : module.files()) {
-            file.types().forEach(type -> found.add(new Known(file, type)));
-        }
-        return Map.copyOf(found.methods);
+        Map<String, JavaPlace> methods = new HashMap<>();
+        sources.index()
+                .allTypes()
+                .filter(in -> in.type().kind() == TypeDeclaration.Kind.INTERFACE)
+                .forEach(in -> {
+                    for (Method method : in.type().methods()) {
+                        methods.putIfAbsent(
+                                in.type().qualifiedName() + "." + method.name(), place(sources.index(), in, method));
+                    }
+                });
+        return Map.copyOf(methods);
     }
 
-    private void add(Known known) {
-        TypeDeclaration type = known.type();
-        if (type.kind() == TypeDeclaration.Kind.INTERFACE) {
-            for (Method method : type.methods()) {
-                methods.putIfAbsent(type.qualifiedName() + "." + method.name(), place(known, method));
-            }
-        }
-        type.types().forEach(inner -> add(new Known(known.file(), inner)));
-    }
-
-    private JavaPlace place(Known known, Method method) {
+    private static JavaPlace place(ProgramIndex module, Known known, Method method) {
         Permissions.Rights rights = Permissions.of(module, known).rights(method);
         Set<Integer> epochs = module.methods().callee(known, method).epochs();
         SqlUse use = new SqlUse(new TextExpression.Nothing(), method.span(), true, Optional.empty());

@@ -1,6 +1,5 @@
 package dev.fencing.code;
 
-import dev.fencing.code.dataflow.FieldValues;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
@@ -8,6 +7,7 @@ import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.DeclarationException;
@@ -29,14 +29,12 @@ import java.util.Optional;
 public final class TableDeclarations {
 
     private final ProgramIndex module;
-    private final FieldValues fields;
     private final List<FencedTable> fenced = new ArrayList<>();
     private final List<ClaimTable> claims = new ArrayList<>();
     private final Map<TableName, Spelling> spellings = new HashMap<>();
 
     private TableDeclarations(ProgramIndex module) {
         this.module = module;
-        this.fields = new FieldValues(module);
     }
 
     /**
@@ -51,7 +49,7 @@ public final class TableDeclarations {
         for (SourceFile file : module.files()) {
             Known around = new Known(file, packageOf(file));
             file.packageAnnotations().forEach(each -> found.add(each, around, true));
-            file.types().forEach(type -> found.add(file, type));
+            Known.in(file).forEach(in -> in.type().annotations().forEach(each -> found.add(each, in, false)));
         }
         // Merging with nothing but itself finds the contradictions.
         return Declarations.none()
@@ -74,12 +72,6 @@ public final class TableDeclarations {
                 List.of());
     }
 
-    private void add(SourceFile file, TypeDeclaration type) {
-        Known in = new Known(file, type);
-        type.annotations().forEach(each -> add(each, in, false));
-        type.types().forEach(inner -> add(file, inner));
-    }
-
     private void add(Annotation annotation, Known in, boolean onPackage) {
         Names names = module.names(in.file());
         if (names.isOurs(annotation, "FencedTable")) {
@@ -88,15 +80,12 @@ public final class TableDeclarations {
             claims.add(claim(annotation, in, onPackage));
         } else if (annotation.type().endsWith("FencedTable.Tables")
                 || annotation.type().endsWith("ClaimTable.Tables")) {
-            annotation.value("value").ifPresent(value -> contained(value, in, onPackage));
-        }
-    }
-
-    private void contained(Expression value, Known in, boolean onPackage) {
-        if (value instanceof Expression.Array array) {
-            array.elements().forEach(each -> contained(each, in, onPackage));
-        } else if (value instanceof Expression.Annotated annotated) {
-            add(annotated.annotation(), in, onPackage);
+            for (Expression each :
+                    annotation.value("value").map(Trees::elements).orElse(List.of())) {
+                if (each instanceof Expression.Annotated inner) {
+                    add(inner.annotation(), in, onPackage);
+                }
+            }
         }
     }
 
@@ -116,7 +105,7 @@ public final class TableDeclarations {
     private ClaimTable claim(Annotation annotation, Known in, boolean onPackage) {
         List<String> statuses = annotation
                 .value("claimedStatuses")
-                .map(value -> fields.strings(value, in))
+                .map(value -> module.strings(value, in))
                 .orElse(List.of(TableOptions.CLAIMED_STATUS));
         return new ClaimTable(
                 table(annotation, in, onPackage),
@@ -131,9 +120,7 @@ public final class TableDeclarations {
     }
 
     private Optional<String> text(Annotation annotation, String element, Known in) {
-        return annotation
-                .value(element)
-                .flatMap(value -> fields.strings(value, in).stream().findFirst());
+        return module.strings(annotation, element, in).stream().findFirst();
     }
 
     private static FencedTable.Comparison comparison(Annotation annotation) {
@@ -145,9 +132,8 @@ public final class TableDeclarations {
     private static boolean isConstant(Annotation annotation, String element, String constant) {
         return annotation
                 .value(element)
-                .filter(value -> (value instanceof Expression.Select select
-                                && select.name().equals(constant))
-                        || (value instanceof Expression.Name name && name.name().equals(constant)))
+                .map(Trees::nameOf)
+                .filter(constant::equals)
                 .isPresent();
     }
 
@@ -157,20 +143,20 @@ public final class TableDeclarations {
                 .filter(Expression.ClassLiteral.class::isInstance)
                 .map(value -> ((Expression.ClassLiteral) value).type())
                 .filter(type -> !type.equals("void"))
-                .map(type -> module.names(in.file()).qualified(type, in.type().qualifiedName()));
+                .map(type -> module.qualified(type, in));
     }
 
     private TableName table(Annotation annotation, Known in, boolean onPackage) {
         Optional<String> written = text(annotation, "value", in).filter(name -> !name.isBlank());
         if (written.isEmpty() && onPackage) {
             throw new DeclarationException("The @" + annotation.type() + " on package "
-                    + in.file().packageName() + " names no table: write its name as the value.");
+                    + in.file().packageName() + " names no table: set its value to the table name.");
         }
         String name = written.orElseGet(() -> entityTable(in));
         TableName table = TableName.parse(name)
                 .orElseThrow(() -> new DeclarationException("The @" + annotation.type() + " on "
                         + in.type().qualifiedName() + " declares '" + name
-                        + "', which is no table's name: write table or schema.table."));
+                        + "', which is not a valid table name: use table or schema.table."));
         spellings.merge(
                 table,
                 Spelling.of(

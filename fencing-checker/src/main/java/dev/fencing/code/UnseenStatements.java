@@ -6,6 +6,8 @@ import dev.fencing.code.library.MyBatisPlus;
 import dev.fencing.code.library.SqlAnnotations;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.state.Problem;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.TypeDeclaration;
@@ -15,7 +17,6 @@ import dev.fencing.rule.Rule;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -38,37 +39,29 @@ public final class UnseenStatements {
 
     /** @param statements the methods whose statements were read, by their fully qualified names */
     public UnseenStatements(Module sources, Set<String> statements) {
-        ProgramIndex module = sources.index();
-        this.module = module;
-        statements.forEach(method -> mappers.add(method.substring(0, Math.max(0, method.lastIndexOf('.')))));
-        for (SourceFile file : module.files()) {
-            file.types().forEach(this::extended);
-        }
-    }
-
-    private void extended(TypeDeclaration type) {
-        List<String> all = module.withSupertypes(type.qualifiedName());
-        extended.addAll(all.subList(1, all.size()));
-        type.types().forEach(this::extended);
+        this.module = sources.index();
+        statements.forEach(method -> mappers.add(Names.parent(method)));
+        module.allTypes()
+                .flatMap(in -> module.withSupertypes(in.type().qualifiedName()).stream()
+                        .skip(1))
+                .forEach(extended::add);
     }
 
     /** A finding for each mapper in a file that may write what cannot be seen. */
     public CheckResult in(SourceFile file) {
         List<Finding> findings = new ArrayList<>();
-        file.types().forEach(type -> add(file, type, findings));
-        return Suppressions.in(file).apply(new CheckResult(findings, List.of()));
-    }
-
-    private void add(SourceFile file, TypeDeclaration type, List<Finding> findings) {
-        // The statements of what others extend are theirs.
-        boolean own = !mappers.contains(type.qualifiedName()) && !extended.contains(type.qualifiedName());
-        if (own && type.kind() == TypeDeclaration.Kind.INTERFACE && isMapper(file, type)) {
-            type.methods().stream()
-                    .filter(method -> isUnseen(file, method))
-                    .findFirst()
-                    .ifPresent(method -> findings.add(finding(file, type, method)));
+        for (Known in : Known.in(file)) {
+            TypeDeclaration type = in.type();
+            // The statements of a base mapper belong to the mappers that extend it.
+            boolean own = !mappers.contains(type.qualifiedName()) && !extended.contains(type.qualifiedName());
+            if (own && type.kind() == TypeDeclaration.Kind.INTERFACE && isMapper(file, type)) {
+                type.methods().stream()
+                        .filter(method -> isUnseen(file, method))
+                        .findFirst()
+                        .ifPresent(method -> findings.add(problem(type, method).in(file)));
+            }
         }
-        type.types().forEach(inner -> add(file, inner, findings));
+        return Suppressions.in(file).apply(new CheckResult(findings, List.of()));
     }
 
     private boolean isMapper(SourceFile file, TypeDeclaration type) {
@@ -89,17 +82,13 @@ public final class UnseenStatements {
                                 || SqlAnnotations.holding(each, false).isPresent());
     }
 
-    private static Finding finding(SourceFile file, TypeDeclaration type, Method method) {
-        return new Finding(
+    private static Problem problem(TypeDeclaration type, Method method) {
+        return new Problem(
                 Rule.UnverifiableSql,
-                file.path(),
-                method.span().start(),
-                method.span().end(),
-                Optional.empty(),
-                "The statement that " + type.name() + "." + method.name()
-                        + " runs is in no mapper file that was read, so it may write a fenced table; and so may the"
-                        + " others of " + type.name() + ".",
-                Optional.of("Name the folder of its mapper file with -Dfencing.mappers. If " + type.name()
-                        + " writes no fenced table, say so: @SuppressWarnings(\"UnverifiableSql\")"));
+                method.span(),
+                "No mapper file was found for " + type.name() + "." + method.name()
+                        + ", so it may write a fenced table.",
+                "Pass the folder of the mapper file with -Dfencing.mappers. If " + type.name()
+                        + " writes no fenced table, add @SuppressWarnings(\"UnverifiableSql\").");
     }
 }

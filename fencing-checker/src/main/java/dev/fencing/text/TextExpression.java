@@ -61,6 +61,11 @@ public sealed interface TextExpression {
         }
     }
 
+    /** Returns a string that is not written in the source, with all of its characters at one offset. */
+    static TextExpression literal(String text, int source) {
+        return new Literal(SqlText.builder().appendAt(text, source).build());
+    }
+
     static TextExpression hole(int source) {
         return new Hole(source, Optional.empty());
     }

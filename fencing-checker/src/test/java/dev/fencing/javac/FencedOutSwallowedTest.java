@@ -20,7 +20,7 @@ final class FencedOutSwallowedTest {
                               if (clear(token) == 0) {
                                 throw new IllegalStateException();
                               }
-                            // BUG: Diagnostic contains: fenced-out signal
+                            // BUG: Diagnostic contains: catches the exception of a rejected write
                             } catch (FencedOutException e) {
                               continue;
                             }

@@ -13,7 +13,7 @@ final class UnmediatedEffectTest {
 
                         @FencedHandler
                         void book(URI carrier, String body) throws Exception {
-                          // BUG: Diagnostic contains: effect
+                          // BUG: Diagnostic contains: no deduplication key
                           HttpRequest request = HttpRequest.newBuilder(carrier).POST(BodyPublishers.ofString(body)).build();
                           http.send(request, BodyHandlers.discarding());
                         }

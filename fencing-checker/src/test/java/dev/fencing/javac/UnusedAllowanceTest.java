@@ -9,7 +9,7 @@ final class UnusedAllowanceTest {
     void identification() {
         Compiling.with(UnusedAllowance.class)
                 .addSourceLines("A.java", Compiling.inA("""
-                        // BUG: Diagnostic contains: allows nothing
+                        // BUG: Diagnostic contains: Unused allowance
                         @UnfencedWriteAllowed(tables = "inventory", reason = "it was not fenced once")
                         int fencedToday() {
                           return 0;

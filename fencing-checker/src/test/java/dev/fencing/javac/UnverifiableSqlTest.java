@@ -12,7 +12,7 @@ final class UnverifiableSqlTest {
                         Statement statement;
 
                         int run(String sql) throws SQLException {
-                          // BUG: Diagnostic contains: text that is run
+                          // BUG: Diagnostic contains: SQL executed here is unknown
                           return statement.executeUpdate(sql);
                         }
                         """))

@@ -3,6 +3,7 @@ package dev.fencing.code.cfg;
 import dev.fencing.code.cfg.Edge.Kind;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Statement;
+import dev.fencing.code.tree.Trees;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -150,9 +151,7 @@ final class GraphBuilder {
         Node head = add(new Instruction.LoopHead(loop));
         open = exits(head, Kind.TRUE);
         List<Exit> ends = exits(head, Kind.FALSE);
-        Optional<Expression> test = loop.condition()
-                .filter(each -> !(each instanceof Expression.Value literal
-                        && literal.asWritten().equals("true")));
+        Optional<Expression> test = loop.condition().filter(each -> !Trees.isLiteral(each, "true"));
         if (loop.conditionFirst()) {
             test.ifPresent(each -> ends.addAll(condition(each, true, loop)));
         }

@@ -14,6 +14,7 @@ import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Facts;
 import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
 import dev.fencing.rule.JavaPlace.Permission;
@@ -24,15 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Finds the SQL in annotations. */
-final class AnnotationSql {
-
-    private final ProgramIndex module;
-    private final ExpressionEvaluator evaluator;
-
-    AnnotationSql(ProgramIndex module, ExpressionEvaluator evaluator) {
-        this.module = module;
-        this.evaluator = evaluator;
-    }
+record AnnotationSql(ProgramIndex module, ExpressionEvaluator evaluator) {
 
     /** The text in annotations of a place, which must be allowed to write what the text writes. */
     void read(List<Annotation> annotations, Optional<Method> method) {
@@ -52,7 +45,7 @@ final class AnnotationSql {
                             .filter(AnnotationSql::isStatement)
                             .isEmpty()) {
                 TextExpression anything = TextExpression.hole(annotation.span().start());
-                evaluator.body().uses().add(new SqlUse(anything, annotation.span(), true, Optional.empty()));
+                evaluator.body().use(anything, annotation.span(), true);
                 continue;
             }
             for (Map.Entry<String, Expression> value : annotation.values().entrySet()) {
@@ -60,7 +53,7 @@ final class AnnotationSql {
                         && (MessageNames.isOne(Names.simple(type)) || MessageNames.isOne(value.getKey()));
                 for (SqlUse use : uses(value.getValue(), holding)) {
                     if (told) {
-                        use.tell();
+                        use.mark(SqlUse.Trait.MESSAGE);
                     }
                     method.ifPresent(declared -> StatementParameters.bind(
                             use,
@@ -98,9 +91,9 @@ final class AnnotationSql {
             if (holding.filter(each -> each.runner() != Runner.METHOD).isPresent()) {
                 for (Expression value : annotation.values().values()) {
                     List<SqlUse> uses = uses(value, holding);
-                    uses.forEach(SqlUse::delegateBindings);
+                    uses.forEach(SqlUse.Trait.BOUND_ELSEWHERE::mark);
                     if (holding.get().runner() == Runner.PROVIDER) {
-                        uses.forEach(SqlUse::ofProvider);
+                        uses.forEach(SqlUse.Trait.RUN_BY_PROVIDER::mark);
                     }
                 }
             } else {
@@ -120,8 +113,7 @@ final class AnnotationSql {
     Optional<Holding> holding(Annotation annotation) {
         boolean isNative = annotation
                 .value("nativeQuery")
-                .filter(value -> value instanceof Expression.Value literal
-                        && literal.asWritten().equals("true"))
+                .filter(value -> Trees.isLiteral(value, "true"))
                 .isPresent();
         return SqlAnnotations.holding(evaluator.body().qualified(annotation.type()), isNative);
     }

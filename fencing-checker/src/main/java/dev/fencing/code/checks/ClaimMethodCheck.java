@@ -4,7 +4,6 @@ import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.state.MethodState;
-import dev.fencing.code.state.Problem;
 import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Method;
@@ -49,11 +48,8 @@ final class ClaimMethodCheck {
             return;
         }
         Span at = annotation.get().span();
-        String arbiter = annotation
-                .get()
-                .value("externalArbiter")
-                .map(value -> String.join("", module.strings(value, body.place().in())))
-                .orElse("");
+        String arbiter =
+                module.string(annotation.get(), "externalArbiter", body.place().in());
         if (!arbiter.isBlank()) {
             declarations
                     .fenced()
@@ -72,16 +68,12 @@ final class ClaimMethodCheck {
                 && body.calls().values().stream()
                         .flatMap(site -> site.callee().stream())
                         .noneMatch(callee -> summaries.reaches(callee, claiming, this::mayClaim))) {
-            body.problems()
-                    .add(
-                            new Problem(
-                                    Rule.UnfencedClaim,
-                                    at,
-                                    Optional.empty(),
-                                    method.orElseThrow().name()
-                                            + " claims nothing, so a stale worker could call it to get the newest epoch.",
-                                    Optional.of(
-                                            "Return the epoch from the statement that takes the lease. If a lock service or stored routine issues it, declare that with @ClaimStatement(externalArbiter = \"...\").")));
+            body.report(
+                    Rule.UnfencedClaim,
+                    at,
+                    method.orElseThrow().name()
+                            + " claims nothing, so a stale worker could call it to get the newest epoch.",
+                    "Return the epoch from the statement that takes the lease. If a lock service or stored routine issues it, declare that with @ClaimStatement(externalArbiter = \"...\").");
         }
     }
 

@@ -2,7 +2,6 @@ package dev.fencing.code.checks;
 
 import dev.fencing.code.library.Effects;
 import dev.fencing.code.state.MethodState;
-import dev.fencing.code.state.Problem;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Span;
@@ -33,20 +32,11 @@ final class EffectCheck {
     /** A statement, and the variables that it mentions. */
     private record Step(Span span, Expression expression, Set<String> names) {
 
-        boolean contains(Span other) {
-            return span.start() <= other.start() && other.end() <= span.end();
-        }
-
-        /** The variable that it prepares by preparing something on it; sending it is not that. */
+        /** Returns the variable that the step configures, as opposed to sending it. */
         Optional<String> prepared() {
-            Expression at = expression;
-            while (at instanceof Expression.Call call && call.receiver().isPresent()) {
-                if (Effects.isSent(call.name())) {
-                    return Optional.empty();
-                }
-                at = call.receiver().get();
-            }
-            return expression instanceof Expression.Call && at instanceof Expression.Name name
+            boolean configures = expression instanceof Expression.Call
+                    && Trees.chain(expression).stream().noneMatch(call -> Effects.isSent(call.name()));
+            return configures && Trees.root(expression) instanceof Expression.Name name
                     ? Optional.of(name.name())
                     : Optional.empty();
         }
@@ -69,21 +59,14 @@ final class EffectCheck {
         EffectCheck check = new EffectCheck(body);
         Trees.forEachStatement(handler, check::step);
         for (Span effect : body.effects()) {
-            if (!check.isKnownAgain(effect)) {
-                body.problems().add(problem(effect));
+            if (!check.isDeduplicated(effect)) {
+                body.report(
+                        Rule.UnmediatedEffect,
+                        effect,
+                        "This external call has no deduplication key or precondition, so a stale worker can repeat it.",
+                        "Send a key that is stable for this job and step (Idempotency-Key), or a precondition (If-Match).");
             }
         }
-    }
-
-    private static Problem problem(Span effect) {
-        return new Problem(
-                Rule.UnmediatedEffect,
-                effect,
-                Optional.empty(),
-                "This effect is out of the arbiter's reach and carries neither a deduplication key nor a precondition: a"
-                        + " superseded execution has it a second time, and nobody can tell.",
-                Optional.of("Send a key that stays the same for this job and step (Idempotency-Key), or a precondition"
-                        + " (If-Match)."));
     }
 
     private void step(Statement statement) {
@@ -103,9 +86,8 @@ final class EffectCheck {
     }
 
     private void add(Span span, Optional<String> declared, Expression expression) {
-        Set<String> names = Trees.expressionsIn(expression).stream()
-                .filter(Expression.Name.class::isInstance)
-                .map(name -> ((Expression.Name) name).name())
+        Set<String> names = Trees.find(expression, Expression.Name.class)
+                .map(Expression.Name::name)
                 .collect(Collectors.toCollection(HashSet::new));
         declared.ifPresent(names::add);
         Step step = new Step(span, expression, names);
@@ -120,13 +102,13 @@ final class EffectCheck {
     }
 
     private boolean hasEffect(Step step) {
-        return body.effects().stream().anyMatch(step::contains);
+        return body.effects().stream().anyMatch(step.span()::contains);
     }
 
-    private boolean isKnownAgain(Span effect) {
+    private boolean isDeduplicated(Span effect) {
         Deque<Step> rest = new ArrayDeque<>();
         steps.stream()
-                .filter(step -> step.contains(effect))
+                .filter(step -> step.span().contains(effect))
                 .min(Comparator.comparingInt(
                         step -> step.span().end() - step.span().start()))
                 .ifPresent(rest::push);
@@ -136,7 +118,7 @@ final class EffectCheck {
             if (!seen.add(next.span())) {
                 continue;
             }
-            if (Trees.expressionsIn(next.expression()).stream().anyMatch(this::givesKey)) {
+            if (Trees.find(next.expression(), Expression.Call.class).anyMatch(this::hasKey)) {
                 return true;
             }
             for (String name : next.names()) {
@@ -147,10 +129,7 @@ final class EffectCheck {
         return false;
     }
 
-    private boolean givesKey(Expression expression) {
-        if (!(expression instanceof Expression.Call call)) {
-            return false;
-        }
+    private boolean hasKey(Expression.Call call) {
         boolean named = Effects.isKey(call.name())
                 || call.arguments().stream().flatMap(this::names).anyMatch(Effects::isKey);
         return named && call.arguments().stream().noneMatch(this::isNewEachTime);
@@ -170,14 +149,12 @@ final class EffectCheck {
 
     private boolean isNewEachTime(Expression argument) {
         return makesNew(argument)
-                || Trees.expressionsIn(argument).stream()
-                        .filter(Expression.Name.class::isInstance)
-                        .flatMap(name -> declaring.getOrDefault(((Expression.Name) name).name(), List.of()).stream())
+                || Trees.find(argument, Expression.Name.class)
+                        .flatMap(name -> declaring.getOrDefault(name.name(), List.of()).stream())
                         .anyMatch(step -> makesNew(step.expression()));
     }
 
     private static boolean makesNew(Expression expression) {
-        return Trees.expressionsIn(expression).stream()
-                .anyMatch(each -> each instanceof Expression.Call call && Effects.isNewEachTime(call.name()));
+        return Trees.find(expression, Expression.Call.class).anyMatch(call -> Effects.isNewEachTime(call.name()));
     }
 }

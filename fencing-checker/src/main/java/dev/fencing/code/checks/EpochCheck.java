@@ -2,14 +2,9 @@ package dev.fencing.code.checks;
 
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.state.Permissions;
-import dev.fencing.code.state.Problem;
 import dev.fencing.code.summary.MethodSummaries;
-import dev.fencing.code.tree.Span;
 import dev.fencing.rule.Bindings.Source;
 import dev.fencing.rule.Rule;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
 
 /** Checks the origin of the arguments of {@code @FencingEpoch} parameters. */
 final class EpochCheck {
@@ -19,35 +14,37 @@ final class EpochCheck {
 
     private EpochCheck() {}
 
-    static List<Problem> check(MethodState body, MethodSummaries summaries) {
-        List<Problem> problems = new ArrayList<>();
+    static void check(MethodState body, MethodSummaries summaries) {
+
         for (MethodState.Passed passed : body.passed()) {
             if (passed.source() instanceof Source.Other other) {
-                problems.add(problem(
+                body.report(
                         Rule.EpochNotFromClaim,
                         passed.at(),
                         "The epoch passed to " + passed.to() + " is " + other.what()
-                                + ", which does not come from the claim."));
+                                + ", which does not come from the claim.",
+                        FIX);
             } else if ((passed.source() instanceof Source.Unknown
                             || body.budget().isExhausted())
                     && reportsUnknown(body)
                     && !body.place().claims()) {
-                problems.add(problem(
+                body.report(
                         Rule.UnverifiableEpoch,
                         passed.at(),
-                        "The origin of the epoch passed to " + passed.to() + " cannot be determined."));
+                        "The origin of the epoch passed to " + passed.to() + " cannot be determined.",
+                        FIX);
             }
         }
         body.unfollowed().forEach((call, callee) -> {
             if (reportsUnknown(body) && (summaries.hasEffect(callee) || summaries.mayWrite(callee))) {
-                problems.add(problem(
+                body.report(
                         Rule.UnverifiableEpoch,
                         call,
                         "The epoch that " + callee.name()
-                                + " binds was not checked, because the limit on nested calls was reached."));
+                                + " binds was not checked, because the limit on nested calls was reached.",
+                        FIX);
             }
         });
-        return problems;
     }
 
     /** In a private helper, unknown origins are resolved or reported when its callers are checked. */
@@ -56,9 +53,5 @@ final class EpochCheck {
                 .method()
                 .filter(Permissions.of(body.module(), body.place().in())::isCheckedAtCallers)
                 .isEmpty();
-    }
-
-    private static Problem problem(Rule rule, Span at, String message) {
-        return new Problem(rule, at, Optional.empty(), message, Optional.of(FIX));
     }
 }

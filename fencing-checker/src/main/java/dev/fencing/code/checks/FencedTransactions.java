@@ -44,7 +44,7 @@ final class FencedTransactions {
 
     boolean covers(EnclosingMember place, SqlUse use) {
         // SQL that a private method returns is checked again where its caller executes it.
-        return covers(use.at()) || (flow.isPresent() && use.isReturned() && place.helper());
+        return covers(use.at()) || (flow.isPresent() && use.is(SqlUse.Trait.RETURNED) && place.helper());
     }
 
     /** Returns the calls and SQL statements that commit before the claim is checked. */

@@ -104,7 +104,7 @@ public final class FileEvaluator {
     private void type(TypeDeclaration type, List<Allowance> around) {
         Known known = new Known(file, type);
         List<Allowance> here = with(around, type.annotations(), known);
-        EnclosingMember nowhere = place(known, Optional.empty(), new Rights(new Permission.None(), false, false), here);
+        EnclosingMember nowhere = place(known, Optional.empty(), Permissions.NONE, here);
         body(nowhere, evaluator -> annotations(evaluator, type.annotations(), Optional.empty()));
         mapping(known, here);
         Set<Span> words = MessageLists.words(type);
@@ -119,7 +119,7 @@ public final class FileEvaluator {
             // Finding the users of a field scans the module, and only matters if it can hold a write.
             Rights rights = field.initializer().filter(Demand::mayWrite).isPresent()
                     ? Permissions.of(module, known).rights(field)
-                    : new Rights(new Permission.None(), false, false);
+                    : Permissions.NONE;
             List<Allowance> ofField = with(here, field.annotations(), known);
             EnclosingMember place = place(known, Optional.empty(), rights, ofField);
             ofProvider(known, field.annotations(), ofField);
@@ -262,9 +262,7 @@ public final class FileEvaluator {
         boolean usedElsewhere = field.field().isPrivate()
                 || field.field().isPublic()
                 || (FieldValues.isText(field) && module.mentions(field));
-        boolean allowed = module.names(file)
-                .ours(field.field().annotations(), "UnfencedWriteAllowed")
-                .isPresent();
+        boolean allowed = module.names(file).has(field.field().annotations(), "UnfencedWriteAllowed");
         boolean kept =
                 FieldValues.isText(field) || evaluator.fields().given(field).isPresent();
         if (!kept || !usedElsewhere || allowed) {
@@ -281,7 +279,7 @@ public final class FileEvaluator {
         body(anywhere(known, here), evaluator -> {
             new AnnotationSql(module, evaluator).readElsewhere(known.type().annotations());
             boolean flushed = evaluator.body().uses().stream()
-                            .filter(SqlUse::isOfProvider)
+                            .filter(sql -> sql.is(SqlUse.Trait.RUN_BY_PROVIDER))
                             .anyMatch(this::isFenced)
                     || module.mapped(known.type().qualifiedName())
                             .flatMap(MappedClass::update)

@@ -4,8 +4,8 @@ import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.state.Allowance;
 import dev.fencing.code.state.EnclosingMember;
+import dev.fencing.code.state.Problem;
 import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Span;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** What was found in a file, less what is allowed there, and what is wrong with the allowances themselves. */
 public final class FileFindings {
@@ -54,12 +53,11 @@ public final class FileFindings {
      *
      * @return what allows it; not an allowance that is itself reported
      */
-    public Optional<Allowance> add(
-            EnclosingMember place, Set<String> constants, Optional<String> table, Finding finding) {
+    public Optional<Allowance> add(EnclosingMember place, Set<String> constants, Finding finding) {
         List<Allowance> here = new ArrayList<>(place.allowances());
         constants.forEach(name -> here.addAll(ofField(name)));
         for (Allowance allowance : here) {
-            if (table.isPresent() && allowance.covers(Names.table(table.get()))) {
+            if (finding.table().map(Names::table).filter(allowance::covers).isPresent()) {
                 used.add(allowance);
                 return Optional.of(allowance).filter(each -> each.problem().isEmpty());
             }
@@ -70,42 +68,40 @@ public final class FileFindings {
 
     /** The allowances at the declaration of a constant. */
     private List<Allowance> ofField(String qualified) {
-        int dot = qualified.lastIndexOf('.');
-        return module.field(qualified.substring(0, Math.max(0, dot)), qualified.substring(dot + 1))
+
+        return module.field(Names.parent(qualified), Names.simple(qualified))
                 .map(field -> Allowance.in(field.field().annotations(), field.in(), module, declarations, today))
                 .orElse(List.of());
-    }
-
-    Finding finding(Rule rule, Span at, String message, @Nullable String remedy) {
-        return new Finding(
-                rule, file.path(), at.start(), at.end(), Optional.empty(), message, Optional.ofNullable(remedy));
     }
 
     /** All of it, with what is wrong with the allowances themselves. */
     public CheckResult result(List<Allowance> allowances) {
         for (Allowance allowance : allowances) {
             if (allowance.problem().isPresent()) {
-                put(finding(
-                        Rule.InvalidAllowance,
-                        allowance.at(),
-                        allowance.problem().get(),
-                        null));
+                put(new Problem(
+                                Rule.InvalidAllowance,
+                                allowance.at(),
+                                Optional.empty(),
+                                allowance.problem().get(),
+                                Optional.empty())
+                        .in(file));
             } else if (!used.contains(allowance)) {
-                put(finding(
-                        Rule.UnusedAllowance,
-                        allowance.at(),
-                        "The allowance allows nothing: no unfenced write to the tables that it names stands here.",
-                        "Remove it."));
+                put(new Problem(
+                                Rule.UnusedAllowance,
+                                allowance.at(),
+                                "Unused allowance: this code has no unfenced write to the listed tables.",
+                                "Remove it.")
+                        .in(file));
             }
         }
         List<Finding> all = new ArrayList<>(findings.values());
-        all.removeIf(this::isSaidOfKnownTable);
+        all.removeIf(this::isRedundant);
         all.sort(Comparator.comparingInt(Finding::start));
         return new CheckResult(all, List.copyOf(sites.values()));
     }
 
     /** That a write may be of a fenced table says nothing more where it is known to be of one. */
-    private boolean isSaidOfKnownTable(Finding finding) {
+    private boolean isRedundant(Finding finding) {
         return finding.rule() == Rule.UnverifiableWrite
                 && findings.containsKey(Rule.UnfencedWrite + "@" + finding.start());
     }

@@ -54,13 +54,13 @@ public final class MemberChecker {
     private final SourceFile file;
     private final Declarations declarations;
     private final SqlCheck findings;
-    private final WriteClassifier answers;
+    private final WriteClassifier classifier;
     private final MethodSummaries summaries;
     private final ClaimMethodCheck claimMethods;
     private final UnlockedReadCheck unlockedReads;
-    private final TemplateSites completions;
+    private final TemplateSites templates;
     private final FileFindings inFile;
-    private final MessageStrings told;
+    private final MessageStrings messages;
     private final EntityQueries queries;
     private final FencedTransactions transactions;
     private final NonJobWriters nonJobWriters;
@@ -81,12 +81,12 @@ public final class MemberChecker {
         this.transactions = new FencedTransactions(module, file);
         this.nonJobWriters = new NonJobWriters(module);
         this.findings = new SqlCheck(module, file, declarations, checker, queries, transactions);
-        this.told = new MessageStrings(module);
-        this.completions = new TemplateSites(module, checker);
+        this.messages = new MessageStrings(module);
+        this.templates = new TemplateSites(module, checker);
         this.summaries = summaries;
         this.claimMethods = new ClaimMethodCheck(module, declarations, summaries);
         this.unlockedReads = new UnlockedReadCheck(declarations, summaries);
-        this.answers = summaries.sql();
+        this.classifier = summaries.sql();
     }
 
     public FileFindings found() {
@@ -121,7 +121,7 @@ public final class MemberChecker {
                         .isPresent();
     }
 
-    public void judge(MethodState body) {
+    public void check(MethodState body) {
         body.problems()
                 .addAll(nonJobWriters.callsFromJobs(
                         body, callee -> summaries.hasEffect(callee) || summaries.mayWrite(callee)));
@@ -134,7 +134,7 @@ public final class MemberChecker {
         body.handed().forEach(handed -> handed(body, handed));
         claimMethods.check(body, inFile);
         body.problems().addAll(unlockedReads.check(body));
-        body.problems().addAll(EpochCheck.check(body, summaries));
+        EpochCheck.check(body, summaries);
         body.problems()
                 .addAll(ResultCheck.check(
                         body, new BodyCalls(body, summaries, counted::contains, this::isFencedByTransaction)));
@@ -144,18 +144,7 @@ public final class MemberChecker {
             if (elsewhere || unconcerned) {
                 continue;
             }
-            inFile.add(
-                    body.place(),
-                    Set.of(),
-                    problem.table(),
-                    new Finding(
-                            problem.rule(),
-                            file.path(),
-                            problem.at().start(),
-                            problem.at().end(),
-                            problem.table(),
-                            problem.message(),
-                            problem.remedy()));
+            inFile.add(body.place(), Set.of(), problem.in(file));
         }
     }
 
@@ -176,9 +165,9 @@ public final class MemberChecker {
 
     /** Checks one use of SQL, and returns whether its update count must be tested. */
     private boolean use(MethodState body, SqlUse use) {
-        boolean right = true;
+        boolean accepted = true;
         boolean counts = false;
-        boolean leftToCallers = completions.isLeftToCallers(body.place(), use.text(), use.isRun());
+        boolean leftToCallers = templates.isLeftToCallers(body.place(), use.text(), use.isRun());
         // A sample is enough to show a violation. Only a proof needs every value.
         List<Alternative> sample = Expansion.of(use.text());
         boolean violated = sample.size() > SAMPLE_THRESHOLD
@@ -193,46 +182,48 @@ public final class MemberChecker {
                                         .anyMatch(found -> found.rule().defaultSeverity() == Severity.ERROR));
         Expansion.Values values = violated ? new Expansion.Values(sample, true) : Expansion.all(use.text());
         if (!values.complete() || body.budget().isExhausted()) {
-            use.markIncomplete();
+            use.mark(SqlUse.Trait.INCOMPLETE);
         }
         List<Alternative> texts = values.alternatives().stream()
                 .flatMap(each -> new EntityNames(module).filledIn(each, body.place()).stream())
                 .toList();
-        if (use.isRun() && use.isCheckedElsewhere() && texts.stream().anyMatch(each -> told.has(each, body))) {
-            use.checkHere();
+        if (use.isRun()
+                && use.is(SqlUse.Trait.CHECKED_ELSEWHERE)
+                && texts.stream().anyMatch(each -> messages.has(each, body))) {
+            use.unmark(SqlUse.Trait.CHECKED_ELSEWHERE);
         }
-        boolean isMessage = use.isMessage()
+        boolean isMessage = use.is(SqlUse.Trait.MESSAGE)
                 || (!use.isRun()
                         && texts.stream()
                                 .anyMatch(each -> Sentences.isOne(each.atUse().text())));
         for (Alternative each : texts) {
             if (each.isUnknown()) {
-                if (!use.isCheckedElsewhere()) {
+                if (!use.is(SqlUse.Trait.CHECKED_ELSEWHERE)) {
                     unknown(body, use, each);
                 }
                 continue;
             }
-            boolean isWords = isMessage && !SqlShapes.hasClause(each);
-            if (isWords || (leftToCallers && !each.parameters().isEmpty())) {
+            boolean isProse = isMessage && !SqlShapes.hasClause(each);
+            if (isProse || (leftToCallers && !each.parameters().isEmpty())) {
                 continue;
             }
-            boolean rightElsewhere = isRightElsewhere(body, use, each);
-            if (use.isOfSubclasses() && !rightElsewhere) {
+            boolean acceptedElsewhere = isAcceptedElsewhere(body, use, each);
+            if (use.is(SqlUse.Trait.FROM_SUBCLASSES) && !acceptedElsewhere) {
                 unknown(body, use, each);
             }
-            right &= text(body, use, each, false) && rightElsewhere;
+            accepted &= text(body, use, each, false) && acceptedElsewhere;
             WriteContext context = findings.context(body, use);
-            counts |= answers.matters(use, each, context, queries.inEntities(context));
+            counts |= classifier.matters(use, each, context, queries.inEntities(context));
         }
-        if (right && counts) {
+        if (accepted && counts) {
             use.discardedCounts().forEach(at -> body.problems().add(Problem.resultIgnored(at, "")));
         }
-        return right && counts;
+        return accepted && counts;
     }
 
     /** What is said of a text where it is written is not said again, and yet tells whether its outcome matters. */
-    private boolean isRightElsewhere(MethodState body, SqlUse use, Alternative text) {
-        return !use.isCheckedElsewhere()
+    private boolean isAcceptedElsewhere(MethodState body, SqlUse use, Alternative text) {
+        return !use.is(SqlUse.Trait.CHECKED_ELSEWHERE)
                 || findings.check(
                                 body,
                                 use,
@@ -245,15 +236,12 @@ public final class MemberChecker {
     private void unknown(MethodState body, SqlUse use, Alternative text) {
         boolean given = !text.parameters().isEmpty() && body.place().given().containsAll(text.parameters());
         if (use.isRun() && !given) {
-            inFile.add(
-                    body.place(),
-                    Set.of(),
-                    Optional.empty(),
-                    inFile.finding(
+            inFile.put(new Problem(
                             Rule.UnverifiableSql,
                             use.at(),
-                            "Nothing is known about the text that is run here, so it may write a fenced table.",
-                            "Run text that is written in the source, or mark the parameter that brings it with @ExecutesSql, so that the callers are checked."));
+                            "The SQL executed here is unknown, so it may write a fenced table.",
+                            "Use SQL that is written in the source, or annotate the parameter with @ExecutesSql to check the callers.")
+                    .in(file));
         }
     }
 
@@ -274,7 +262,7 @@ public final class MemberChecker {
         for (StringTemplates.Template template : helpers.templates(handed.callee())) {
             boolean elsewhere = (template.given() && handed.inPlace())
                     || helpers.method(handed.callee())
-                            .filter(method -> completions.isOfCallers(helpers, method, template))
+                            .filter(method -> templates.isOfCallers(helpers, method, template))
                             .isEmpty();
             if (elsewhere) {
                 continue;
@@ -285,7 +273,7 @@ public final class MemberChecker {
                     handed.call(),
                     template.run(),
                     Optional.empty());
-            use.delegateBindings();
+            use.mark(SqlUse.Trait.BOUND_ELSEWHERE);
             for (Alternative each : Expansion.of(use.text())) {
                 boolean tellsMore = helpers.isPrivate(handed.callee()) || !each.isUnknown();
                 if (tellsMore) {
@@ -304,7 +292,7 @@ public final class MemberChecker {
     private boolean text(MethodState body, SqlUse use, Alternative text, boolean knownTableOnly) {
         Optional<List<Alternative>> variants = MapperScripts.of(text, use.language());
         if (variants.isEmpty()) {
-            return broken(body, use, text);
+            return malformed(use, text);
         }
         Notation notation = MapperScripts.notation(text, use.language());
         List<CheckResult> results = variants.get().stream()
@@ -313,7 +301,7 @@ public final class MemberChecker {
         CheckResult found = MapperScripts.merged(text, results);
         Map<String, Allowance> allowed = new HashMap<>();
         for (Finding finding : found.findings()) {
-            inFile.add(body.place(), text.constants(), finding.table(), finding)
+            inFile.add(body.place(), text.constants(), finding)
                     .ifPresent(allowance -> allowed.put(finding.table().orElse(""), allowance));
         }
         for (WriteSite each : found.sites()) {
@@ -332,19 +320,16 @@ public final class MemberChecker {
     }
 
     /** A script that nobody can read. */
-    private boolean broken(MethodState body, SqlUse use, Alternative text) {
+    private boolean malformed(SqlUse use, Alternative text) {
         if (!mentionsTable(text.atUse().text())) {
             return true;
         }
-        inFile.add(
-                body.place(),
-                text.constants(),
-                Optional.empty(),
-                inFile.finding(
+        inFile.put(new Problem(
                         Rule.UnparsableSql,
                         use.at(),
-                        "This script is no well-formed XML, so that it cannot be read, and it mentions a declared table.",
-                        "Close each element, and write &lt; and &amp; for < and & outside of <![CDATA[ ]]>."));
+                        "This <script> names a protected table but is not well-formed XML.",
+                        "Close each element, and write &lt; and &amp; for < and & outside of <![CDATA[ ]]>.")
+                .in(file));
         return false;
     }
 }

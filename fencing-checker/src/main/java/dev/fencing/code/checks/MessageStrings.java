@@ -45,7 +45,7 @@ final class MessageStrings {
     private static Set<String> in(Collection<SqlUse> uses) {
         Set<String> told = new HashSet<>();
         uses.stream()
-                .filter(SqlUse::isMessage)
+                .filter(sql -> sql.is(SqlUse.Trait.MESSAGE))
                 .flatMap(use -> Expansion.of(use.text()).stream())
                 .forEach(each -> told.add(each.atUse().text()));
         return told;

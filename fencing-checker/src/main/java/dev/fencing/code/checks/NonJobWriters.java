@@ -1,6 +1,5 @@
 package dev.fencing.code.checks;
 
-import dev.fencing.code.dataflow.StringTemplates;
 import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -49,9 +48,7 @@ public final class NonJobWriters {
     public Map<TableName, String> of(Known in, Optional<Method> method) {
         Map<TableName, String> tables = new HashMap<>();
         method.ifPresent(each -> collect(in, each.annotations(), tables));
-        for (Optional<Known> type = Optional.of(in); type.isPresent(); type = enclosing(type.get())) {
-            collect(type.get(), type.get().type().annotations(), tables);
-        }
+        module.withEnclosing(in).forEach(type -> collect(type, type.type().annotations(), tables));
         return tables.isEmpty() || method.filter(each -> isJob(in, each)).isPresent() ? Map.of() : tables;
     }
 
@@ -64,8 +61,7 @@ public final class NonJobWriters {
         List<Problem> problems = new ArrayList<>();
         for (MethodState.Handed call : body.handed()) {
             Optional<Known> owner = module.type(call.callee().owner());
-            Optional<Method> method =
-                    owner.flatMap(in -> StringTemplates.of(module, in).method(call.callee()));
+            Optional<Method> method = module.methods().declaration(call.callee());
             Map<TableName, String> tables = method.isPresent() ? of(owner.orElseThrow(), method) : Map.of();
             if (tables.isEmpty()) {
                 continue;
@@ -104,22 +100,17 @@ public final class NonJobWriters {
 
     private Optional<Finding> validate(Known in, List<Annotation> annotations, Declarations declared) {
         return annotation(in, annotations)
-                .flatMap(
-                        annotation -> problem(in, annotation, declared)
-                                .map(
-                                        problem -> new Finding(
-                                                Rule.InvalidAllowance,
-                                                in.file().path(),
-                                                annotation.span().start(),
-                                                annotation.span().end(),
-                                                Optional.empty(),
-                                                "This @NonJobWriter " + problem + ".",
-                                                Optional.of(
-                                                        "List the fenced tables that it writes, and say in the reason who writes them."))));
+                .flatMap(annotation -> problem(in, annotation, declared)
+                        .map(problem -> new Problem(
+                                        Rule.InvalidAllowance,
+                                        annotation.span(),
+                                        "This @NonJobWriter " + problem + ".",
+                                        "List the fenced tables that it writes, and say in the reason who writes them.")
+                                .in(in.file())));
     }
 
     private Optional<String> problem(Known in, Annotation annotation, Declarations declared) {
-        List<String> tables = strings(in, annotation, "tables");
+        List<String> tables = module.strings(annotation, "tables", in);
         if (tables.isEmpty()) {
             return Optional.of("names no table");
         }
@@ -136,23 +127,16 @@ public final class NonJobWriters {
         return Permissions.of(module, in).rights(method).permission() instanceof Permission.FencedWrite
                 || Permissions.of(module, in).handles(method)
                 || !module.methods().callee(in, method).epochs().isEmpty()
-                || method.parameters().stream()
-                        .anyMatch(each -> CLAIMS.contains(module.names(in.file())
-                                .qualified(each.type(), in.type().qualifiedName())));
+                || method.parameters().stream().anyMatch(each -> CLAIMS.contains(module.qualified(each.type(), in)));
     }
 
     private static boolean isInExecution(MethodState body, Span at) {
-        return body.executions().stream().anyMatch(run -> run.start() <= at.start() && at.end() <= run.end());
-    }
-
-    private Optional<Known> enclosing(Known type) {
-        String name = type.type().qualifiedName();
-        return name.contains(".") ? module.type(name.substring(0, name.lastIndexOf('.'))) : Optional.empty();
+        return body.executions().stream().anyMatch(run -> run.contains(at));
     }
 
     private void collect(Known in, List<Annotation> annotations, Map<TableName, String> tables) {
         annotation(in, annotations)
-                .ifPresent(annotation -> strings(in, annotation, "tables")
+                .ifPresent(annotation -> module.strings(annotation, "tables", in)
                         .forEach(table -> tables.putIfAbsent(Names.table(table), reason(in, annotation))));
     }
 
@@ -161,10 +145,6 @@ public final class NonJobWriters {
     }
 
     private String reason(Known in, Annotation annotation) {
-        return String.join("", strings(in, annotation, "reason")).strip();
-    }
-
-    private List<String> strings(Known in, Annotation annotation, String element) {
-        return annotation.value(element).map(value -> module.strings(value, in)).orElse(List.of());
+        return module.string(annotation, "reason", in).strip();
     }
 }

@@ -9,13 +9,12 @@ import dev.fencing.code.tree.Statement;
 import dev.fencing.rule.Rule;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Reports {@code FencedResultIgnored} and {@code FencedOutSwallowed}. */
 final class ResultCheck {
 
-    private static final String STOP = "End the execution when no row was written.";
+    private static final String STOP = "Stop the job when no row was written.";
 
     private ResultCheck() {}
 
@@ -42,7 +41,7 @@ final class ResultCheck {
             case RETRIED ->
                 swallowed(
                         defect,
-                        "This write runs again after it changed no row, although the worker may have lost its claim.",
+                        "This write is retried after it changed no row, although the worker may have lost its claim.",
                         STOP);
             case CONTINUED ->
                 swallowed(
@@ -52,12 +51,12 @@ final class ResultCheck {
             case CAUGHT ->
                 swallowed(
                         defect,
-                        "The fenced-out signal is caught here and the worker continues, although it has lost its claim.",
-                        "throw " + defect.name() + "; or return from the method.");
+                        "The worker catches the exception of a rejected write and continues without its claim.",
+                        "Rethrow " + defect.name() + ", or return from the method.");
         };
     }
 
     private static Problem swallowed(ResultAnalysis.Defect defect, String message, String fix) {
-        return new Problem(Rule.FencedOutSwallowed, defect.at(), Optional.empty(), message, Optional.of(fix));
+        return new Problem(Rule.FencedOutSwallowed, defect.at(), message, fix);
     }
 }

@@ -21,7 +21,6 @@ import dev.fencing.rule.JavaPlace;
 import dev.fencing.rule.Notation;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteContext;
-import dev.fencing.rule.WriteSite;
 import dev.fencing.sql.Dialects;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
@@ -37,37 +36,21 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Checks one SQL string with its bindings, and positions the findings in the Java source. */
-final class SqlCheck {
+record SqlCheck(
+        ProgramIndex module,
+        SourceFile file,
+        Declarations declarations,
+        FenceChecker checker,
+        EntityQueries queries,
+        FencedTransactions transactions) {
 
     /** What is wrong with a text wherever it is used, rather than with the place that uses it. */
-    private static final Set<Rule> OF_THE_TEXT = EnumSet.of(
+    private static final Set<Rule> STATEMENT_RULES = EnumSet.of(
             Rule.MissingEpochPredicate,
             Rule.EpochNotFromClaim,
             Rule.EpochNotAdvanced,
             Rule.UnparsableSql,
             Rule.UnfencedAcknowledgement);
-
-    private final ProgramIndex module;
-    private final SourceFile file;
-    private final Declarations declarations;
-    private final FenceChecker checker;
-    private final EntityQueries queries;
-    private final FencedTransactions transactions;
-
-    SqlCheck(
-            ProgramIndex module,
-            SourceFile file,
-            Declarations declarations,
-            FenceChecker checker,
-            EntityQueries queries,
-            FencedTransactions transactions) {
-        this.transactions = transactions;
-        this.module = module;
-        this.file = file;
-        this.declarations = declarations;
-        this.checker = checker;
-        this.queries = queries;
-    }
 
     /**
      * What is wrong with a text, each finding where it is to be reported.
@@ -97,49 +80,42 @@ final class SqlCheck {
                 continue;
             }
             boolean ofBinding = finding.rule() == Rule.EpochNotFromClaim && !others.isEmpty();
-            boolean elsewhere = use.isCheckedElsewhere() && !ofBinding;
-            if (elsewhere || isBeyond(use, finding)) {
+            boolean elsewhere = use.is(SqlUse.Trait.CHECKED_ELSEWHERE) && !ofBinding;
+            if (elsewhere || isUnrelated(use, finding)) {
                 continue;
             }
-            Finding placed =
-                    OF_THE_TEXT.contains(finding.rule()) && i < home.findings().size()
-                            ? home.findings().get(i)
-                            : finding;
+            Finding placed = STATEMENT_RULES.contains(finding.rule())
+                            && i < home.findings().size()
+                    ? home.findings().get(i)
+                    : finding;
             if (ofBinding) {
                 placed = finding.at(
                         others.get(0).at().start(), others.get(0).at().end());
             }
-            if (use.isOfProvider() && finding.rule() != Rule.UnfencedInsert) {
+            if (use.is(SqlUse.Trait.RUN_BY_PROVIDER) && finding.rule() != Rule.UnfencedInsert) {
                 placed = placed.as(Rule.UnfencedWrite);
             }
-            if (use.isOpen() && finding.rule() == Rule.EpochNotAdvanced) {
+            if (use.is(SqlUse.Trait.UNKNOWN_COLUMNS) && finding.rule() == Rule.EpochNotAdvanced) {
                 placed = unread(placed);
             }
-            if (use.isBuilt() && OF_THE_TEXT.contains(placed.rule())) {
-                placed = inItsTerms(placed, use, text.atUse().text(), body.place());
+            if (use.is(SqlUse.Trait.BUILT) && STATEMENT_RULES.contains(placed.rule())) {
+                placed = withBuilderFix(placed, use, text.atUse().text(), body.place());
             }
             if (use.generated().isPresent()) {
                 placed = generated(placed, use.generated().get(), context(body, use));
             }
             all.add(placed);
         }
-        if (found.isAccepted() && found.sites().stream().anyMatch(site -> site.status() == WriteSite.Status.FENCED)) {
-            if (use.isIncomplete()) {
-                return unproved(
-                        found,
-                        Rule.UnverifiableSql,
-                        "Not every value of this SQL string could be checked.",
-                        "Build it with fewer optional parts, and only by appending or formatting.");
+        if (UnprovedWrites.looksFenced(found)) {
+            if (use.is(SqlUse.Trait.INCOMPLETE)) {
+                return UnprovedWrites.unknownSql(found);
             }
             if (!unknown.isEmpty() && use.needsBindings() && EpochCheck.reportsUnknown(body)) {
-                return unproved(
-                        found,
-                        Rule.UnverifiableEpoch,
-                        "The origin of the epoch bound to this statement cannot be determined.",
-                        "Bind the claim's epoch in this method, by name or at a constant index.");
+                return UnprovedWrites.unknownEpoch(
+                        found, "Bind the claim's epoch in this method, by name or at a constant index.");
             }
         }
-        boolean elsewhere = all.isEmpty() && (use.isMessage() || use.isCheckedElsewhere());
+        boolean elsewhere = all.isEmpty() && (use.is(SqlUse.Trait.MESSAGE) || use.is(SqlUse.Trait.CHECKED_ELSEWHERE));
         return new CheckResult(all, elsewhere ? List.of() : found.sites());
     }
 
@@ -148,7 +124,7 @@ final class SqlCheck {
         EnclosingMember place = body.place();
         Permissions.Rights own = body.rights(use);
         CheckResult found = check(body, own, use, text, notation, bindings);
-        if (!use.isReturned() || own.isSome() || found.findings().isEmpty()) {
+        if (!use.is(SqlUse.Trait.RETURNED) || own.isSome() || found.findings().isEmpty()) {
             return found;
         }
         // What a method only gives to its callers is run by them.
@@ -184,7 +160,7 @@ final class SqlCheck {
 
     WriteContext context(MethodState body, SqlUse use) {
         // The provider runs its statements for any caller, and an open statement may store any column.
-        boolean unseen = use.isOfProvider() || use.isOpen();
+        boolean unseen = use.is(SqlUse.Trait.RUN_BY_PROVIDER) || use.is(SqlUse.Trait.UNKNOWN_COLUMNS);
         return ClaimContext.of(
                 body,
                 use,
@@ -195,7 +171,7 @@ final class SqlCheck {
     }
 
     /** Whether a finding is of a statement that a library makes up, and nothing here says that it concerns us. */
-    private boolean isBeyond(SqlUse use, Finding finding) {
+    private boolean isUnrelated(SqlUse use, Finding finding) {
         if (use.generated().isEmpty() || use.isAmongAll()) {
             return false;
         }
@@ -211,7 +187,7 @@ final class SqlCheck {
     }
 
     /** The finding with what to do about it in the terms of the library that the statement is put together with. */
-    private Finding inItsTerms(Finding finding, SqlUse use, String statement, EnclosingMember place) {
+    private Finding withBuilderFix(Finding finding, SqlUse use, String statement, EnclosingMember place) {
         Optional<FencedTable> table = finding.table().map(Names::table).flatMap(declarations::fenced);
         if (table.filter(FencedTable::hasEpochColumn).isEmpty() || finding.rule() == Rule.UnparsableSql) {
             return finding;
@@ -228,9 +204,9 @@ final class SqlCheck {
     private static Finding unread(Finding finding) {
         return finding.as(Rule.UnverifiableWrite)
                 .saying(
-                        "What is stored in " + finding.table().orElse("a fenced table")
-                                + " is put together where it cannot be read, and may leave out the epoch of the claim.",
-                        "Store the epoch by a set(column, value) of its own, or put the values together in this method.");
+                        "The columns written to " + finding.table().orElse("a fenced table")
+                                + " cannot be determined and may not include the epoch.",
+                        "Set the epoch with its own set(column, value) call, or build the values in this method.");
     }
 
     private Finding generated(Finding finding, String by, WriteContext context) {
@@ -251,30 +227,5 @@ final class SqlCheck {
         String message = table + by + ", which cannot carry the epoch of the claim.";
         return finding.saying(
                 message, "Write the statement out, with the epoch of the claim, in a @FencedWrite method.");
-    }
-
-    /** Reports writes that look correct but are not proved, and withdraws their classification as fenced. */
-    private CheckResult unproved(CheckResult found, Rule rule, String message, String fix) {
-        List<Finding> findings = found.sites().stream()
-                .map(site -> new Finding(
-                        rule,
-                        file.path(),
-                        site.start(),
-                        site.start() + site.kind().length(),
-                        Optional.of(site.table()),
-                        message,
-                        Optional.of(fix)))
-                .toList();
-        return new CheckResult(
-                findings,
-                found.sites().stream()
-                        .map(site -> new WriteSite(
-                                site.table(),
-                                site.kind(),
-                                site.path(),
-                                site.start(),
-                                WriteSite.Status.VIOLATING,
-                                rule.id()))
-                        .toList());
     }
 }

@@ -7,18 +7,15 @@ import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.state.EnclosingMember;
-import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.Bindings.Source;
 import dev.fencing.rule.JavaPlace.InterfaceMethod;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** What the parameters of a method are to the statement that a library runs for it: an annotation's or a mapper's. */
 public final class StatementParameters {
@@ -120,18 +117,8 @@ public final class StatementParameters {
     private Optional<String> name(Parameter parameter, Predicate<String> kind) {
         return parameter.annotations().stream()
                 .filter(each -> kind.test(names.qualified(each.type(), "")))
-                .map(this::value)
+                .map(each -> module.string(each, "value", in))
                 .findFirst();
-    }
-
-    private String value(Annotation annotation) {
-        return annotation
-                .value("value")
-                .map(value -> module.strings(value, in))
-                .map(List::stream)
-                .orElse(Stream.empty())
-                .findFirst()
-                .orElse("");
     }
 
     /** The method of an interface at which code stands: only annotations stand there. */

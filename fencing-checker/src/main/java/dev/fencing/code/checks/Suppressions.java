@@ -1,12 +1,11 @@
 package dev.fencing.code.checks;
 
+import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Field;
-import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.TypeDeclaration;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.WriteSite;
@@ -30,7 +29,11 @@ public final class Suppressions {
 
     public static Suppressions in(SourceFile file) {
         Suppressions found = new Suppressions();
-        file.types().forEach(found::type);
+        for (Known in : Known.in(file)) {
+            found.add(in.type().annotations(), in.type().span());
+            in.type().fields().forEach(field -> found.add(field.annotations(), field.span()));
+            in.type().methods().forEach(method -> found.add(method.annotations(), method.span()));
+        }
         return found;
     }
 
@@ -51,30 +54,12 @@ public final class Suppressions {
         return regions.stream().anyMatch(each -> each.holds(rule, at));
     }
 
-    private void type(TypeDeclaration type) {
-        add(type.annotations(), type.span());
-        for (Field field : type.fields()) {
-            add(field.annotations(), field.span());
-        }
-        for (Method method : type.methods()) {
-            add(method.annotations(), method.span());
-        }
-        type.types().forEach(this::type);
-    }
-
     private void add(List<Annotation> annotations, Span span) {
         for (Annotation annotation : annotations) {
             if (annotation.is("SuppressWarnings")) {
-                annotation.value("value").ifPresent(value -> ids(value, span));
+                Trees.find(annotation, Expression.Text.class)
+                        .forEach(id -> regions.add(new Region(span, id.text().text())));
             }
-        }
-    }
-
-    private void ids(Expression value, Span span) {
-        if (value instanceof Expression.Array array) {
-            array.elements().forEach(each -> ids(each, span));
-        } else if (value instanceof Expression.Text text) {
-            regions.add(new Region(span, text.text().text()));
         }
     }
 }

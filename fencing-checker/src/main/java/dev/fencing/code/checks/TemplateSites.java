@@ -19,15 +19,7 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /** Decides whether SQL that is built from parameters is checked in its method or at the call sites. */
-final class TemplateSites {
-
-    private final ProgramIndex module;
-    private final FenceChecker checker;
-
-    TemplateSites(ProgramIndex module, FenceChecker checker) {
-        this.module = module;
-        this.checker = checker;
-    }
+record TemplateSites(ProgramIndex module, FenceChecker checker) {
 
     /** Whether a text that stands in a method is judged where the method is called, and not in it. */
     boolean isLeftToCallers(EnclosingMember place, TextExpression text, boolean run) {

@@ -68,11 +68,10 @@ final class Arguments {
             int before = body.uses().size();
             evaluator.consume(value, argument.span(), run);
             if (!run && taking.told()) {
-                body.uses().subList(before, body.uses().size()).forEach(SqlUse::tell);
+                body.usesSince(before).forEach(SqlUse.Trait.MESSAGE::mark);
             }
         } else if (taking.run() && (value instanceof Value.Plain || value instanceof Value.Made)) {
-            body.uses()
-                    .add(new SqlUse(evaluator.text(value, argument.span()), argument.span(), true, Optional.empty()));
+            body.use(evaluator.text(value, argument.span()), argument.span(), true);
         }
         return value;
     }
@@ -101,8 +100,7 @@ final class Arguments {
                 Span at = evaluator
                         .bound(values.get(epoch), arguments.get(epoch).span())
                         .at();
-                body.passed()
-                        .add(new MethodState.Passed(name, at, values.get(epoch).origin(evaluator.written(at))));
+                body.passEpoch(name, at, values.get(epoch).origin(evaluator.written(at)));
             }
         }
     }

@@ -38,9 +38,7 @@ final class Assignments {
         Value value = evaluator.read(assignment.value());
         if (assigned.isEmpty()) {
             if (assignment.target() instanceof Expression.Element element) {
-                store(
-                        element,
-                        assignment.operator().equals("=") ? value : Value.other(evaluator.written(assignment.span())));
+                store(element, assignment.operator().equals("=") ? value : evaluator.opaque(assignment));
             }
             Optional<KnownField> field = fieldOf(assignment.target());
             boolean plain = assignment.operator().equals("=");
@@ -50,7 +48,7 @@ final class Assignments {
                 evaluator.assignedTexts().assign(assignment, field.get(), value);
                 return value;
             }
-            Value given = plain ? value : Value.other(evaluator.written(assignment.span()));
+            Value given = plain ? value : evaluator.opaque(assignment);
             body.assigned().add(new MethodState.Assigned(assignment, field, given));
             evaluator.consume(
                     value,
@@ -72,7 +70,7 @@ final class Assignments {
                 ? new Value.Text(evaluator
                         .text(before, assignment.target().span())
                         .then(evaluator.text(value, assignment.value().span())))
-                : Value.other(evaluator.written(assignment.span()));
+                : evaluator.opaque(assignment);
         variable.set(result);
 
         return result;

@@ -63,7 +63,6 @@ public final class BeanProperties {
     }
 
     private String typeOf(KnownField field) {
-        return module.names(field.in().file())
-                .qualified(field.field().type(), field.in().type().qualifiedName());
+        return module.qualified(field.field().type(), field.in());
     }
 }

@@ -166,8 +166,7 @@ final class Beans {
         if (type.filter(each -> EpochFields.of(body.module()).isKept(each, Names.property(call.name())))
                 .isPresent()) {
             Span at = call.arguments().get(0).span();
-            body.passed()
-                    .add(new MethodState.Passed(call.name(), at, values.get(0).origin(evaluator.written(at))));
+            body.passEpoch(call.name(), at, values.get(0).origin(evaluator.written(at)));
         }
     }
 }

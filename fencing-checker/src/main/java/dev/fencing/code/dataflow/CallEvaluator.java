@@ -131,7 +131,7 @@ final class CallEvaluator {
             logging = logs(call, owner);
             call.arguments().forEach(this::free);
             logging = outer;
-            return Value.other(evaluator.written(call.span()));
+            return evaluator.opaque(call);
         }
         List<Operation> operations = callees.operations(owner.or(() -> callees.ownerOfItself(call)), call.name());
         if (operations.stream().anyMatch(each -> SentRequests.isOne(each, call.arguments()))) {
@@ -154,9 +154,7 @@ final class CallEvaluator {
                 && lambda.body() instanceof Statement.Return returned
                 && returned.value().isPresent()) {
             Span given = returned.value().get().span();
-            body.uses()
-                    .subList(before, body.uses().size())
-                    .removeIf(use -> !use.isRun() && use.at().equals(given));
+            body.usesSince(before).removeIf(use -> !use.isRun() && use.at().equals(given));
         }
     }
 

@@ -2,9 +2,9 @@ package dev.fencing.code.dataflow;
 
 import dev.fencing.code.library.Effects;
 import dev.fencing.code.state.MethodState;
-import dev.fencing.code.state.Problem;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.LambdaParameters.Purpose;
 import dev.fencing.code.value.Lattice;
 import dev.fencing.code.value.Value;
@@ -72,7 +72,7 @@ final class ClaimCalls {
     private Value claim(Expression.Call call) {
         boolean same = Set.of("epoch", "getEpoch", "longValue", "get", "getFirst", "getAsLong", "orElseThrow")
                 .contains(call.name());
-        return same ? Value.claim() : Value.other(evaluator.written(call.span()));
+        return same ? Value.claim() : evaluator.opaque(call);
     }
 
     /** Looks at what a claim gives for its epoch: what its statement drew, and no clock or random number. */
@@ -83,29 +83,14 @@ final class ClaimCalls {
         if (result instanceof Expression.Conditional either) {
             given(claim, either.whenTrue());
             given(claim, either.whenFalse());
-        } else if (isNewEachTime(result)) {
-            body.problems()
-                    .add(new Problem(
-                            Rule.EpochNotFromClaim,
-                            result.span(),
-                            Optional.empty(),
-                            "What " + claim.name() + " gives is taken for the epoch of the claim, and is "
-                                    + evaluator.written(result.span()) + ", which no claim has drawn.",
-                            Optional.of(
-                                    "Give the epoch that the claim's statement stores: by RETURNING, or by reading it"
-                                            + " in the same transaction.")));
+        } else if (Trees.chain(result).stream().anyMatch(call -> Effects.isNewEachTime(call.name()))) {
+            body.report(
+                    Rule.EpochNotFromClaim,
+                    result.span(),
+                    claim.name() + " returns " + evaluator.written(result.span())
+                            + " instead of the epoch of the claim.",
+                    "Return the epoch that the claim statement stores: use RETURNING, or read it in the same transaction.");
         }
-    }
-
-    private static boolean isNewEachTime(Expression value) {
-        Optional<Expression> at = Optional.of(value);
-        while (at.isPresent() && at.get() instanceof Expression.Call call) {
-            if (Effects.isNewEachTime(call.name())) {
-                return true;
-            }
-            at = call.receiver();
-        }
-        return false;
     }
 
     boolean isReadByClaim(Expression.Call call) {

@@ -167,7 +167,7 @@ final class ClosureEvaluator implements Closures {
     }
 
     private boolean isEpoch(Parameter parameter) {
-        return body.names().ours(parameter.annotations(), "FencingEpoch").isPresent();
+        return body.names().has(parameter.annotations(), "FencingEpoch");
     }
 
     @Override

@@ -125,8 +125,7 @@ final class ConstantObjects {
             return Optional.empty();
         }
         Known in = constant.in();
-        String type =
-                body.module().names(in.file()).qualified(made.type(), in.type().qualifiedName());
+        String type = body.module().qualified(made.type(), in);
         return body.module()
                 .type(type)
                 .flatMap(known -> asked.apply(known.type()))

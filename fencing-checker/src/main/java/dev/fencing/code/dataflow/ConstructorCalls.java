@@ -89,7 +89,7 @@ final class ConstructorCalls {
             token(made, values);
             return Value.claim();
         }
-        return objects.made(made, constructor, values).orElseGet(() -> Value.other(evaluator.written(made.span())));
+        return objects.made(made, constructor, values).orElseGet(() -> evaluator.opaque(made));
     }
 
     /** A token that is made up holds the epoch as its last: that of a claim, or what is to be said of it here. */
@@ -97,9 +97,7 @@ final class ConstructorCalls {
         if (!values.isEmpty()) {
             int last = values.size() - 1;
             Span at = made.arguments().get(last).span();
-            body.passed()
-                    .add(new MethodState.Passed(
-                            made.type(), at, values.get(last).origin(evaluator.written(at))));
+            body.passEpoch(made.type(), at, values.get(last).origin(evaluator.written(at)));
         }
     }
 }

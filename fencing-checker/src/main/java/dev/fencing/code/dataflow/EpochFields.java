@@ -109,8 +109,7 @@ public final class EpochFields {
     }
 
     private boolean isToken(Known in, Field field) {
-        return Names.isToken(
-                module.names(in.file()).qualified(field.type(), in.type().qualifiedName()));
+        return Names.isToken(module.qualified(field.type(), in));
     }
 
     /** Whether a field holds a claim's epoch from the beginning, and nothing else ever. */
@@ -169,8 +168,7 @@ public final class EpochFields {
     }
 
     private boolean isNumber(Known in, Field field) {
-        return NUMBERS.contains(
-                module.names(in.file()).qualified(field.type(), in.type().qualifiedName()));
+        return NUMBERS.contains(module.qualified(field.type(), in));
     }
 
     /** What the fields of a type are given by the code that makes an object. */
@@ -223,9 +221,7 @@ public final class EpochFields {
     /** Whether it is a record's component that is marked. */
     private boolean isMarkedComponent(Known in, Field field) {
         return in.type().kind() == TypeDeclaration.Kind.RECORD
-                && module.names(in.file())
-                        .ours(field.annotations(), "FencingEpoch")
-                        .isPresent();
+                && module.names(in.file()).has(field.annotations(), "FencingEpoch");
     }
 
     /** How often a file changes what is called by a name. */
@@ -293,9 +289,7 @@ public final class EpochFields {
                     .toList()
                     .equals(fields.stream().map(Field::type).toList());
             for (int i = 0; i < parameters.size(); i++) {
-                if (module.names(in.file())
-                        .ours(parameters.get(i).annotations(), "FencingEpoch")
-                        .isPresent()) {
+                if (module.names(in.file()).has(parameters.get(i).annotations(), "FencingEpoch")) {
                     marked.add(
                             canonical && parameters.get(i).name().equals("arg" + i)
                                     ? fields.get(i).name()

@@ -9,7 +9,6 @@ import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.spi.Evaluator;
 import dev.fencing.code.spi.LibraryModel;
 import dev.fencing.code.state.MethodState;
-import dev.fencing.code.state.Problem;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Span;
@@ -28,7 +27,6 @@ import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Variable;
 import dev.fencing.rule.Bindings.Source;
 import dev.fencing.rule.Rule;
-import dev.fencing.sql.SqlText;
 import dev.fencing.text.TextExpression;
 import java.util.ArrayList;
 import java.util.List;
@@ -149,7 +147,11 @@ public final class ExpressionEvaluator implements Evaluator {
         } else if (expression instanceof Expression.TypePattern pattern) {
             code.declare(pattern, Value.other(pattern.name()));
         } else if (expression instanceof Expression.TooDeep) {
-            tooDeep(expression.span());
+            body.report(
+                    Rule.UnparsableSql,
+                    expression.span(),
+                    "This expression names a protected table but is nested too deeply to analyse.",
+                    "Split it into local variables.");
         }
         return Value.other(written(expression.span()));
     }
@@ -162,16 +164,6 @@ public final class ExpressionEvaluator implements Evaluator {
         return lambda.parameters().isEmpty() && given instanceof Value.Text text
                 ? new Value.Row(List.of(new Value.Kept(text.text())))
                 : Value.unknown();
-    }
-
-    private void tooDeep(Span at) {
-        body.problems()
-                .add(new Problem(
-                        Rule.UnparsableSql,
-                        at,
-                        Optional.empty(),
-                        "This expression nests too deeply to be read, and mentions a declared table.",
-                        Optional.of("Break it up into variables.")));
     }
 
     @Override
@@ -213,8 +205,7 @@ public final class ExpressionEvaluator implements Evaluator {
         }
         if (value instanceof Value.Plain plain) {
             return plain.literal()
-                    .<TextExpression>map(literal -> new TextExpression.Literal(
-                            SqlText.builder().appendAt(literal, at.start()).build()))
+                    .<TextExpression>map(literal -> TextExpression.literal(literal, at.start()))
                     .orElseGet(() -> new TextExpression.Hole(at.start(), plain.parameter()));
         }
         return TextExpression.hole(at.start());
@@ -228,13 +219,13 @@ public final class ExpressionEvaluator implements Evaluator {
     @Override
     public void consume(Value value, Span at, boolean run) {
         if (value instanceof Value.Text text) {
-            body.uses().add(new SqlUse(text.text(), at, run, Optional.empty()));
+            body.use(text.text(), at, run);
         } else if (value instanceof Value.Building building) {
             building.statements().forEach(this::use);
         } else if (value instanceof Value.Wrapped wrapped) {
             wrapped.statements(Verb.UPDATE, at).forEach(this::use);
         } else if (value instanceof Value.Clauses given) {
-            body.uses().add(new SqlUse(given.clauses().text(), at, run, Optional.empty()));
+            body.use(given.clauses().text(), at, run);
         }
     }
 
@@ -251,7 +242,7 @@ public final class ExpressionEvaluator implements Evaluator {
     public void tell(Value value, Span at) {
         int first = body.uses().size();
         consume(value, at, false);
-        body.uses().subList(first, body.uses().size()).forEach(SqlUse::tell);
+        body.usesSince(first).forEach(SqlUse.Trait.MESSAGE::mark);
         MessageLists.tell(value, body.uses());
     }
 
@@ -262,8 +253,7 @@ public final class ExpressionEvaluator implements Evaluator {
             Value value = read(element);
             int before = body.uses().size();
             consume(value, element.span(), false);
-            model(StringListModel.class)
-                    .element(value, body.uses().subList(before, body.uses().size()));
+            model(StringListModel.class).element(value, body.usesSince(before));
             values.add(value);
         }
         Value row = new Value.Row(values);

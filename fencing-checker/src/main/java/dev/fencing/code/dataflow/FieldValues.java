@@ -157,8 +157,7 @@ public final class FieldValues {
         if (known != null) {
             return known;
         }
-        String type = module.names(field.in().file())
-                .qualified(field.field().type(), field.in().type().qualifiedName());
+        String type = module.qualified(field.field().type(), field.in());
         boolean maybe = field.field().isFinal() && Jooq.isOwn(type);
         if (!maybe || field.field().initializer().isEmpty() || open.size() > DEEP || !open.add(name)) {
             return Optional.empty();

@@ -98,7 +98,7 @@ final class Invocations {
                     .toList();
             if (isPrivate || !parts.isEmpty()) {
                 if (parts.stream().allMatch(each -> each.cells().isEmpty())) {
-                    use.checkElsewhere();
+                    use.mark(SqlUse.Trait.CHECKED_ELSEWHERE);
                 }
                 caller.adopt(use, callee);
             }

@@ -110,7 +110,7 @@ final class MethodCalls {
                 if (callee.filter(known ->
                                 StringTemplates.parts(body.module(), known).contains(at))
                         .isPresent()) {
-                    use.checkElsewhere();
+                    use.mark(SqlUse.Trait.CHECKED_ELSEWHERE);
                 }
                 if (counts(call, callee)) {
                     body.execute(call, use, Operation.Outcome.COUNT);
@@ -148,9 +148,9 @@ final class MethodCalls {
         }
         callee.ifPresent(known -> handed(call, known, followed ? List.of() : values, inside));
         if (boundByCallback) {
-            texts.forEach(SqlUse::escape);
+            texts.forEach(SqlUse.Trait.ESCAPES::mark);
             Optional.ofNullable(body.inlined().get(call))
-                    .ifPresent(wrapper -> wrapper.uses().forEach(SqlUse::delegateBindings));
+                    .ifPresent(wrapper -> wrapper.uses().forEach(SqlUse.Trait.BOUND_ELSEWHERE::mark));
         }
         afterCall(call, owner, values, texts);
         if (inside.filter(value -> !SqlShapes.isUnknown(value)).isPresent()) {
@@ -204,7 +204,7 @@ final class MethodCalls {
 
     /** What is passed in to be a part of what comes out is judged with the rest of it. */
     private static void judgeWith(TextExpression whole, List<SqlUse> parts) {
-        parts.stream().filter(use -> SqlShapes.isPart(use.text(), whole)).forEach(SqlUse::checkElsewhere);
+        parts.stream().filter(use -> SqlShapes.isPart(use.text(), whole)).forEach(SqlUse.Trait.CHECKED_ELSEWHERE::mark);
     }
 
     /**
@@ -239,7 +239,7 @@ final class MethodCalls {
             return Value.claim();
         }
         boolean maybeToken = type.isEmpty() && callee.isEmpty() && ClaimCalls.isCalledToken(call);
-        return maybeToken || claims.isReadByClaim(call) ? Value.unknown() : Value.other(evaluator.written(call.span()));
+        return maybeToken || claims.isReadByClaim(call) ? Value.unknown() : evaluator.opaque(call);
     }
 
     private void handed(Expression.Call call, Callee callee, List<Value> values, Optional<Value> given) {
@@ -277,7 +277,7 @@ final class MethodCalls {
             boolean runs = callee.uses().stream().anyMatch(SqlUse::needsBindings);
             for (SqlUse use : texts) {
                 if (runs) {
-                    use.delegateBindings();
+                    use.mark(SqlUse.Trait.BOUND_ELSEWHERE);
                 }
                 // The callee continues the builder, which is checked where it is executed.
                 if (values.stream()
@@ -294,7 +294,7 @@ final class MethodCalls {
                         || values.stream().anyMatch(Value::isClaim))
                 && owner.filter(type -> Libraries.ALL.knows(type) || type.startsWith("java."))
                         .isEmpty()) {
-            texts.forEach(SqlUse::escape);
+            texts.forEach(SqlUse.Trait.ESCAPES::mark);
         }
         for (Value value : values) {
             if (value instanceof Value.Text text) {
@@ -314,7 +314,7 @@ final class MethodCalls {
                 && !texts.isEmpty()
                 && body.place().permission() instanceof Permission.FencedWrite
                 && texts.stream().allMatch(use -> !use.isRun() && SqlShapes.isWrite(new Value.Text(use.text())))
-                && callee.uses().stream().allMatch(SqlUse::isReturned);
+                && callee.uses().stream().allMatch(sql -> sql.is(SqlUse.Trait.RETURNED));
     }
 
     /** Whether an argument is a parameter, or a local variable that is used after the call. */

@@ -13,7 +13,6 @@ import dev.fencing.code.tree.Span;
 import dev.fencing.code.types.Callees;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.Sequences;
-import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
 import dev.fencing.text.TextExpression;
 import java.util.List;
@@ -88,7 +87,7 @@ final class MethodReferences {
             boolean bound = evaluator.types().named(reference.target()).isEmpty();
             if (receiver.isPresent() && texts && bound && operations.stream().anyMatch(MethodReferences::runsFirst)) {
                 TextExpression any = TextExpression.hole(reference.span().start());
-                body.uses().add(new SqlUse(any, reference.span(), true, Optional.empty()));
+                body.use(any, reference.span(), true);
             }
         }
         boolean ofToken = target.isClaim() || owner.filter(Names::isToken).isPresent();

@@ -133,7 +133,7 @@ final class PrivateFieldStrings {
 
     /** What is allowed where it stands is judged there. */
     private boolean isAllowed(List<Annotation> annotations) {
-        return module.names(file).ours(annotations, "UnfencedWriteAllowed").isPresent();
+        return module.names(file).has(annotations, "UnfencedWriteAllowed");
     }
 
     private ExpressionEvaluator evaluator(Known in, Optional<Method> method) {
@@ -145,9 +145,7 @@ final class PrivateFieldStrings {
     private List<Value> parameters(Method method) {
         List<Value> values = new ArrayList<>();
         for (Parameter parameter : method.parameters()) {
-            boolean given = module.names(file)
-                    .ours(parameter.annotations(), "ExecutesSql")
-                    .isPresent();
+            boolean given = module.names(file).has(parameter.annotations(), "ExecutesSql");
             values.add(given ? new Value.Text(new TextExpression.Nothing()) : new Value.Plain(new Source.Unknown()));
         }
         return values;

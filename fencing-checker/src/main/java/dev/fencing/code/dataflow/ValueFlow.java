@@ -137,8 +137,7 @@ final class ValueFlow implements Analysis<Store> {
             while (at.isPresent() && at.get() instanceof Expression.Call call) {
                 at = call.receiver();
             }
-            return at.filter(Expression.Name.class::isInstance)
-                    .flatMap(name -> body.variables().find(((Expression.Name) name).name()))
+            return at.flatMap(body.variables()::find)
                     .filter(variable -> variable.value() instanceof Value.Building)
                     .isPresent();
         }
@@ -180,7 +179,7 @@ final class ValueFlow implements Analysis<Store> {
                     result, expression.span(), method.map(Method::name).orElse(""));
         }
         if (outermost) {
-            body.uses().subList(first, body.uses().size()).forEach(SqlUse::markReturned);
+            body.usesSince(first).forEach(SqlUse.Trait.RETURNED::mark);
         }
     }
 

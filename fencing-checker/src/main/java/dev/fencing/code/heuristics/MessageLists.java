@@ -58,7 +58,7 @@ public final class MessageLists {
 
     /** Marks the texts at these places. */
     public static void tell(Set<Span> words, List<SqlUse> uses) {
-        uses.stream().filter(use -> words.contains(use.at()) && !use.isRun()).forEach(SqlUse::tell);
+        uses.stream().filter(use -> words.contains(use.at()) && !use.isRun()).forEach(SqlUse.Trait.MESSAGE::mark);
     }
 
     /** Marks the texts that an array, a list or a map holds. */
@@ -79,7 +79,7 @@ public final class MessageLists {
         if (!texts.isEmpty()) {
             uses.stream()
                     .filter(use -> texts.contains(use.text()) && !use.isRun())
-                    .forEach(SqlUse::tell);
+                    .forEach(SqlUse.Trait.MESSAGE::mark);
         }
     }
 

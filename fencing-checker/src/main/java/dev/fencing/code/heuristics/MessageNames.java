@@ -1,6 +1,7 @@
 package dev.fencing.code.heuristics;
 
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -55,9 +56,7 @@ public final class MessageNames {
     /** Whether a variable, a field or a call's receiver is named so. */
     public static boolean isOne(Optional<Expression> expression) {
         return expression
-                .map(named -> named instanceof Expression.Name name
-                        ? name.name()
-                        : named instanceof Expression.Select select ? select.name() : "")
+                .map(named -> Trees.nameOf(named))
                 .filter(MessageNames::isOne)
                 .isPresent();
     }

@@ -109,10 +109,10 @@ public final class Methods {
         Set<Integer> texts = new HashSet<>();
         for (int i = 0; i < method.parameters().size(); i++) {
             Parameter parameter = method.parameters().get(i);
-            if (known.ours(parameter.annotations(), "FencingEpoch").isPresent()) {
+            if (known.has(parameter.annotations(), "FencingEpoch")) {
                 epochs.add(i);
             }
-            if (known.ours(parameter.annotations(), "ExecutesSql").isPresent()) {
+            if (known.has(parameter.annotations(), "ExecutesSql")) {
                 texts.add(i);
             }
         }
@@ -125,7 +125,7 @@ public final class Methods {
                 method.name(),
                 method.parameters().size(),
                 known.ours(method.annotations(), "FencedWrite").map(annotation -> tables(in, annotation)),
-                known.ours(method.annotations(), "ClaimStatement").isPresent(),
+                known.has(method.annotations(), "ClaimStatement"),
                 module.variables().erased(known.qualified(method.result(), within), new Scope(in, Optional.of(method))),
                 epochs,
                 method.parameters().stream()
@@ -183,9 +183,7 @@ public final class Methods {
         }
         Set<Integer> epochs = new HashSet<>();
         for (int i = 0; i < arguments; i++) {
-            if (module.names(record.file())
-                    .ours(components.get(i).annotations(), "FencingEpoch")
-                    .isPresent()) {
+            if (module.names(record.file()).has(components.get(i).annotations(), "FencingEpoch")) {
                 epochs.add(i);
             }
         }
@@ -215,8 +213,7 @@ public final class Methods {
                         0,
                         Optional.empty(),
                         false,
-                        module.names(record.file())
-                                .qualified(field.type(), record.type().qualifiedName()),
+                        module.qualified(field.type(), record),
                         Set.of(),
                         false,
                         Set.of(),
@@ -225,8 +222,7 @@ public final class Methods {
 
     private List<String> parameterTypes(Known in, Method method) {
         return method.parameters().stream()
-                .map(each ->
-                        module.names(in.file()).qualified(each.type(), in.type().qualifiedName()))
+                .map(each -> module.qualified(each.type(), in))
                 .toList();
     }
 

@@ -127,7 +127,7 @@ public final class Names {
         return qualified.startsWith(ANNOTATIONS) && OURS.contains(qualified.substring(ANNOTATIONS.length()));
     }
 
-    private static String parent(String qualified) {
+    public static String parent(String qualified) {
         int dot = qualified.lastIndexOf('.');
         return dot < 0 ? "" : qualified.substring(0, dot);
     }
@@ -135,6 +135,10 @@ public final class Names {
     /** Whether an annotation is one of ours, and this one. */
     public boolean isOurs(Annotation annotation, String name) {
         return annotation.is(name) && qualified(annotation.type(), "").equals(ANNOTATIONS + name);
+    }
+
+    public boolean has(List<Annotation> annotations, String name) {
+        return ours(annotations, name).isPresent();
     }
 
     public Optional<Annotation> ours(List<Annotation> annotations, String name) {

@@ -1,5 +1,6 @@
 package dev.fencing.code.resolve;
 
+import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Parameter;
@@ -10,6 +11,7 @@ import dev.fencing.code.tree.WrittenType;
 import dev.fencing.code.value.Callee;
 import dev.fencing.table.MappedClass;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -29,6 +31,18 @@ public final class ProgramIndex {
 
     /** A type and the file that it stands in. */
     public record Known(SourceFile file, TypeDeclaration type) {
+        /** Returns the named types of a file, each before its member types. */
+        public static List<Known> in(SourceFile file) {
+            return file.types().stream()
+                    .flatMap(type -> new Known(file, type).withMembers())
+                    .toList();
+        }
+
+        private Stream<Known> withMembers() {
+            return Stream.concat(
+                    Stream.of(this), type.types().stream().flatMap(inner -> new Known(file, inner).withMembers()));
+        }
+
         public boolean isSame(Known other) {
             return file.path().equals(other.file.path()) && type.span().equals(other.type.span());
         }
@@ -76,7 +90,7 @@ public final class ProgramIndex {
         mapped.forEach(each -> this.mapped.putIfAbsent(each.type(), each));
         this.outside = outside;
         for (SourceFile file : files) {
-            file.types().forEach(type -> add(file, type));
+            Known.in(file).forEach(known -> types.putIfAbsent(known.type().qualifiedName(), known));
         }
         for (SourceFile file : files) {
             names.put(file.path(), new Names(file, types.keySet(), outside));
@@ -88,11 +102,6 @@ public final class ProgramIndex {
     /** What a mapping file says of a class. */
     public Optional<MappedClass> mapped(String qualifiedType) {
         return Optional.ofNullable(mapped.get(qualifiedType));
-    }
-
-    private void add(SourceFile file, TypeDeclaration type) {
-        types.putIfAbsent(type.qualifiedName(), new Known(file, type));
-        type.types().forEach(inner -> add(file, inner));
     }
 
     private void mention(SourceFile file) {
@@ -114,9 +123,7 @@ public final class ProgramIndex {
 
     private boolean claimsIn(Known known) {
         return known.type().methods().stream()
-                .anyMatch(method -> names(known.file())
-                        .ours(method.annotations(), "ClaimStatement")
-                        .isPresent());
+                .anyMatch(method -> names(known.file()).has(method.annotations(), "ClaimStatement"));
     }
 
     public List<SourceFile> files() {
@@ -291,6 +298,35 @@ public final class ProgramIndex {
     /** Returns the string, or the strings of an array, that an annotation element holds. */
     public List<String> strings(Expression value, Known in) {
         return constants.evaluate(this, value, in);
+    }
+
+    /** Returns the strings of an annotation element; none if it is absent. */
+    public List<String> strings(Annotation annotation, String element, Known in) {
+        return annotation.value(element).map(value -> strings(value, in)).orElse(List.of());
+    }
+
+    /** Returns the string of an annotation element; empty if it is absent. */
+    public String string(Annotation annotation, String element, Known in) {
+        return String.join("", strings(annotation, element, in));
+    }
+
+    /** Resolves a type name as it is written inside a type. */
+    public String qualified(String written, Known in) {
+        return names(in.file()).qualified(written, in.type().qualifiedName());
+    }
+
+    /** Returns the named types of all files. */
+    public Stream<Known> allTypes() {
+        return files.stream().flatMap(file -> Known.in(file).stream());
+    }
+
+    /** Returns a type and the types that enclose it, innermost first. */
+    public List<Known> withEnclosing(Known type) {
+        List<Known> all = new ArrayList<>();
+        for (Known at = type; at != null; at = types.get(Names.parent(at.type().qualifiedName()))) {
+            all.add(at);
+        }
+        return all;
     }
 
     /** Returns the one instance of something that a higher layer derives from this index, creating it on first use. */

@@ -222,7 +222,7 @@ public final class TypeVariables {
                 return Optional.of(new Declared(ofClass.get(), new Scope(in.get(), Optional.empty())));
             }
             String type = in.get().type().qualifiedName();
-            in = module.type(type.substring(0, Math.max(0, type.lastIndexOf('.'))));
+            in = module.type(Names.parent(type));
         }
         return Optional.empty();
     }

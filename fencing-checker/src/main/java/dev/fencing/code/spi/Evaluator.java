@@ -29,6 +29,27 @@ public interface Evaluator extends TypeResolver {
     /** Converts a value to a string, with holes for what is unknown. */
     TextExpression text(Value value, Span at);
 
+    /** Evaluates an expression as a string. */
+    default TextExpression text(Expression expression) {
+        return text(read(expression), expression.span());
+    }
+
+    /** Returns the value of an expression that is neither SQL nor the epoch. */
+    default Value opaque(Expression expression) {
+        return Value.other(written(expression.span()));
+    }
+
+    /** Evaluates the arguments of a call whose result is neither SQL nor the epoch. */
+    default Value skip(Expression.Call call) {
+        call.arguments().forEach(this::read);
+        return opaque(call);
+    }
+
+    /** Returns the origin of the value that an expression has. */
+    default Source origin(Value value, Expression expression) {
+        return value.origin(written(expression.span()));
+    }
+
     /** Returns source text, shortened for a message. */
     String written(Span span);
 

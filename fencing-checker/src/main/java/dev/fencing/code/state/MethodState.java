@@ -16,6 +16,8 @@ import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Variables;
 import dev.fencing.rule.Bindings.Source;
 import dev.fencing.rule.JavaPlace.Permission;
+import dev.fencing.rule.Rule;
+import dev.fencing.text.TextExpression;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -155,12 +157,30 @@ public final class MethodState {
         return uses;
     }
 
+    /** Returns a view of the uses that were recorded after the first {@code count}. */
+    public List<SqlUse> usesSince(int count) {
+        return uses.subList(count, uses.size());
+    }
+
+    /** Records a string that reaches no known library. */
+    public void use(TextExpression text, Span at, boolean run) {
+        uses.add(new SqlUse(text, at, run, Optional.empty()));
+    }
+
+    public void report(Rule rule, Span at, String message, String fix) {
+        problems.add(new Problem(rule, at, message, fix));
+    }
+
+    /** Records an argument that must be the claim's epoch. */
+    public void passEpoch(String to, Span at, Source source) {
+        passed.add(new Passed(to, at, source));
+    }
+
     /** What stands in code that implements a method may write what that method may. */
     public void permit(int firstUse, Callee implemented) {
         Permissions.Rights rights = Permissions.rights(implemented, Optional.empty(), place.className());
         if (rights.isSome()) {
-            uses.subList(firstUse, uses.size())
-                    .forEach(use -> implementing.merge(use, rights, Permissions.Rights::and));
+            usesSince(firstUse).forEach(use -> implementing.merge(use, rights, Permissions.Rights::and));
         }
     }
 

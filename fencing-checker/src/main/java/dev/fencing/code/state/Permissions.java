@@ -44,7 +44,7 @@ public final class Permissions {
         }
     }
 
-    private static final Rights NONE = new Rights(new Permission.None(), false, false);
+    public static final Rights NONE = new Rights(new Permission.None(), false, false);
 
     private final ProgramIndex module;
     private final ProgramIndex.Known known;
@@ -102,9 +102,7 @@ public final class Permissions {
         Set<Method> seen = Collections.newSetFromMap(new IdentityHashMap<>());
         while (!rest.isEmpty()) {
             Method next = rest.pop();
-            if (module.names(known.file())
-                    .ours(next.annotations(), "FencedHandler")
-                    .isPresent()) {
+            if (module.names(known.file()).has(next.annotations(), "FencedHandler")) {
                 return true;
             }
             if (seen.add(next) && next.isPrivate()) {

@@ -1,6 +1,8 @@
 package dev.fencing.code.state;
 
+import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
+import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
 import dev.fencing.text.TextExpression;
 import java.util.Optional;
@@ -22,13 +24,21 @@ public record Problem(
         this(rule, at, table, message, remedy, Optional.empty());
     }
 
+    public Problem(Rule rule, Span at, String message, String fix) {
+        this(rule, at, Optional.empty(), message, Optional.of(fix));
+    }
+
     public static Problem resultIgnored(Span at, String method) {
         return new Problem(
                 Rule.FencedResultIgnored,
                 at,
                 Optional.empty(),
-                (method.isEmpty() ? "The number of rows" : "The result of " + method)
-                        + " says whether the write was fenced out, but is never tested.",
-                Optional.of("Return it, or end the execution when no row was written."));
+                (method.isEmpty() ? "The update count" : "The result of " + method)
+                        + " is never tested, so a rejected write goes unnoticed.",
+                Optional.of("Return it, or stop the job when no row was written."));
+    }
+
+    public Finding in(SourceFile file) {
+        return new Finding(rule, file.path(), at.start(), at.end(), table, message, remedy);
     }
 }

@@ -11,6 +11,7 @@ import dev.fencing.code.state.CallSite;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.SqlUse;
 import java.util.ArrayList;
@@ -83,7 +84,7 @@ public final class BodyCalls implements CallFacts {
         for (MethodState.Execution execution : body.executedBy(call)) {
             Operation.Outcome outcome = execution.outcome();
             if (outcome != Operation.Outcome.NOTHING
-                    && !(outcome == Operation.Outcome.FLAG && execution.use().isAsked())
+                    && !(outcome == Operation.Outcome.FLAG && execution.use().is(SqlUse.Trait.COUNT_QUERIED))
                     && countMatters.test(execution.use())) {
                 return RejectionSummary.returning(
                         outcome == Operation.Outcome.COUNT
@@ -127,7 +128,7 @@ public final class BodyCalls implements CallFacts {
 
     @Override
     public boolean mayStop(Expression call) {
-        return Callbacks.mayStop(name(call))
+        return Callbacks.mayStop(Trees.methodOf(call))
                 || site(call).callee().filter(summaries::mayStop).isPresent();
     }
 
@@ -186,7 +187,7 @@ public final class BodyCalls implements CallFacts {
     public Callbacks.Flow flow(Expression call) {
         return site(call).callee().flatMap(body.module().methods()::declaration).isPresent()
                 ? Callbacks.Flow.UNKNOWN
-                : Callbacks.flow(name(call));
+                : Callbacks.flow(Trees.methodOf(call));
     }
 
     @Override
@@ -199,7 +200,7 @@ public final class BodyCalls implements CallFacts {
                         .methods()
                         .method(owner, "<init>", created.arguments().size())
                 : site(call).callee();
-        return Callbacks.takesRunnable(owner, name(call))
+        return Callbacks.takesRunnable(owner, Trees.methodOf(call))
                 || callee.filter(each -> index < each.parameterTypes().size()
                                 && returnsNothing(each.parameterTypes().get(index)))
                         .isPresent();
@@ -216,10 +217,10 @@ public final class BodyCalls implements CallFacts {
     @Override
     public boolean iterates(Expression call) {
         return Callbacks.iterates(
-                name(call),
+                Trees.methodOf(call),
                 body.calls().keySet().stream()
                         .filter(each -> each.span().start() == call.span().start())
-                        .map(BodyCalls::name)
+                        .map(Trees::methodOf)
                         .collect(Collectors.toSet()));
     }
 
@@ -231,11 +232,5 @@ public final class BodyCalls implements CallFacts {
     @Override
     public boolean runsExecution(Span code) {
         return body.executions().stream().anyMatch(code::contains);
-    }
-
-    private static String name(Expression call) {
-        return call instanceof Expression.Call invoked
-                ? invoked.name()
-                : call instanceof Expression.Reference reference ? reference.name() : "<init>";
     }
 }

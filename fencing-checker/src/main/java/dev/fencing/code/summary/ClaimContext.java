@@ -35,20 +35,17 @@ public final class ClaimContext {
         return context.with(tables(module, in, method), context.values());
     }
 
+    /** Returns the tables of the innermost {@code @ConfiguredTable}. */
     private static List<TableName> tables(ProgramIndex module, Known in, Optional<Method> method) {
-        String name = in.type().qualifiedName();
         return Stream.concat(
-                        method.stream().flatMap(each -> each.annotations().stream()), in.type().annotations().stream())
-                .filter(annotation -> module.names(in.file()).isOurs(annotation, "ConfiguredTable"))
-                .flatMap(annotation -> annotation.value("value").stream())
-                .findFirst()
-                .map(value ->
-                        module.strings(value, in).stream().map(Names::table).toList())
-                .or(() -> name.contains(".")
-                        ? module.type(name.substring(0, name.lastIndexOf('.')))
-                                .map(outer -> tables(module, outer, Optional.empty()))
-                        : Optional.empty())
-                .orElse(List.of());
+                        method.stream().map(Method::annotations),
+                        module.withEnclosing(in).stream()
+                                .map(each -> each.type().annotations()))
+                .flatMap(annotations -> module.names(in.file()).ours(annotations, "ConfiguredTable").stream())
+                .limit(1)
+                .flatMap(annotation -> module.strings(annotation, "value", in).stream())
+                .map(Names::table)
+                .toList();
     }
 
     private static Optional<BoundValue> value(MethodState body, SqlUse use, String name, int ordinal) {

@@ -24,12 +24,7 @@ public final class WriteClassifier {
         this.outcomesOfQueries = outcomesOfQueries;
     }
 
-    /** Whether the number of rows that a text writes says something. */
-    public boolean matters(SqlUse use, Alternative text) {
-        return isAny(use, text, Outcomes::matters);
-    }
-
-    /** The same in a known context, which names tables for SQL and entities for entity queries. */
+    /** Whether the update count may reveal a rejection. SQL and entity queries each have their own context. */
     public boolean matters(SqlUse use, Alternative text, WriteContext tables, WriteContext entities) {
         return isAny(use, text, (each, sql) -> each.matters(sql, each.equals(outcomes) ? tables : entities));
     }

@@ -5,8 +5,10 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Walks over all expressions or statements below something, without recursion. */
 public final class Trees {
@@ -43,11 +45,76 @@ public final class Trees {
         walk(rest, consumer);
     }
 
-    /** An expression and all of those below it. */
+    /** Returns an expression and all expressions in it. */
     public static List<Expression> expressionsIn(Expression expression) {
-        List<Expression> all = new ArrayList<>();
-        forEachExpression(expression, all::add);
-        return all;
+        return find(expression, Expression.class).toList();
+    }
+
+    /**
+     * Returns the expressions or statements of one kind in a declaration, statement or expression, in no particular
+     * order.
+     */
+    public static <T> Stream<T> find(Object tree, Class<T> kind) {
+        List<T> found = new ArrayList<>();
+        Consumer<Object> collect = node -> {
+            if (kind.isInstance(node)) {
+                found.add(kind.cast(node));
+            }
+        };
+        walk(new ArrayDeque<>(List.of(tree)), collect::accept, collect::accept);
+        return found.stream();
+    }
+
+    /** Returns the name in {@code name} or {@code target.name}, and an empty string for any other expression. */
+    public static String nameOf(Expression expression) {
+        if (expression instanceof Expression.Select select) {
+            return select.name();
+        }
+        return expression instanceof Expression.Name name ? name.name() : "";
+    }
+
+    /** Returns the name of the method that is called or referenced; {@code <init>} for a constructor. */
+    public static String methodOf(Expression call) {
+        if (call instanceof Expression.Reference reference) {
+            return reference.name();
+        }
+        return call instanceof Expression.Call invoked ? invoked.name() : "<init>";
+    }
+
+    /** Returns the calls of {@code a.b().c()} in the order of execution. */
+    public static List<Expression.Call> chain(Expression last) {
+        Deque<Expression.Call> calls = new ArrayDeque<>();
+        for (Expression at = last;
+                at instanceof Expression.Call call;
+                at = call.receiver().orElse(null)) {
+            calls.push(call);
+        }
+        return List.copyOf(calls);
+    }
+
+    /** Returns {@code a} for {@code a.b().c()}, and {@code b()} for {@code b().c()}. */
+    public static Expression root(Expression last) {
+        List<Expression.Call> calls = chain(last);
+        return calls.isEmpty() ? last : calls.get(0).receiver().orElse(calls.get(0));
+    }
+
+    /** Returns the elements of an array, or else the expression itself, as an annotation takes it. */
+    public static List<Expression> elements(Expression value) {
+        return value instanceof Expression.Array array ? array.elements() : List.of(value);
+    }
+
+    /** Returns the result of a method whose only statement is a {@code return}. */
+    public static Optional<Expression> onlyResult(Method method) {
+        List<Statement> statements =
+                method.body().map(Statement.Block::statements).orElse(List.of());
+        return statements.size() == 1 && statements.get(0) instanceof Statement.Return result
+                ? result.value()
+                : Optional.empty();
+    }
+
+    /** Whether an expression is the given number, boolean or {@code null}. */
+    public static boolean isLiteral(Expression expression, String literal) {
+        return expression instanceof Expression.Value value && value.asWritten().equals(literal);
     }
 
     /** All statements of a method, with those of the lambdas and classes in it. */

@@ -5,6 +5,7 @@ import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.mapping.StoredRecords;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
 import java.util.Optional;
 import java.util.Set;
 
@@ -44,9 +45,7 @@ public final class RecordTypes {
 
     /** Returns the record type of a table that is named by the constant of a generated class. */
     private static Optional<String> recordOf(Expression table, ExpressionTypes types) {
-        String name = table instanceof Expression.Name simple
-                ? simple.name()
-                : table instanceof Expression.Select select ? select.name() : "";
+        String name = Trees.nameOf(table);
         boolean generated = name.matches("\\p{Lu}[\\p{Lu}\\p{Digit}_]*")
                 && types.of(table).filter(Names::isTextType).isEmpty();
         return generated ? Optional.of(StoredRecords.named(name)) : Optional.empty();

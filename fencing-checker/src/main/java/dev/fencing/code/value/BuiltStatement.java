@@ -154,9 +154,9 @@ public final class BuiltStatement {
         Fragment all = parts.whole();
         SqlUse made = new SqlUse(all.text(), at, true, Optional.of(library), language);
         all.bound().forEach(made::bind);
-        made.built();
+        made.mark(SqlUse.Trait.BUILT);
         if (parts.isOpen()) {
-            made.leaveOpen();
+            made.mark(SqlUse.Trait.UNKNOWN_COLUMNS);
         }
         return made;
     }

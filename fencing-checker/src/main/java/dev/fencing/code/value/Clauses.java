@@ -2,7 +2,6 @@ package dev.fencing.code.value;
 
 import dev.fencing.code.library.Operation.Clause;
 import dev.fencing.code.tree.Span;
-import dev.fencing.sql.SqlText;
 import dev.fencing.text.Expansion;
 import dev.fencing.text.TextExpression;
 import java.util.EnumMap;
@@ -207,7 +206,6 @@ public record Clauses(Span at, Map<Clause, TextExpression> texts, Map<String, Pa
     }
 
     private static TextExpression glue(String text, Span where) {
-        return new TextExpression.Literal(
-                SqlText.builder().appendAt(text, where.start()).build());
+        return TextExpression.literal(text, where.start());
     }
 }

@@ -7,6 +7,7 @@ import dev.fencing.rule.Bindings;
 import dev.fencing.table.TableName;
 import dev.fencing.text.TextExpression;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -29,6 +30,37 @@ public final class SqlUse {
         }
     }
 
+    /** What the analysis has learned about a use. */
+    public enum Trait {
+        /** The SQL is passed to code that is not analysed. */
+        ESCAPES,
+        /** The bindings are checked at another use. */
+        BOUND_ELSEWHERE,
+        /** The SQL is checked where it is declared, and only its bindings are checked here. */
+        CHECKED_ELSEWHERE,
+        /** The update count is fetched by a separate call. */
+        COUNT_QUERIED,
+        /** The JPA provider executes it for any caller. */
+        RUN_BY_PROVIDER,
+        /** It stores columns that cannot be determined. */
+        UNKNOWN_COLUMNS,
+        /** It is the result of any override of an abstract method. */
+        FROM_SUBCLASSES,
+        /** The string is a message, such as a label or a log line. */
+        MESSAGE,
+        /** The method only returns the string. */
+        RETURNED,
+        /** It was rendered from the calls of a query builder. */
+        BUILT,
+        /** It may have values that are not checked. */
+        INCOMPLETE;
+
+        public void mark(SqlUse use) {
+            use.mark(this);
+        }
+    }
+
+    private final Set<Trait> traits = EnumSet.noneOf(Trait.class);
     private final TextExpression text;
     private final Span at;
     private final boolean run;
@@ -38,18 +70,6 @@ public final class SqlUse {
     private final PositionalBindings positional = new PositionalBindings();
 
     private final Set<Span> discarded = new LinkedHashSet<>();
-    private boolean escapes;
-    private boolean delegated;
-    private boolean incomplete;
-    private boolean asked;
-
-    private boolean ofProvider;
-    private boolean open;
-    private boolean told;
-    private boolean built;
-    private boolean returned;
-    private boolean elsewhere;
-    private boolean ofSubclasses;
     private Optional<String> generated = Optional.empty();
     private List<TableName> among = List.of();
     private List<TableName> beside = List.of();
@@ -122,96 +142,21 @@ public final class SqlUse {
         return discarded;
     }
 
-    /** Notes that the SQL is passed to code that is not analysed. */
-    public void escape() {
-        escapes = true;
-    }
-
     /** Whether no other use of this SQL will show what is bound to it. */
     public boolean needsBindings() {
-        return (run || escapes) && !delegated;
+        return (run || is(Trait.ESCAPES)) && !is(Trait.BOUND_ELSEWHERE);
     }
 
-    /** Notes that the bindings are checked at another use, or made by a library. */
-    public void delegateBindings() {
-        delegated = true;
+    public void mark(Trait trait) {
+        traits.add(trait);
     }
 
-    /** The outcome is asked for apart from the call that runs the statement. */
-    public void ask() {
-        asked = true;
+    public void unmark(Trait trait) {
+        traits.remove(trait);
     }
 
-    public boolean isAsked() {
-        return asked;
-    }
-
-    /** The provider runs it by itself, so that no place is there to be judged: the text is fenced or it is not. */
-    public void ofProvider() {
-        ofProvider = true;
-    }
-
-    public boolean isOfProvider() {
-        return ofProvider;
-    }
-
-    /** What it stores is put together elsewhere, so that the epoch may or may not be in it. */
-    public void leaveOpen() {
-        open = true;
-    }
-
-    public boolean isOpen() {
-        return open;
-    }
-
-    /** The text is judged where it is written; what is bound to it, here. */
-    public void checkElsewhere() {
-        elsewhere = true;
-    }
-
-    /** The text is any of those that the subclasses of a class give. */
-    public void ofSubclasses() {
-        ofSubclasses = true;
-    }
-
-    public boolean isOfSubclasses() {
-        return ofSubclasses;
-    }
-
-    /** Nobody has judged it where it is written. */
-    public void checkHere() {
-        elsewhere = false;
-    }
-
-    public boolean isCheckedElsewhere() {
-        return elsewhere;
-    }
-
-    /** The text is there for people. */
-    public void tell() {
-        told = true;
-    }
-
-    public boolean isMessage() {
-        return told;
-    }
-
-    /** The method gives the text to its callers, and does nothing else with it. */
-    public void markReturned() {
-        returned = true;
-    }
-
-    public boolean isReturned() {
-        return returned;
-    }
-
-    /** The text is what a statement comes to that is put together call by call. */
-    public void built() {
-        built = true;
-    }
-
-    public boolean isBuilt() {
-        return built;
+    public boolean is(Trait trait) {
+        return traits.contains(trait);
     }
 
     /** The text stands for a statement that a library makes up; {@code what} is said of the table instead. */
@@ -273,14 +218,5 @@ public final class SqlUse {
 
     private static boolean isNumber(String name) {
         return name.length() < 6 && name.chars().allMatch(c -> c >= '0' && c <= '9');
-    }
-
-    /** Notes that the SQL may have values which are not checked. */
-    public void markIncomplete() {
-        incomplete = true;
-    }
-
-    public boolean isIncomplete() {
-        return incomplete;
     }
 }

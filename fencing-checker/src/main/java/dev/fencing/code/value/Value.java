@@ -4,7 +4,6 @@ import dev.fencing.code.library.Operation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import dev.fencing.rule.Bindings.Source;
-import dev.fencing.sql.SqlText;
 import dev.fencing.text.Expansion;
 import dev.fencing.text.TextExpression;
 import java.util.HashMap;
@@ -173,8 +172,7 @@ public sealed interface Value {
         }
 
         public static Fragment of(String text, Span at) {
-            return of(new TextExpression.Literal(
-                    SqlText.builder().appendAt(text, at.start()).build()));
+            return of(TextExpression.literal(text, at.start()));
         }
 
         /** Something that is only known at run time. */

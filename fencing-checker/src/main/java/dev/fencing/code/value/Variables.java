@@ -1,5 +1,6 @@
 package dev.fencing.code.value;
 
+import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.WrittenType;
 import java.util.ArrayDeque;
@@ -69,5 +70,10 @@ public final class Variables {
             }
         }
         return Optional.empty();
+    }
+
+    /** Returns the variable that an expression names. */
+    public Optional<Variable> find(Expression expression) {
+        return expression instanceof Expression.Name name ? find(name.name()) : Optional.empty();
     }
 }

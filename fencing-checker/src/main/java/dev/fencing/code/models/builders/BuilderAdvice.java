@@ -109,8 +109,8 @@ public final class BuilderAdvice {
             return "Add " + String.join(" and ", missing) + ".";
         }
         return statement.startsWith("UPDATE")
-                ? "Make it " + stores + " and " + compares + "."
-                : "Make it " + (statement.startsWith("INSERT") ? stores : compares) + ".";
+                ? "Use " + stores + " and " + compares + "."
+                : "Use " + (statement.startsWith("INSERT") ? stores : compares) + ".";
     }
 
     private static String token(EnclosingMember place) {

@@ -248,8 +248,7 @@ public final class QueryBuilderModel implements LibraryModel {
                 && !before.name().equals("getValue")) {
             at = before.receiver();
         }
-        at.filter(Expression.Name.class::isInstance)
-                .flatMap(name -> body.variables().find(((Expression.Name) name).name()))
+        at.flatMap(body.variables()::find)
                 .filter(variable -> variable.type().equals(QueryDsl.BUILDER))
                 .ifPresent(variable -> variable.set(condition));
     }

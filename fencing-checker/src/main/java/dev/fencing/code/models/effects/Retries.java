@@ -43,7 +43,10 @@ public final class Retries {
             for (Annotation annotation : method.annotations()) {
                 if (ANNOTATIONS.stream().anyMatch(annotation::is)
                         && retries(annotation.values().entrySet(), thrownIn.apply(method.span()))) {
-                    problems.add(problem(annotation.span(), "noRetryFor = FencedOutException.class"));
+                    problems.add(
+                            problem(
+                                    annotation.span(),
+                                    "Exclude the exception from retries, for example with noRetryFor = FencedOutException.class."));
                 }
             }
             Trees.forEachExpression(method, expression -> {
@@ -70,9 +73,8 @@ public final class Retries {
         return new Problem(
                 Rule.FencedOutSwallowed,
                 at,
-                Optional.empty(),
-                "This code is tried again after it was fenced out, but the same epoch will always be rejected.",
-                Optional.of(fix));
+                "A rejected write is retried here, but the same epoch will be rejected again.",
+                fix);
     }
 
     /** Returns the settings of the retry policy that a call uses, if it is created in this file. */
@@ -87,26 +89,23 @@ public final class Retries {
                 .forEach(field -> field.initializer().ifPresent(value -> definitions.put(field.name(), value)));
         Trees.forEachExpression(body.file(), each -> {
             if (each instanceof Expression.Assignment assignment) {
-                definitions.put(name(assignment.target()), assignment.value());
+                definitions.put(Trees.nameOf(assignment.target()), assignment.value());
             } else if (each instanceof Expression.Call setter && setter.name().equals("setRetryPolicy")) {
                 settings.add(Map.entry(setter.name(), setter));
             }
         });
-        Trees.forEachStatement(method, each -> {
-            if (each instanceof Statement.Local local) {
-                local.initializer().ifPresent(value -> definitions.put(local.name(), value));
-            }
-        });
+        Trees.find(method, Statement.Local.class)
+                .forEach(local -> local.initializer().ifPresent(value -> definitions.put(local.name(), value)));
         Deque<Expression> pending = new ArrayDeque<>(call.receiver().stream().toList());
         call.arguments().stream().filter(each -> !isCallback(each)).forEach(pending::add);
         boolean created = false;
         while (!pending.isEmpty()) {
             for (Expression each : Trees.expressionsIn(pending.pop())) {
-                Optional.ofNullable(definitions.remove(name(each))).ifPresent(pending::add);
+                Optional.ofNullable(definitions.remove(Trees.nameOf(each))).ifPresent(pending::add);
                 if (each instanceof Expression.Call step) {
                     created |= !step.name().equals("of")
                             && step.receiver()
-                                    .map(Retries::name)
+                                    .map(Trees::nameOf)
                                     .filter(TYPES::contains)
                                     .isPresent();
                     step.arguments().forEach(argument -> settings.add(Map.entry(step.name(), argument)));
@@ -115,12 +114,6 @@ public final class Retries {
             }
         }
         return created ? Optional.of(settings) : Optional.empty();
-    }
-
-    private static String name(Expression expression) {
-        return expression instanceof Expression.Name name
-                ? name.name()
-                : expression instanceof Expression.Select select ? select.name() : "";
     }
 
     private static boolean retries(Collection<Map.Entry<String, Expression>> settings, Set<String> thrown) {
@@ -134,8 +127,7 @@ public final class Retries {
     private static boolean lists(Collection<Map.Entry<String, Expression>> settings, Set<String> keys, String thrown) {
         return settings.stream()
                 .filter(each -> keys.contains(each.getKey()))
-                .flatMap(each -> Trees.expressionsIn(each.getValue()).stream())
-                .anyMatch(each ->
-                        each instanceof Expression.ClassLiteral literal && Exceptions.catches(literal.type(), thrown));
+                .flatMap(each -> Trees.find(each.getValue(), Expression.ClassLiteral.class))
+                .anyMatch(literal -> Exceptions.catches(literal.type(), thrown));
     }
 }

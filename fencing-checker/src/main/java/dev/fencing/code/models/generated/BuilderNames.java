@@ -193,9 +193,7 @@ public final class BuilderNames {
 
     /** The last name of a constant, in capitals. */
     private static Optional<String> constant(Expression expression) {
-        String name = expression instanceof Expression.Name simple
-                ? simple.name()
-                : expression instanceof Expression.Select select ? select.name() : "";
+        String name = Trees.nameOf(expression);
         return name.matches("\\p{Lu}[\\p{Lu}\\p{Digit}_]*") ? Optional.of(name) : Optional.empty();
     }
 

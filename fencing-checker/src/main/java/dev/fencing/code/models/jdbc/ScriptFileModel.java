@@ -6,7 +6,7 @@ import dev.fencing.code.spi.LibraryModel;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.value.SqlUse;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Value;
 import dev.fencing.sql.SqlFiles;
 import dev.fencing.text.Expansion;
@@ -28,14 +28,14 @@ public final class ScriptFileModel implements LibraryModel {
     @Override
     public Optional<Value> onCall(Expression.Call call, Optional<String> owner, List<Operation> operations) {
         return run(call.arguments(), operations)
-                ? Optional.of(Value.other(evaluator.written(call.span())))
+                ? Optional.of(evaluator.opaque(call))
                 : opened(call, call.arguments(), operations);
     }
 
     @Override
     public Optional<Value> onNew(Expression.New made, String type, List<Operation> operations) {
         return run(made.arguments(), operations)
-                ? Optional.of(Value.other(evaluator.written(made.span())))
+                ? Optional.of(evaluator.opaque(made))
                 : opened(made, made.arguments(), operations);
     }
 
@@ -83,15 +83,13 @@ public final class ScriptFileModel implements LibraryModel {
     private void run(Value value, Expression argument) {
         List<Value> files = value instanceof Value.Row row ? row.elements() : List.of(value);
         for (Value file : files) {
-            body.uses().add(new SqlUse(evaluator.text(file, argument.span()), argument.span(), true, Optional.empty()));
+            body.use(evaluator.text(file, argument.span()), argument.span(), true);
         }
     }
 
     /** {@code @Value("classpath:db/seed.sql") Resource seed} */
     private boolean isInjected(Expression file) {
-        String name = file instanceof Expression.Name simple
-                ? simple.name()
-                : file instanceof Expression.Select select ? select.name() : "";
+        String name = Trees.nameOf(file);
         return evaluator.types().field(name).stream()
                 .flatMap(field -> field.field().annotations().stream())
                 .map(Annotation::values)

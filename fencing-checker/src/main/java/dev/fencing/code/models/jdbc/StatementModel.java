@@ -93,7 +93,7 @@ public final class StatementModel implements LibraryModel {
     public Optional<Value> onNew(Expression.New made, String type, List<Operation> operations) {
         Expression.Call call = LibraryModel.asCall(made);
         if (body.module().type(type).isEmpty() && writes(call, operations)) {
-            return Optional.of(Value.other(evaluator.written(made.span())));
+            return Optional.of(evaluator.opaque(made));
         }
         return operations.stream()
                         .anyMatch(each -> each instanceof Operation.Prepares || each instanceof Operation.WritesTable)
@@ -134,7 +134,7 @@ public final class StatementModel implements LibraryModel {
             if (operation instanceof Operation.WritesTable inserts
                     && call.arguments().size() > inserts.table()) {
                 generated.table(call, call.arguments().get(inserts.table()));
-                return Optional.of(Value.other(evaluator.written(call.span())));
+                return Optional.of(evaluator.opaque(call));
             }
         }
         if (operations.stream().anyMatch(Operation.Hands.class::isInstance)
@@ -145,7 +145,7 @@ public final class StatementModel implements LibraryModel {
             return Optional.of(evaluator.row(call.arguments()));
         }
         if (writes(call, operations)) {
-            return Optional.of(Value.other(evaluator.written(call.span())));
+            return Optional.of(evaluator.opaque(call));
         }
         return given.call(call, owner);
     }
@@ -193,8 +193,7 @@ public final class StatementModel implements LibraryModel {
         Expression argument = call.arguments().get(at);
         Optional<Expression> holder =
                 argument instanceof Expression.Call made ? made.receiver() : Optional.of(argument);
-        return holder.filter(Expression.Name.class::isInstance)
-                .flatMap(name -> body.variables().find(((Expression.Name) name).name()))
+        return holder.flatMap(body.variables()::find)
                 .map(Variable::value)
                 .filter(Value.Prepared.class::isInstance)
                 .map(value -> ((Value.Prepared) value).uses().get(0));
@@ -284,9 +283,9 @@ public final class StatementModel implements LibraryModel {
                         || evaluator.types().of(text).filter(QUERIES::contains).isPresent());
         SqlUse use =
                 new SqlUse(evaluator.text(kept.orElse(value), text.span()), call.span(), !reads, library, language);
-        kept.ifPresent(elsewhere -> use.checkElsewhere());
+        kept.ifPresent(elsewhere -> use.mark(SqlUse.Trait.CHECKED_ELSEWHERE));
         if (value instanceof Value.Kept given && given.ofSubclasses()) {
-            use.ofSubclasses();
+            use.mark(SqlUse.Trait.FROM_SUBCLASSES);
         }
         body.uses().add(use);
         return use;
@@ -329,8 +328,7 @@ public final class StatementModel implements LibraryModel {
                 .filter(Expression.ClassLiteral.class::isInstance)
                 .map(Expression.ClassLiteral.class::cast)
                 .filter(made -> evaluator.holdsEpoch(body.qualified(made.type())))
-                .forEach(made -> body.passed()
-                        .add(new MethodState.Passed(made.type(), made.span(), new Source.Other("read from a row"))));
+                .forEach(made -> body.passEpoch(made.type(), made.span(), new Source.Other("read from a row")));
     }
 
     private Value part(Expression.Call call, TextExpression query) {
@@ -338,14 +336,12 @@ public final class StatementModel implements LibraryModel {
         body.uses().add(use);
         bound.all(call, use, new Values.InOrder(1), false);
         body.execute(call, use, Outcome.COUNT);
-        return Value.other(evaluator.written(call.span()));
+        return evaluator.opaque(call);
     }
 
     /** JDBC's rows can be written back to the table that they were read from. */
     private Value outcome(Expression.Call call, SqlUse use) {
-        return call.name().equals("executeQuery")
-                ? new Value.Read(use.text())
-                : Value.other(evaluator.written(call.span()));
+        return call.name().equals("executeQuery") ? new Value.Read(use.text()) : evaluator.opaque(call);
     }
 
     /** A call on a prepared statement. */
@@ -370,8 +366,8 @@ public final class StatementModel implements LibraryModel {
                 use.positions().complete();
             }
             if (operation instanceof Operation.Asks) {
-                use.ask();
-                return Value.other(evaluator.written(call.span()));
+                use.mark(SqlUse.Trait.COUNT_QUERIED);
+                return evaluator.opaque(call);
             }
         }
         for (Expression argument : call.arguments()) {

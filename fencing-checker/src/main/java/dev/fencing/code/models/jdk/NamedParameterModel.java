@@ -105,7 +105,7 @@ public final class NamedParameterModel implements LibraryModel {
             int first = body.uses().size();
             put(named.values(), arguments.get(0), arguments.get(1));
             if (MessageNames.isOne(call.receiver())) {
-                body.uses().subList(first, body.uses().size()).forEach(SqlUse::tell);
+                body.usesSince(first).forEach(SqlUse.Trait.MESSAGE::mark);
             }
             return named;
         }
@@ -123,7 +123,7 @@ public final class NamedParameterModel implements LibraryModel {
         }
         arguments.forEach(evaluator::read);
         named.values().open();
-        return Value.other(evaluator.written(call.span()));
+        return evaluator.opaque(call);
     }
 
     private static boolean puts(Expression.Call call) {
@@ -300,7 +300,7 @@ public final class NamedParameterModel implements LibraryModel {
             SqlUse.Bound bound = evaluator.bound(value, argument.span());
             values.put(fields.get(i).name(), bound);
             if (epochs.contains(i)) {
-                body.passed().add(new MethodState.Passed(type.name(), argument.span(), bound.source()));
+                body.passEpoch(type.name(), argument.span(), bound.source());
             }
         }
         passed.bind(at -> false);

@@ -7,7 +7,6 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Variable;
-import dev.fencing.sql.SqlText;
 import dev.fencing.text.Alternative;
 import dev.fencing.text.Expansion;
 import dev.fencing.text.Formats;
@@ -60,18 +59,16 @@ public final class StringListModel implements LibraryModel {
     public Optional<Value> on(Expression.Call call, Value.Listed listed) {
         List<Expression> arguments = call.arguments();
         if (ASKING.contains(call.name())) {
-            arguments.forEach(evaluator::read);
-            return Optional.of(Value.other(evaluator.written(call.span())));
+            return Optional.of(evaluator.skip(call));
         }
         if (call.name().equals("add") && arguments.size() == 1) {
             Expression argument = arguments.get(0);
             Value value = evaluator.read(argument);
             int first = body.uses().size();
             evaluator.consume(value, argument.span(), false);
-            pieces.computeIfAbsent(listed.cells(), key -> new ArrayList<>())
-                    .addAll(body.uses().subList(first, body.uses().size()));
+            pieces.computeIfAbsent(listed.cells(), key -> new ArrayList<>()).addAll(body.usesSince(first));
             grow(listed, evaluator.text(value, argument.span()), call);
-            return Optional.of(Value.other(evaluator.written(call.span())));
+            return Optional.of(evaluator.opaque(call));
         }
         if (call.name().equals("toString") && !listed.around().isEmpty()) {
             return Optional.of(joined(listed, listed.around(), call));
@@ -130,7 +127,7 @@ public final class StringListModel implements LibraryModel {
     public Value joined(Value.Listed listed, List<Expression> around, Expression at) {
         if (!evaluator.isLogging()) {
             // A part of a text is judged with the rest of it, but for what is only joined to be logged.
-            pieces.getOrDefault(listed.cells(), List.of()).forEach(SqlUse::checkElsewhere);
+            pieces.getOrDefault(listed.cells(), List.of()).forEach(SqlUse.Trait.CHECKED_ELSEWHERE::mark);
         }
         List<TextExpression> given = texts(around);
         TextExpression between = given.isEmpty() ? literal("", at) : given.get(0);
@@ -148,7 +145,7 @@ public final class StringListModel implements LibraryModel {
         for (int i = 0; i < row.elements().size(); i++) {
             TextExpression text = evaluator.text(row.elements().get(i), at.span());
             if (!evaluator.isLogging()) {
-                elements.getOrDefault(text, List.of()).forEach(SqlUse::checkElsewhere);
+                elements.getOrDefault(text, List.of()).forEach(SqlUse.Trait.CHECKED_ELSEWHERE::mark);
             }
             joined = i == 0 || given.isEmpty()
                     ? joined.then(text)
@@ -158,9 +155,7 @@ public final class StringListModel implements LibraryModel {
     }
 
     private List<TextExpression> texts(List<Expression> around) {
-        return around.stream()
-                .map(each -> evaluator.text(evaluator.read(each), each.span()))
-                .toList();
+        return around.stream().map(each -> evaluator.text(each)).toList();
     }
 
     private static Value within(List<TextExpression> around, TextExpression joined) {
@@ -168,7 +163,6 @@ public final class StringListModel implements LibraryModel {
     }
 
     private static TextExpression literal(String text, Expression at) {
-        return new TextExpression.Literal(
-                SqlText.builder().appendAt(text, at.span().start()).build());
+        return TextExpression.literal(text, at.span().start());
     }
 }

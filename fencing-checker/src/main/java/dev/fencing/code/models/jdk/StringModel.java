@@ -7,7 +7,6 @@ import dev.fencing.code.spi.LibraryModel;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.value.Value;
-import dev.fencing.sql.SqlText;
 import dev.fencing.text.Alternative;
 import dev.fencing.text.Expansion;
 import dev.fencing.text.Formats;
@@ -123,8 +122,7 @@ public final class StringModel implements LibraryModel {
             return Optional.of(new Value.Text(text.text()));
         }
         if (NO_TEXT.contains(name)) {
-            arguments.forEach(evaluator::read);
-            return Optional.of(Value.other(evaluator.written(call.span())));
+            return Optional.of(evaluator.skip(call));
         }
         int source = call.span().start();
         return Optional.of(
@@ -154,7 +152,7 @@ public final class StringModel implements LibraryModel {
                         arguments.forEach(evaluator::read);
                         evaluator.consume(text, call.span(), false);
                         changed(text, approximate(text.text()));
-                        yield Value.other(evaluator.written(call.span()));
+                        yield evaluator.opaque(call);
                     }
                 });
     }
@@ -226,7 +224,7 @@ public final class StringModel implements LibraryModel {
             arguments.stream()
                     .skip(1)
                     .forEach(argument -> evaluator.consume(evaluator.read(argument), argument.span(), false));
-            return Optional.of(Value.other(evaluator.written(call.span())));
+            return Optional.of(evaluator.opaque(call));
         }
         if (type.equals("java.text.MessageFormat") && call.name().equals("format") && !arguments.isEmpty()) {
             TextExpression pattern = part(arguments.get(0));
@@ -252,8 +250,8 @@ public final class StringModel implements LibraryModel {
             case "getName", "getCanonicalName", "getTypeName" -> Optional.of(qualified);
             default -> Optional.empty();
         };
-        return name.map(text -> new Value.Text(new TextExpression.Literal(
-                SqlText.builder().appendAt(text, literal.span().start()).build())));
+        return name.map(text ->
+                new Value.Text(TextExpression.literal(text, literal.span().start())));
     }
 
     private Value joined(List<Expression> arguments) {
@@ -267,7 +265,7 @@ public final class StringModel implements LibraryModel {
         TextExpression separator = part(arguments.get(0));
         List<TextExpression> parts = new ArrayList<>();
         for (Expression argument : arguments.subList(1, arguments.size())) {
-            parts.add(evaluator.text(evaluator.read(argument), argument.span()));
+            parts.add(evaluator.text(argument));
         }
         TextExpression joined = new TextExpression.Nothing();
         for (int i = 0; i < parts.size(); i++) {
@@ -292,12 +290,11 @@ public final class StringModel implements LibraryModel {
 
     /** Empty text of its own, so that what is appended to it can be told. */
     private static TextExpression empty(Expression.New made) {
-        return new TextExpression.Literal(
-                SqlText.builder().appendAt("", made.span().start()).build());
+        return TextExpression.literal("", made.span().start());
     }
 
     private TextExpression part(Expression expression) {
-        return evaluator.text(evaluator.read(expression), expression.span());
+        return evaluator.text(expression);
     }
 
     private List<TextExpression> parts(List<Expression> arguments, int from) {

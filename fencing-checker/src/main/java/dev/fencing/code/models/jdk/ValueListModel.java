@@ -105,7 +105,7 @@ public final class ValueListModel implements LibraryModel {
         Value element = isRow(value) ? value : new Value.Plain(value.origin(evaluator.written(argument.span())));
         Value before = list.get().value();
         list.get().set(before.update(Sequences.concat(before, new Value.Row(List.of(element)))));
-        return Optional.of(Value.other(evaluator.written(call.span())));
+        return Optional.of(evaluator.opaque(call));
     }
 
     /** Whether a value is what one run of a statement is given. */
@@ -166,9 +166,7 @@ public final class ValueListModel implements LibraryModel {
     }
 
     private Optional<Variable> variable(Expression.Call call) {
-        return call.receiver()
-                .filter(Expression.Name.class::isInstance)
-                .flatMap(name -> body.variables().find(((Expression.Name) name).name()));
+        return call.receiver().flatMap(body.variables()::find);
     }
 
     private Optional<Value> onTexts(Expression.Call call, Value.Row row, Value any) {

@@ -80,9 +80,7 @@ public final class SqlBuilderModel implements LibraryModel {
         if (operations.stream().noneMatch(Operation.AddsClause.class::isInstance)) {
             return Optional.empty();
         }
-        Optional<Variable> variable = call.receiver()
-                .filter(Expression.Name.class::isInstance)
-                .flatMap(name -> body.variables().find(((Expression.Name) name).name()));
+        Optional<Variable> variable = call.receiver().flatMap(body.variables()::find);
         Value begun = new Value.Clauses(new Clauses(call.span()), List.of());
         variable.ifPresent(each -> each.set(evaluator.kept(begun, each)));
         return Optional.of(
@@ -121,9 +119,9 @@ public final class SqlBuilderModel implements LibraryModel {
         List<TextExpression> parts = new ArrayList<>();
         for (Expression argument : arguments) {
             if (argument instanceof Expression.Array array) {
-                array.elements().forEach(each -> parts.add(evaluator.text(evaluator.read(each), each.span())));
+                array.elements().forEach(each -> parts.add(evaluator.text(each)));
             } else {
-                parts.add(evaluator.text(evaluator.read(argument), argument.span()));
+                parts.add(evaluator.text(argument));
             }
         }
         return parts;

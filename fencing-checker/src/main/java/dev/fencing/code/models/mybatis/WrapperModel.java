@@ -136,7 +136,7 @@ public final class WrapperModel implements LibraryModel {
             SqlUse use = evaluator.use(statement);
             body.execute(call, use, Outcome.COUNT);
         }
-        return Value.other(evaluator.written(call.span()));
+        return evaluator.opaque(call);
     }
 
     private void stored(Expression entity, List<BuiltStatement> statements) {
