@@ -14,13 +14,19 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /** Lists the files below a folder, in an order that does not depend on the file system. Links are followed. */
 public final class FileTree extends SimpleFileVisitor<Path> {
 
-    private static final Set<String> TOOL_FOLDERS = Set.of(".git", ".hg", ".svn", "node_modules");
+    private static final Set<String> TOOL_FOLDERS = Set.of(".git", ".hg", ".svn", ".gradle", "node_modules");
+
+    /** The output folder of each build tool, with the files beside it that identify the tool. */
+    private static final Map<String, List<String>> BUILD_OUTPUT =
+            Map.of("target", List.of("pom.xml"), "build", List.of("build.gradle", "build.gradle.kts"));
+
     private static final int MAX_DEPTH = 64;
 
     private final Location start;
@@ -55,7 +61,8 @@ public final class FileTree extends SimpleFileVisitor<Path> {
         if (folder.equals(start.path())) {
             return Optional.empty();
         }
-        if (folder.endsWith("target") && Files.exists(folder.resolveSibling("pom.xml"))) {
+        if (BUILD_OUTPUT.getOrDefault(String.valueOf(folder.getFileName()), List.of()).stream()
+                .anyMatch(name -> Files.exists(folder.resolveSibling(name)))) {
             return Optional.of("build output");
         }
         return TOOL_FOLDERS.contains(String.valueOf(folder.getFileName()))
