@@ -10,31 +10,29 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** What is bound to the parameters that stand for an epoch. */
 final class TokenBindings {
 
     private final Bindings bindings;
-    /** By the place of a parameter in the text, how many stand before it. */
-    private final Map<Integer, Integer> ordinals = new HashMap<>();
+    private final Optional<SqlSource> text;
 
-    private TokenBindings(Bindings bindings) {
+    /** The number of parameters before each one, by position. Computed on first use, since it lexes the whole text. */
+    private @Nullable Map<Integer, Integer> ordinals;
+
+    private TokenBindings(Bindings bindings, Optional<SqlSource> text) {
         this.bindings = bindings;
+        this.text = text;
     }
 
     /** Nothing is known of them. */
     static TokenBindings unknown() {
-        return new TokenBindings(Bindings.unknown());
+        return new TokenBindings(Bindings.unknown(), Optional.empty());
     }
 
     static TokenBindings of(SqlSource source, Bindings bindings) {
-        TokenBindings found = new TokenBindings(bindings);
-        Lexer.forEach(
-                source.text(),
-                source.dialect(),
-                TokenKind.PARAMETER,
-                start -> found.ordinals.put(start, found.ordinals.size()));
-        return found;
+        return new TokenBindings(bindings, Optional.of(source));
     }
 
     /** What is bound to one of them that is not the claim's token, as the user wrote it. */
@@ -60,14 +58,24 @@ final class TokenBindings {
     }
 
     Optional<BoundValue> value(Token parameter, WriteContext context) {
-        return Optional.ofNullable(ordinals.get(parameter.start()))
+        return Optional.ofNullable(ordinals().get(parameter.start()))
                 .flatMap(ordinal -> context.values().boundTo(parameter.value(), ordinal));
     }
 
     private Bindings.Source source(TokenUse use) {
-        Integer ordinal = ordinals.get(use.token().start());
+        Integer ordinal = ordinals().get(use.token().start());
         return ordinal == null
                 ? new Bindings.Source.Unknown()
                 : bindings.boundTo(use.token().value(), ordinal);
+    }
+
+    private Map<Integer, Integer> ordinals() {
+        if (ordinals == null) {
+            Map<Integer, Integer> found = new HashMap<>();
+            text.ifPresent(source -> Lexer.forEach(
+                    source.text(), source.dialect(), TokenKind.PARAMETER, start -> found.put(start, found.size())));
+            ordinals = found;
+        }
+        return ordinals;
     }
 }

@@ -16,6 +16,7 @@ import dev.fencing.write.Surroundings;
 import dev.fencing.write.Write;
 import dev.fencing.write.WriteFinder;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -38,6 +39,9 @@ final class Unit {
     private final Map<String, List<Tokens>> unfilledValues = new HashMap<>();
     private final Map<Integer, Step> schemaSteps = new LinkedHashMap<>();
 
+    /** The statements in which the first pass found no write and no schema change. They are not parsed again. */
+    private final BitSet readOnly = new BitSet();
+
     private Unit(SqlSource written, int migration) {
         PsqlVariables.Filled filled = PsqlVariables.fillIn(written.text(), written.dialect());
         this.source = new SqlSource(written.path(), filled.text(), written.dialect());
@@ -58,6 +62,8 @@ final class Unit {
                                 .anyMatch(write -> write instanceof Write.Unread unread
                                         && unread.limit() == Limit.DYNAMIC_VOLUME)) {
                     unit.schemaSteps.put(i, step);
+                } else if (step.writes().isEmpty()) {
+                    unit.readOnly.set(i);
                 }
             }
         }
@@ -96,7 +102,12 @@ final class Unit {
         for (int i = 0; i < statements.size(); i++) {
             int index = i;
             Step known = schemaSteps.get(i);
-            if (known == null) {
+            if (readOnly.get(i)) {
+                // Its tokens may still call a routine or set a counter.
+                ParsedStatement tokens =
+                        new ParsedStatement(statements.get(i).tokens(), List.of(), List.of(), Map.of());
+                action.accept(new Step(this, i, tokens, false, List.of(), List.of()));
+            } else if (known == null) {
                 RowChunks.forEach(statements.get(i), source.dialect(), chunk -> action.accept(parse(index, chunk)));
             } else {
                 action.accept(known);
@@ -108,12 +119,14 @@ final class Unit {
         ParsedStatement parsed = WriteFinder.parse(statement, source.dialect());
         Tokens tokens = parsed.tokens();
         List<Write> writes = new ArrayList<>(parsed.writes());
-        unsubstituted(tokens).ifPresent(writes::add);
+        if (!unfilled.isEmpty()) {
+            unsubstituted(tokens).ifPresent(writes::add);
+        }
         return new Step(
                 this,
                 index,
                 parsed,
-                tokens.list().stream().anyMatch(t -> t.kind() == TokenKind.PARAMETER),
+                !writes.isEmpty() && tokens.has(TokenKind.PARAMETER),
                 statement.dataOnly() ? List.of() : SchemaChanges.in(parsed, source.dialect()),
                 writes);
     }
@@ -134,7 +147,7 @@ final class Unit {
     /**
      * One statement of the text.
      *
-     * @param isBound whether it has parameters, so that whoever runs it gives it values
+     * @param isBound whether it writes and has bind parameters
      */
     record Step(
             Unit unit,

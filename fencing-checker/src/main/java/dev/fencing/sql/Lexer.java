@@ -83,6 +83,10 @@ public final class Lexer {
         return new Tokens(text, new Lazy(text.chars(), from, to, dialect), from, to);
     }
 
+    static List<Token> unwrap(List<Token> tokens) {
+        return tokens instanceof Lazy lazy ? lazy.tokens() : tokens;
+    }
+
     static List<Token> list(Chars text, int from, int to, Dialect dialect) {
         List<Token> tokens = new ArrayList<>();
         Scanner scanner = new Scanner(text, from, to, dialect);

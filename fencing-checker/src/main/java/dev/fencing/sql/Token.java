@@ -14,11 +14,10 @@ public record Token(TokenKind kind, int start, int end, String value) {
 
     /** Whether it is the given keyword or mark; an unquoted word matches ignoring case. */
     public boolean is(String keyword) {
-        return switch (kind) {
-            case WORD -> value.equalsIgnoreCase(keyword);
-            case SYMBOL -> value.equals(keyword);
-            case QUOTED_NAME, STRING, NUMBER, PARAMETER, HOLE, UNTERMINATED -> false;
-        };
+        return value.length() == keyword.length()
+                && (kind == TokenKind.WORD
+                        ? value.equalsIgnoreCase(keyword)
+                        : kind == TokenKind.SYMBOL && value.equals(keyword));
     }
 
     /** {@code Delete} rather than {@code DELETE} or {@code delete}: how a label or a sentence for people begins. */

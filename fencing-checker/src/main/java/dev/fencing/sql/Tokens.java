@@ -64,6 +64,21 @@ public final class Tokens {
         return index >= 0 && index < tokens.size() && tokens.get(index).is(keyword);
     }
 
+    /** Whether any token is of that kind. */
+    public boolean has(TokenKind kind) {
+        for (int i = 0, size = size(); i < size; i++) {
+            if (get(i).kind() == kind) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns the same tokens, already lexed, for faster access. */
+    public Tokens lexed() {
+        return new Tokens(text, Lexer.unwrap(tokens), start, end);
+    }
+
     /** The tokens from {@code from} up to {@code to}, exclusive. */
     public Tokens part(int from, int to) {
         return new Tokens(text, tokens.subList(from, to));

@@ -28,7 +28,7 @@ final class Code {
         this.list = tokens.list();
         this.dialect = dialect;
         this.closing = closing(list);
-        this.holes = list.stream().anyMatch(token -> token.kind() == TokenKind.HOLE);
+        this.holes = tokens.has(TokenKind.HOLE);
         this.lastUnclosed = lastUnclosed(list, closing);
     }
 
@@ -43,6 +43,9 @@ final class Code {
         int depth = 0;
         for (int i = 0; i < closing.length; i++) {
             Token token = list.get(i);
+            if (token.kind() != TokenKind.SYMBOL) {
+                continue;
+            }
             if (token.is("(") || token.is("[")) {
                 if (depth == open.length) {
                     open = Arrays.copyOf(open, depth * 2);
@@ -86,8 +89,12 @@ final class Code {
     }
 
     boolean isAny(int i, String... keywords) {
+        if (!has(i)) {
+            return false;
+        }
+        Token token = list.get(i);
         for (String keyword : keywords) {
-            if (is(i, keyword)) {
+            if (token.is(keyword)) {
                 return true;
             }
         }

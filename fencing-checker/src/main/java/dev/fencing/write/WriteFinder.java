@@ -37,7 +37,7 @@ public final class WriteFinder {
             return new ParsedStatement(
                     unread, List.of(new Write.Unread(unread, script, exceeded.get())), List.of(), Map.of());
         }
-        Reading reading = new Reading(new Code(tokens, dialect), script, statement.batch());
+        Reading reading = new Reading(new Code(tokens.lexed(), dialect), script, statement.batch());
         Reading rows = reading.over(reading.code());
         CodeReader.read(reading);
         if (statement.rowsRun()) {

@@ -8,6 +8,7 @@ import dev.fencing.input.file.Location;
 import dev.fencing.input.file.Region;
 import dev.fencing.input.file.ReportPath;
 import dev.fencing.input.format.TextFile;
+import dev.fencing.sql.Chars;
 import dev.fencing.sql.SqlFiles;
 import dev.fencing.sql.SqlText;
 import java.nio.file.Files;
@@ -27,7 +28,7 @@ import java.util.regex.Pattern;
 public final class ScriptIncludes {
 
     private static final Pattern COMMAND = Pattern.compile(
-            "(?im)^[ \\t]*+(?:(?<sure>\\\\(?:ir?|include(?:_relative)?|\\.)|:r|\\.read|runscript[ \\t]++from)[ \\t]++|@@?+[ \\t]*+|(?:start|source)[ \\t]++)"
+            "(?i)[ \\t]*+(?:(?<sure>\\\\(?:ir?|include(?:_relative)?|\\.)|:r|\\.read|runscript[ \\t]++from)[ \\t]++|@@?+[ \\t]*+|(?:start|source)[ \\t]++)"
                     + "(?<path>'[^'\\r\\n]*+'|\"[^\"\\r\\n]*+\"|[^\\s'\";]++)");
 
     private static final Pattern CLIENT = Pattern.compile(
@@ -48,7 +49,11 @@ public final class ScriptIncludes {
     public List<Path> inSql(TextFile file, SqlText sql) {
         List<Path> found = new ArrayList<>();
         Matcher command = COMMAND.matcher(sql.chars());
-        while (command.find()) {
+        // Trying only the starts of lines is much faster than find().
+        for (int line = 0; line < sql.length(); line = nextLine(sql.chars(), line)) {
+            if (!command.region(line, sql.length()).lookingAt()) {
+                continue;
+            }
             String path = command.group("path").replaceAll("^['\"]|['\"]$", "");
             boolean sure = command.group("sure") != null;
             // A variable or START TRANSACTION names no file.
@@ -62,6 +67,17 @@ public final class ScriptIncludes {
             }
         }
         return found;
+    }
+
+    private static int nextLine(Chars text, int from) {
+        int at = from;
+        while (at < text.length()) {
+            char c = text.charAt(at++);
+            if (c == '\n' || c == '\r') {
+                break;
+            }
+        }
+        return at;
     }
 
     /** The same for the files that a shell script passes to a database client. */
