@@ -2,6 +2,7 @@ package dev.fencing.code.checks;
 
 import dev.fencing.code.dataflow.ExpressionEvaluator;
 import dev.fencing.code.dataflow.FieldValues;
+import dev.fencing.code.dataflow.Invocation;
 import dev.fencing.code.dataflow.StringTemplates;
 import dev.fencing.code.heuristics.MessageLists;
 import dev.fencing.code.heuristics.SqlShapes;
@@ -149,7 +150,7 @@ public final class FileEvaluator {
                     evaluator.body().problems().add(Problem.resultIgnored(method.span(), method.name()));
                 }
 
-                evaluator.code().method(method, StringTemplates.parameters(module, known, method, place));
+                evaluator.code().method(method, Invocation.parameters(module, place));
                 SqlProviders.of(module)
                         .usersOf(known, method)
                         .forEach(user -> evaluator.body().uses().forEach(use -> provided(use, user)));
@@ -215,7 +216,7 @@ public final class FileEvaluator {
         MethodState body = new MethodState(module, place, new Receiver(receiver));
         ExpressionEvaluator evaluator = new ExpressionEvaluator(body, new FieldValues(module));
         code.accept(evaluator);
-        evaluator.assignedTexts().end();
+        evaluator.assignedFields().end();
         return body;
     }
 
@@ -229,8 +230,8 @@ public final class FileEvaluator {
             declared.ifPresent(each -> epochs.addAll(each.epochs()));
             given.addAll(itself.texts());
             declared.ifPresent(each -> given.addAll(each.texts()));
-            given.addAll(StringTemplates.runs(module, itself));
-            given.addAll(StringTemplates.parts(module, itself));
+            given.addAll(StringTemplates.ofPrivate(module, itself).executed());
+            given.addAll(StringTemplates.ofPrivate(module, itself).joined());
         }
         boolean helper = method.filter(Method::isPrivate).isPresent() && rights.lent();
         return new EnclosingMember(in, method, rights.permission(), rights.claims(), epochs, given, helper, here);
@@ -263,8 +264,8 @@ public final class FileEvaluator {
                 || field.field().isPublic()
                 || (FieldValues.isText(field) && module.mentions(field));
         boolean allowed = module.names(file).has(field.field().annotations(), "UnfencedWriteAllowed");
-        boolean kept =
-                FieldValues.isText(field) || evaluator.fields().given(field).isPresent();
+        boolean kept = FieldValues.isText(field)
+                || evaluator.fields().assignedStrings(field).isPresent();
         if (!kept || !usedElsewhere || allowed) {
             evaluator.consume(value, initializer.span(), field.field().name());
         }

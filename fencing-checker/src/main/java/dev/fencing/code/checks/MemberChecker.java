@@ -1,6 +1,5 @@
 package dev.fencing.code.checks;
 
-import dev.fencing.code.dataflow.StringTemplates;
 import dev.fencing.code.heuristics.SqlShapes;
 import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.models.mybatis.MapperScripts;
@@ -15,11 +14,11 @@ import dev.fencing.code.state.Problem;
 import dev.fencing.code.summary.BodyCalls;
 import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.code.summary.WriteClassifier;
+import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.SqlUse;
-import dev.fencing.code.value.Value;
 import dev.fencing.rule.Bindings;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.FenceChecker;
@@ -36,7 +35,6 @@ import dev.fencing.text.Alternative;
 import dev.fencing.text.Expansion;
 import dev.fencing.text.TextExpression;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -131,7 +129,7 @@ public final class MemberChecker {
                 counted.add(use);
             }
         }
-        body.handed().forEach(handed -> handed(body, handed));
+        body.handed().forEach(call -> checkTemplates(body, call));
         claimMethods.check(body, inFile);
         body.problems().addAll(unlockedReads.check(body));
         EpochCheck.check(body, summaries);
@@ -167,7 +165,10 @@ public final class MemberChecker {
     private boolean use(MethodState body, SqlUse use) {
         boolean accepted = true;
         boolean counts = false;
-        boolean leftToCallers = templates.isLeftToCallers(body.place(), use.text(), use.isRun());
+        boolean leftToCallers = body.place()
+                .method()
+                .filter(method -> templates.isLeftToCallers(body.place().in(), method, use.text(), use.isRun()))
+                .isPresent();
         // A sample is enough to show a violation. Only a proof needs every value.
         List<Alternative> sample = Expansion.of(use.text());
         boolean violated = sample.size() > SAMPLE_THRESHOLD
@@ -245,41 +246,18 @@ public final class MemberChecker {
         }
     }
 
-    /** Text that a method makes of what is passed to it, judged where it is passed. */
-    private void handed(MethodState body, MethodState.Handed handed) {
-        Optional<ProgramIndex.Known> known = module.type(handed.callee().owner());
-        if (known.isEmpty() || handed.arguments().isEmpty()) {
+    /** Checks the SQL that a callee builds from the arguments of a call. */
+    private void checkTemplates(MethodState body, MethodState.Handed call) {
+        Optional<Method> callee = module.methods().declaration(call.callee());
+        if (callee.isEmpty() || call.arguments().isEmpty()) {
             return;
         }
-        StringTemplates helpers = StringTemplates.of(module, known.get());
-        List<TextExpression> arguments = new ArrayList<>();
-        for (int i = 0; i < handed.arguments().size(); i++) {
-            arguments.add(
-                    handed.arguments().get(i) instanceof Value.Text text
-                            ? text.text()
-                            : TextExpression.hole(handed.spans().get(i).start()));
-        }
-        for (StringTemplates.Template template : helpers.templates(handed.callee())) {
-            boolean elsewhere = (template.given() && handed.inPlace())
-                    || helpers.method(handed.callee())
-                            .filter(method -> templates.isOfCallers(helpers, method, template))
-                            .isEmpty();
-            if (elsewhere) {
-                continue;
-            }
-            SqlUse use = new SqlUse(
-                    new TextExpression.Applied(
-                            template.text(), arguments, handed.spans().get(0).start()),
-                    handed.call(),
-                    template.run(),
-                    Optional.empty());
+        boolean isPrivate = callee.get().isPrivate();
+        for (SqlUse use : templates.at(call, callee.get())) {
             use.mark(SqlUse.Trait.BOUND_ELSEWHERE);
-            for (Alternative each : Expansion.of(use.text())) {
-                boolean tellsMore = helpers.isPrivate(handed.callee()) || !each.isUnknown();
-                if (tellsMore) {
-                    text(body, use, each, !helpers.isPrivate(handed.callee()));
-                }
-            }
+            Expansion.of(use.text()).stream()
+                    .filter(each -> isPrivate || !each.isUnknown())
+                    .forEach(each -> text(body, use, each, !isPrivate));
         }
     }
 

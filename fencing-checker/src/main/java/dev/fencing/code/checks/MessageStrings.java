@@ -8,7 +8,6 @@ import dev.fencing.code.heuristics.SqlShapes;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
-import dev.fencing.code.state.EnclosingMember;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.value.SqlUse;
@@ -53,23 +52,23 @@ final class MessageStrings {
 
     /** @param name of a constant field, or of a method of another file */
     private boolean isMessage(String name, String words) {
-        int dot = Math.max(0, name.lastIndexOf('.'));
-        Optional<KnownField> field = module.field(name.substring(0, dot), Names.simple(name));
+
+        Optional<KnownField> field = module.field(Names.parent(name), Names.simple(name));
         return field.isPresent() ? in(field.get()).contains(words) : MessageNames.isOne(Names.simple(name));
     }
 
     private Set<String> in(KnownField field) {
-        Set<String> known = ofFields.get(field.qualifiedName());
-        if (known == null) {
-            known = field.field().initializer().map(value -> in(field, value)).orElse(Set.of());
-            ofFields.put(field.qualifiedName(), known);
-        }
-        return known;
+        return ofFields.computeIfAbsent(
+                field.qualifiedName(),
+                name -> field.field()
+                        .initializer()
+                        .map(value -> in(field, value))
+                        .orElse(Set.of()));
     }
 
     private Set<String> in(KnownField field, Expression initializer) {
-        MethodState body = new MethodState(module, EnclosingMember.toRead(field.in(), Optional.empty(), Set.of()));
-        ExpressionEvaluator evaluator = new ExpressionEvaluator(body, new FieldValues(module));
+        ExpressionEvaluator evaluator = new FieldValues(module).evaluator(field.in());
+        MethodState body = evaluator.body();
         evaluator.consume(
                 evaluator.read(initializer), initializer.span(), field.field().name());
         MessageLists.tell(MessageLists.words(field.in().type()), body.uses());

@@ -2,8 +2,12 @@ package dev.fencing.code.checks;
 
 import dev.fencing.code.dataflow.StringTemplates;
 import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.state.EnclosingMember;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.state.Permissions;
 import dev.fencing.code.tree.Method;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.code.value.Value;
 import dev.fencing.rule.Bindings;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.FenceChecker;
@@ -15,40 +19,49 @@ import dev.fencing.sql.SqlSource;
 import dev.fencing.text.Alternative;
 import dev.fencing.text.Expansion;
 import dev.fencing.text.TextExpression;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Decides whether SQL that is built from parameters is checked in its method or at the call sites. */
 record TemplateSites(ProgramIndex module, FenceChecker checker) {
 
-    /** Whether a text that stands in a method is judged where the method is called, and not in it. */
-    boolean isLeftToCallers(EnclosingMember place, TextExpression text, boolean run) {
-        return place.method()
-                .filter(method ->
-                        isLeftToCallers(StringTemplates.of(module, place.in()), method, place.permission(), text, run))
-                .isPresent();
-    }
-
-    private boolean isLeftToCallers(
-            StringTemplates helpers, Method method, Permission permission, TextExpression text, boolean run) {
+    /** Whether SQL in a method is checked at the method's call sites instead. */
+    boolean isLeftToCallers(Known in, Method method, TextExpression text, boolean run) {
+        Permissions permissions = Permissions.of(module, in);
         return method.isPrivate()
-                && helpers.isSeenByCallers(method)
-                && !isEach(text, permission, run, TemplateSites::isUnfenced);
+                && StringTemplates.takesString(method)
+                && permissions.isOnlyCalled(method)
+                && !isEach(text, permissions.rights(method).permission(), run, TemplateSites::isUnfenced);
     }
 
-    /** Whether the callers of a method are looked at for one of its texts. */
-    boolean isOfCallers(StringTemplates helpers, Method method, StringTemplates.Template template) {
-        return method.isPrivate()
-                ? isLeftToCallers(
-                        helpers,
-                        method,
-                        helpers.permissions().rights(method).permission(),
-                        template.text(),
-                        template.run())
-                : !isEach(template.text(), new Permission.None(), template.run(), TemplateSites::namesItsTables);
+    /** Returns the templates of a callee that are checked at a call site, filled with its arguments. */
+    List<SqlUse> at(MethodState.Handed call, Method callee) {
+        List<TextExpression> arguments = new ArrayList<>();
+        for (Value argument : call.arguments()) {
+            arguments.add(
+                    argument instanceof Value.Text text
+                            ? text.text()
+                            : TextExpression.hole(
+                                    call.spans().get(arguments.size()).start()));
+        }
+        Known owner = module.type(call.callee().owner()).orElseThrow();
+        return StringTemplates.of(module, call.callee()).templates().stream()
+                .filter(each -> !(each.returned() && call.inPlace()))
+                .filter(each -> callee.isPrivate()
+                        ? isLeftToCallers(owner, callee, each.text(), each.run())
+                        : !isEach(each.text(), new Permission.None(), each.run(), TemplateSites::namesItsTables))
+                .map(each -> new SqlUse(
+                        new TextExpression.Applied(
+                                each.text(), arguments, call.spans().get(0).start()),
+                        call.call(),
+                        each.run(),
+                        Optional.empty()))
+                .toList();
     }
 
-    /** Whether all that a text may come to, before it is completed, is so. */
+    /** Whether the result of every value that still has parameter holes passes a test. */
     private boolean isEach(TextExpression text, Permission permission, boolean run, Predicate<CheckResult> what) {
         JavaPlace place = new JavaPlace(permission, false, module.hasClaims(), run, Bindings.unknown());
         List<Alternative> open = Expansion.of(text).stream()

@@ -1,10 +1,12 @@
 package dev.fencing.code.dataflow;
 
+import dev.fencing.code.heuristics.MessageNames;
 import dev.fencing.code.heuristics.SqlShapes;
 import dev.fencing.code.library.QueryDsl;
 import dev.fencing.code.models.jdk.StringListModel;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.types.LambdaParameters.Purpose;
 import dev.fencing.code.value.Callee;
@@ -17,7 +19,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Evaluates the arguments of calls that no library model handles. */
-final class Arguments {
+record Arguments(MethodState body, ExpressionEvaluator evaluator) {
 
     /**
      * How a parameter takes what it is given.
@@ -27,18 +29,6 @@ final class Arguments {
      * @param told whether people read it, by what it is called
      */
     record Taking(boolean run, boolean named, boolean told) {}
-
-    private final MethodState body;
-    private final ExpressionEvaluator evaluator;
-    private final StringListModel listed;
-    private final MethodReferences references;
-
-    Arguments(MethodState body, ExpressionEvaluator evaluator, StringListModel listed, MethodReferences references) {
-        this.body = body;
-        this.evaluator = evaluator;
-        this.listed = listed;
-        this.references = references;
-    }
 
     /** @param first what a lambda gets, where that is known: the epoch that the receiver holds, a statement */
     Value read(
@@ -59,7 +49,7 @@ final class Arguments {
             return kept ? given : Value.unknown();
         }
         if (argument instanceof Expression.Reference reference) {
-            return references.read(reference, receiver);
+            return new MethodReferences(body, evaluator).read(reference, receiver);
         }
         Value value = evaluator.read(argument);
         open(value, argument);
@@ -81,7 +71,7 @@ final class Arguments {
         if (value instanceof Value.Named given) {
             given.values().open();
         } else if (value instanceof Value.Listed list) {
-            listed.open(list, argument);
+            evaluator.model(StringListModel.class).open(list, argument);
         } else if (value instanceof Value.Wrapped gathered) {
             evaluator.consume(gathered, argument.span(), false);
             gathered.wrapper().widen();
@@ -113,5 +103,9 @@ final class Arguments {
         } else if (value instanceof Value.Made made) {
             made.values().put(any);
         }
+    }
+
+    static boolean isMessage(Optional<Parameter> parameter) {
+        return parameter.map(Parameter::name).filter(MessageNames::isOne).isPresent();
     }
 }

@@ -59,7 +59,7 @@ public final class AssignedFields {
     private Held begin(KnownField field, Expression.Assignment assignment) {
         Value first = evaluator
                 .fields()
-                .initial(field)
+                .initialString(field)
                 .<Value>map(Value.Text::new)
                 .orElse(assignment.operator().equals("=") ? Value.nothing() : Value.unknown());
         Variable now = body.memory().preexisting(field.field().name(), first, assignment.span());
@@ -67,10 +67,10 @@ public final class AssignedFields {
     }
 
     /** What a builder holds that is a field: what it was made with, to which other code may have put something. */
-    Value built(KnownField field, Expression use) {
+    Value builder(KnownField field, Expression use) {
         Variable cell = builders.computeIfAbsent(field.qualifiedName(), name -> {
             TextExpression any = TextExpression.hole(use.span().start());
-            TextExpression first = evaluator.fields().initial(field).orElse(any);
+            TextExpression first = evaluator.fields().initialString(field).orElse(any);
             return body.memory()
                     .preexisting(
                             field.field().name(), new Value.Text(new TextExpression.Choice(first, any)), use.span());
@@ -99,7 +99,7 @@ public final class AssignedFields {
                 Value value = last && each.grows() ? held.now().value() : each.value();
                 last = false;
                 add(held, each, value);
-                if (evaluator.fields().given(held.field()).isEmpty()) {
+                if (evaluator.fields().assignedStrings(held.field()).isEmpty()) {
                     evaluator.consume(
                             value,
                             each.at().value().span(),

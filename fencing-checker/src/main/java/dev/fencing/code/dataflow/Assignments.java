@@ -5,7 +5,6 @@ import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Indexes;
 import dev.fencing.code.value.Lattice;
 import dev.fencing.code.value.Sequences;
@@ -18,38 +17,28 @@ import java.util.List;
 import java.util.Optional;
 
 /** Evaluates assignments to variables, fields and array elements. */
-final class Assignments {
+record Assignments(MethodState body, ExpressionEvaluator evaluator) {
 
     private static final int MAX_TRACKED_ELEMENTS = 256;
 
-    private final MethodState body;
-    private final ExpressionEvaluator evaluator;
-
-    Assignments(MethodState body, ExpressionEvaluator evaluator) {
-        this.body = body;
-        this.evaluator = evaluator;
-    }
-
     Value read(Expression.Assignment assignment) {
-        Optional<Variable> assigned = assignment.target() instanceof Expression.Name target
-                ? body.variables().find(target.name())
-                : Optional.empty();
+        Optional<Variable> assigned = body.variables().find(assignment.target());
         Value before = assigned.map(Variable::value).orElseGet(Value::unknown);
         Value value = evaluator.read(assignment.value());
+        boolean plain = assignment.operator().equals("=");
+        Value stored = plain ? value : evaluator.opaque(assignment);
         if (assigned.isEmpty()) {
-            if (assignment.target() instanceof Expression.Element element) {
-                store(element, assignment.operator().equals("=") ? value : evaluator.opaque(assignment));
-            }
-            Optional<KnownField> field = fieldOf(assignment.target());
-            boolean plain = assignment.operator().equals("=");
+            store(assignment.target(), stored);
+            Optional<KnownField> field = evaluator.types().ownField(assignment.target());
+
             boolean isText =
                     field.filter(each -> Names.isTextType(each.field().type())).isPresent();
             if (isText && (plain || assignment.operator().equals("+="))) {
-                evaluator.assignedTexts().assign(assignment, field.get(), value);
+                evaluator.assignedFields().assign(assignment, field.get(), value);
                 return value;
             }
-            Value given = plain ? value : evaluator.opaque(assignment);
-            body.assigned().add(new MethodState.Assigned(assignment, field, given));
+
+            body.assigned().add(new MethodState.Assigned(assignment, field, stored));
             evaluator.consume(
                     value,
                     assignment.value().span(),
@@ -58,8 +47,8 @@ final class Assignments {
         }
         Variable variable = assigned.get();
         evaluator.closures().remember(variable, assignment.value());
-        body.assigned().add(new MethodState.Assigned(assignment, Optional.empty(), value));
-        if (assignment.operator().equals("=")) {
+        body.assigned().add(new MethodState.Assigned(assignment, Optional.empty(), stored));
+        if (plain) {
             variable.set(evaluator.kept(value, variable));
 
             return variable.value();
@@ -93,14 +82,6 @@ final class Assignments {
         variable.get().read();
         variable.get().set(next);
         return Optional.of(after ? before : next);
-    }
-
-    /** The field of the object itself that is assigned. */
-    private Optional<KnownField> fieldOf(Expression target) {
-        if (target instanceof Expression.Select select && Trees.isThis(select.target())) {
-            return evaluator.types().field(select.name());
-        }
-        return target instanceof Expression.Name name ? evaluator.types().field(name.name()) : Optional.empty();
     }
 
     /** Stores a value in a local variable or an array element. */

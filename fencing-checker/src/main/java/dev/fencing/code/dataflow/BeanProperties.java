@@ -10,15 +10,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Determines the origin of a property that a statement reads from a bean. */
-public final class BeanProperties {
+public record BeanProperties(ProgramIndex module) {
 
     private static final int DEEP = 8;
-
-    private final ProgramIndex module;
-
-    public BeanProperties(ProgramIndex module) {
-        this.module = module;
-    }
 
     /**
      * Whether a property is the claim's epoch; nothing if the object is known to have none of that name.
@@ -35,14 +29,16 @@ public final class BeanProperties {
             }
             Optional<Callee> getter = getter(at, step);
             Optional<KnownField> field = module.field(at, step);
-            if (getter.filter(EpochFields.of(module)::isGivenBy).isPresent()
-                    || field.filter(EpochFields.of(module)::isKept).isPresent()) {
+            if (getter.filter(EpochFields.of(module)::returnsEpoch).isPresent()
+                    || field.filter(EpochFields.of(module)::holdsEpoch).isPresent()) {
                 return Optional.of(new Source.Claim());
             }
             if (getter.isEmpty() && field.isEmpty()) {
                 return isAllKnown(at) ? Optional.empty() : Optional.of(new Source.Other(written));
             }
-            at = getter.map(Callee::result).orElseGet(() -> typeOf(field.orElseThrow()));
+            at = getter.map(Callee::result)
+                    .orElseGet(() -> module.qualified(
+                            field.orElseThrow().field().type(), field.get().in()));
         }
         return Optional.of(Names.isToken(at) ? new Source.Claim() : new Source.Other(written));
     }
@@ -60,9 +56,5 @@ public final class BeanProperties {
     private boolean isAllKnown(String type) {
         return module.withSupertypes(type).stream()
                 .allMatch(each -> module.type(each).isPresent());
-    }
-
-    private String typeOf(KnownField field) {
-        return module.qualified(field.field().type(), field.in());
     }
 }

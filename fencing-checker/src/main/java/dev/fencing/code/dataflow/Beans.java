@@ -9,7 +9,7 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Statement;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.types.GeneratedMethods;
 import dev.fencing.code.value.Callee;
@@ -22,15 +22,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** Tracks the properties of objects through constructors, setters and builders. */
-final class Beans {
-
-    private final MethodState body;
-    private final ExpressionEvaluator evaluator;
-
-    Beans(MethodState body, ExpressionEvaluator evaluator) {
-        this.body = body;
-        this.evaluator = evaluator;
-    }
+record Beans(MethodState body, ExpressionEvaluator evaluator) {
 
     /** {@code new Command(sku, epoch)}: what the constructor calls its parameters, the object calls its properties. */
     Optional<Value> made(Expression.New made, Optional<Callee> constructor, List<Value> values) {
@@ -79,31 +71,22 @@ final class Beans {
                 body.seen(made.span()))));
     }
 
-    /** What the methods of an anonymous class give, as far as that is at hand without running anything. */
+    /** Records the getters of an anonymous class that can be evaluated without side effects. */
     private void getters(TypeDeclaration own, NamedValues properties, Span made) {
         for (Method method : own.methods()) {
-            List<Statement> statements =
-                    method.body().map(Statement.Block::statements).orElse(List.of());
-            if (method.parameters().isEmpty()
-                    && statements.size() == 1
-                    && statements.get(0) instanceof Statement.Return returned
-                    && returned.value().filter(Beans::isPlain).isPresent()) {
-                Expression value = returned.value().orElseThrow();
-                Source source = evaluator.read(value).origin(evaluator.written(value.span()));
-                properties.put(Names.property(method.name()), new SqlUse.Bound(source, body.seen(made)));
-            }
+            Trees.onlyResult(method)
+                    .filter(value -> method.parameters().isEmpty() && isPlain(value))
+                    .map(value -> evaluator.origin(evaluator.read(value), value))
+                    .ifPresent(source ->
+                            properties.put(Names.property(method.name()), new SqlUse.Bound(source, body.seen(made))));
         }
     }
 
-    /** Whether an expression asks for something and gives nothing. */
     private static boolean isPlain(Expression expression) {
-        Expression at = expression;
-        while (at instanceof Expression.Call call
-                && call.arguments().isEmpty()
-                && call.receiver().isPresent()) {
-            at = call.receiver().get();
-        }
-        return at instanceof Expression.Name || at instanceof Expression.Select || at instanceof Expression.Value;
+        Expression root = Trees.root(expression);
+        return Trees.chain(expression).stream()
+                        .allMatch(call -> call.arguments().isEmpty())
+                && (!Trees.nameOf(root).isEmpty() || root instanceof Expression.Value);
     }
 
     /**
@@ -163,7 +146,7 @@ final class Beans {
                 .or(() -> call.receiver()
                         .filter(any -> call.name().startsWith("with"))
                         .flatMap(evaluator.types()::of));
-        if (type.filter(each -> EpochFields.of(body.module()).isKept(each, Names.property(call.name())))
+        if (type.filter(each -> EpochFields.of(body.module()).holdsEpoch(each, Names.property(call.name())))
                 .isPresent()) {
             Span at = call.arguments().get(0).span();
             body.passEpoch(call.name(), at, values.get(0).origin(evaluator.written(at)));

@@ -7,7 +7,6 @@ import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Variable;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,26 +20,18 @@ import java.util.Optional;
  * }
  * }</pre>
  */
-final class BindingLoops {
+record BindingLoops(MethodState body, ExpressionEvaluator evaluator) {
 
-    private static final int MOST_ROUNDS = 32;
-
-    private final MethodState body;
-    private final ExpressionEvaluator evaluator;
-
-    BindingLoops(MethodState body, ExpressionEvaluator evaluator) {
-        this.body = body;
-        this.evaluator = evaluator;
-    }
+    private static final int MAX_ITERATIONS = 32;
 
     /** What each round is for, from the first to the last; empty if that is not known, or if the loop binds nothing. */
-    List<Value> rounds(Statement.Loop loop) {
+    List<Value> elements(Statement.Loop loop) {
         Optional<Expression> all = loop.over().or(() -> loop.condition().flatMap(this::countedTo));
         List<Value> values = all.flatMap(this::value)
                 .filter(Value.Row.class::isInstance)
                 .map(row -> ((Value.Row) row).elements())
                 .filter(elements ->
-                        elements.size() <= MOST_ROUNDS && elements.stream().noneMatch(ValueListModel::isRow))
+                        elements.size() <= MAX_ITERATIONS && elements.stream().noneMatch(ValueListModel::isRow))
                 .orElse(List.of());
         if (values.isEmpty() || !binds(loop) || !runsToEnd(loop)) {
             return List.of();
@@ -50,15 +41,8 @@ final class BindingLoops {
     }
 
     private boolean binds(Statement.Loop loop) {
-        boolean[] found = new boolean[1];
-        Trees.forEachExpression(
-                loop.body(),
-                each -> found[0] |= each instanceof Expression.Call call
-                        && call.receiver()
-                                .flatMap(this::value)
-                                .filter(Value.Prepared.class::isInstance)
-                                .isPresent());
-        return found[0];
+        return Trees.find(loop.body(), Expression.Call.class)
+                .anyMatch(call -> call.receiver().flatMap(this::value).orElse(null) instanceof Value.Prepared);
     }
 
     /** The array or list whose end a count from zero goes to. */
@@ -79,16 +63,13 @@ final class BindingLoops {
     }
 
     private Optional<Value> value(Expression variable) {
-        return variable instanceof Expression.Name name
-                ? body.variables().find(name.name()).map(Variable::value)
-                : Optional.empty();
+        return body.variables().find(variable).map(Variable::value);
     }
 
     private static boolean runsToEnd(Statement.Loop loop) {
-        List<Statement> statements = new ArrayList<>();
-        Trees.forEachStatement(loop.body(), statements::add);
+
         return loop.conditionFirst()
-                && statements.stream()
+                && Trees.find(loop.body(), Statement.class)
                         .noneMatch(each -> each instanceof Statement.Leave || each instanceof Statement.Return);
     }
 }

@@ -20,34 +20,20 @@ import java.util.List;
 import java.util.Optional;
 
 /** Evaluates method bodies, initializers and switch expressions by solving their control-flow graphs. */
-public final class BodyEvaluator {
-
-    private final MethodState body;
-    private final ExpressionEvaluator evaluator;
-    private final ClosureEvaluator lent;
-
-    BodyEvaluator(MethodState body, ExpressionEvaluator evaluator) {
-        this.body = body;
-        this.evaluator = evaluator;
-        this.lent = new ClosureEvaluator(body, evaluator, this);
-    }
-
-    public ClosureEvaluator lent() {
-        return lent;
-    }
+public record BodyEvaluator(MethodState body, ExpressionEvaluator evaluator) {
 
     /** Evaluates the method that the body belongs to, and returns the values of its return statements. */
     public List<Value> method(Method method, List<Value> arguments) {
         method.body().ifPresent(body.code()::add);
         List<Value> results = invoke(method, arguments, true);
-        evaluator.assignedTexts().end();
+        evaluator.assignedFields().end();
         return results;
     }
 
     public void initializer(Statement.Block block) {
         body.code().add(block);
         solve(ControlFlowGraph.of(block), false);
-        evaluator.assignedTexts().end();
+        evaluator.assignedFields().end();
     }
 
     List<Value> invoke(Method method, List<Value> arguments, boolean outermost) {

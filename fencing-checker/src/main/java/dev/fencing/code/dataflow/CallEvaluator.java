@@ -4,18 +4,15 @@ import dev.fencing.code.heuristics.MessageLists;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.library.Prose;
 import dev.fencing.code.models.effects.SentRequests;
-import dev.fencing.code.models.jdbc.StatementModel;
-import dev.fencing.code.models.jdk.StringListModel;
 import dev.fencing.code.models.jdk.StringModel;
 import dev.fencing.code.state.CallSite;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.Callees;
 import dev.fencing.code.value.Value;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,23 +24,10 @@ final class CallEvaluator {
     private final Callees callees;
     private boolean logging;
 
-    private final ClaimCalls claims;
-
-    private final MethodReferences references;
-    private final MethodCalls methods;
-    private final ConstructorCalls objects;
-
     CallEvaluator(MethodState body, ExpressionEvaluator evaluator) {
         this.body = body;
         this.evaluator = evaluator;
         this.callees = new Callees(body, evaluator);
-
-        this.claims = new ClaimCalls(body, evaluator);
-
-        this.references = new MethodReferences(body, evaluator, callees, evaluator.model(StatementModel.class));
-        Arguments arguments = new Arguments(body, evaluator, evaluator.model(StringListModel.class), references);
-        this.methods = new MethodCalls(body, evaluator, callees, arguments);
-        this.objects = new ConstructorCalls(body, evaluator, callees, arguments);
     }
 
     Callees callees() {
@@ -55,35 +39,13 @@ final class CallEvaluator {
         return logging;
     }
 
-    ClaimCalls claims() {
-        return claims;
-    }
-
-    Value reference(Expression.Reference reference) {
-        return references.read(reference, Optional.empty());
-    }
-
-    Value made(Expression.New made) {
-        return objects.read(made);
-    }
-
     /** A call with the chain of calls that its receiver is, from the first to the last. */
     Value read(Expression.Call last) {
-        Deque<Expression.Call> chain = new ArrayDeque<>();
-
-        Expression at = last;
-        while (at instanceof Expression.Call call) {
-            chain.push(call);
-
-            at = call.receiver().orElse(null);
-        }
-
-        Optional<Expression> first = chain.element().receiver();
+        List<Expression.Call> chain = Trees.chain(last);
+        Optional<Expression> first = chain.get(0).receiver();
         Optional<Value> receiver = first.map(evaluator::read);
-        Optional<String> type = first.flatMap(expression ->
-                evaluator.types().named(expression).or(() -> evaluator.types().of(expression)));
-        while (!chain.isEmpty()) {
-            Expression.Call call = chain.pop();
+        Optional<String> type = first.flatMap(evaluator.types()::ofReceiver);
+        for (Expression.Call call : chain) {
             Optional<String> receiverType = type;
             Optional<String> owner = call.facts().owner().or(() -> receiverType).or(() -> callees.statically(call));
             boolean logs = logs(call, owner)
@@ -109,6 +71,7 @@ final class CallEvaluator {
     }
 
     private Value apply(Expression.Call call, Optional<Value> receiver, Optional<String> owner) {
+        ClaimCalls claims = new ClaimCalls(body, evaluator);
         if (receiver.orElse(null) instanceof Value.Prepared && claims.isReadByClaim(call)) {
             // The first argument of a row mapper is the result set, not the statement.
             call.arguments().forEach(evaluator::read);
@@ -117,7 +80,7 @@ final class CallEvaluator {
         Optional<Value> known = receiver.flatMap(value -> evaluator
                         .firstModel(model -> model.onValue(call, value, owner))
                         .or(() -> claims.on(value, call)))
-                .or(() -> new ConstantObjects(body, evaluator).asked(call));
+                .or(() -> new ConstantObjects(body, evaluator).getter(call));
         if (known.isPresent()) {
             return known.get();
         }
@@ -143,7 +106,7 @@ final class CallEvaluator {
         }
         return evaluator
                 .firstModel(model -> model.onCall(call, owner, operations))
-                .orElseGet(() -> methods.read(call, receiver, owner, operations));
+                .orElseGet(() -> new MethodCalls(body, evaluator).read(call, receiver, owner, operations));
     }
 
     /** What is given to a method that runs no text: neither does it run one that a lambda gives it. */

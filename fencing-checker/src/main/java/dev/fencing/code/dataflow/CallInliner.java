@@ -5,7 +5,6 @@ import dev.fencing.code.models.jdk.ValueListModel;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.state.Permissions;
-import dev.fencing.code.state.Receiver;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Parameter;
@@ -25,19 +24,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Decides which callees are evaluated with the arguments of a call site. */
-final class CallInliner {
+record CallInliner(MethodState body, ExpressionEvaluator evaluator) {
 
     private static final Set<String> TEXTS = Set.of("java.lang.String", "java.lang.StringBuilder");
-
-    private final MethodState body;
-    private final ExpressionEvaluator evaluator;
-    private final Overrides overrides;
-
-    CallInliner(MethodState body, ExpressionEvaluator evaluator) {
-        this.body = body;
-        this.evaluator = evaluator;
-        this.overrides = new Overrides(body, evaluator);
-    }
 
     /** What a method gives for these arguments, as far as that can be told. */
     Optional<Value> read(Expression.Call call, Callee callee, List<Value> values) {
@@ -77,7 +66,7 @@ final class CallInliner {
     private record OpaqueStrings(Set<Callee> methods) {}
 
     private Optional<Value> evaluate(Expression.Call call, Callee callee, List<Value> values) {
-        if (callee.givesEpoch() || EpochFields.of(body.module()).isGivenBy(callee)) {
+        if (callee.givesEpoch() || EpochFields.of(body.module()).returnsEpoch(callee)) {
             return Optional.of(Value.claim());
         }
         boolean text = TEXTS.contains(callee.result());
@@ -100,12 +89,13 @@ final class CallInliner {
             return Optional.empty();
         }
 
-        Optional<Value> ofReceiver = text ? overrides.ofReceiver(call, callee, values) : Optional.empty();
+        Optional<Value> ofReceiver =
+                text ? new Overrides(body, evaluator).ofReceiver(call, callee, values) : Optional.empty();
         if (ofReceiver.isPresent()) {
             return ofReceiver;
         }
         if (method.isEmpty()) {
-            return text ? overrides.read(callee, call.span()) : Optional.empty();
+            return text ? new Overrides(body, evaluator).read(callee, call.span()) : Optional.empty();
         }
         // A string that is built recursively has no finite description.
         boolean buildsString = text || values.stream().anyMatch(Value.Text.class::isInstance);
@@ -129,13 +119,12 @@ final class CallInliner {
             return Optional.empty();
         }
         Optional<Span> instead = here ? Optional.empty() : Optional.of(call.span());
-        Invocations.Invocation invocation = new Invocations(
-                        body, evaluator, Overrides.isOnThis(call) ? body.receiver() : new Receiver(Optional.empty()))
+        Invocation invocation = new Invocations(body, evaluator, Overrides.isOnThis(call))
                 .evaluate(in.get(), method.get(), given, instead);
         body.inlined().put(call, invocation.body());
         Value result = method.get().isPrivate()
                 ? invocation.result()
-                : overrides.join(call, callee, given, invocation.result());
+                : new Overrides(body, evaluator).join(call, callee, given, invocation.result());
         if (result instanceof Value.Kept) {
             return Optional.of(result);
         }

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Follows the epoch through tokens, optionals and claim methods. */
-final class ClaimCalls {
+record ClaimCalls(MethodState body, ExpressionEvaluator evaluator) {
 
     /**
      * How a claim comes by what its statement gives: there the epoch begins, and nothing is there to compare it with.
@@ -29,14 +29,6 @@ final class ClaimCalls {
     private static final Set<String> KEEPING =
             Set.of("filter", "orElseThrow", "stream", "findFirst", "findAny", "join", "block");
     private static final Set<String> OTHERWISE = Set.of("orElse", "orElseGet");
-
-    private final MethodState body;
-    private final ExpressionEvaluator evaluator;
-
-    ClaimCalls(MethodState body, ExpressionEvaluator evaluator) {
-        this.body = body;
-        this.evaluator = evaluator;
-    }
 
     /** What a call on a claim's token gives, or on what may be one; nothing if it is neither. */
     Optional<Value> on(Value receiver, Expression.Call call) {
@@ -76,13 +68,13 @@ final class ClaimCalls {
     }
 
     /** Looks at what a claim gives for its epoch: what its statement drew, and no clock or random number. */
-    void given(Method claim, Expression result) {
+    void checkResult(Method claim, Expression result) {
         if (!body.place().claims() || !NUMBERS.contains(claim.result())) {
             return;
         }
         if (result instanceof Expression.Conditional either) {
-            given(claim, either.whenTrue());
-            given(claim, either.whenFalse());
+            checkResult(claim, either.whenTrue());
+            checkResult(claim, either.whenFalse());
         } else if (Trees.chain(result).stream().anyMatch(call -> Effects.isNewEachTime(call.name()))) {
             body.report(
                     Rule.EpochNotFromClaim,

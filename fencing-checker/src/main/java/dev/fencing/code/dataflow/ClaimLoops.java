@@ -12,42 +12,32 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Determines whether each iteration of a loop has its own claim. */
-final class ClaimLoops {
+record ClaimLoops(MethodState body, ExpressionEvaluator evaluator) {
 
-    private final MethodState body;
-    private final ExpressionEvaluator evaluator;
-
-    ClaimLoops(MethodState body, ExpressionEvaluator evaluator) {
-        this.body = body;
-        this.evaluator = evaluator;
-    }
-
-    /** Whether it is so in a loop, of which everything before the first round is declared. */
-    boolean areIn(Statement.Loop loop) {
+    /** Whether it is so in a loop, of which everything before the first iteration is declared. */
+    boolean claimsPerIteration(Statement.Loop loop) {
         List<String> elements = loop.over().isEmpty()
                 ? List.of()
-                : loop.before().stream()
-                        .filter(Statement.Local.class::isInstance)
-                        .map(each -> ((Statement.Local) each).name())
-                        .toList();
-        return areIn(elements, loop);
+                : List.of(((Statement.Local) loop.before().get(0)).name());
+        return claimsPerIteration(elements, loop);
     }
 
     /** Whether it is so in a lambda that runs for each element, whose parameters are declared. */
-    boolean areIn(Expression.Lambda lambda) {
-        return areIn(lambda.parameters().stream().map(Parameter::name).toList(), lambda.body());
+    boolean claimsPerIteration(Expression.Lambda lambda) {
+        return claimsPerIteration(
+                lambda.parameters().stream().map(Parameter::name).toList(), lambda.body());
     }
 
-    private boolean areIn(List<String> elements, Statement round) {
+    private boolean claimsPerIteration(List<String> elements, Statement iteration) {
         Set<String> own = new HashSet<>(elements);
         boolean[] claims = {elements.stream().anyMatch(this::holdsClaim)};
-        Trees.forEachStatement(round, each -> {
+        Trees.forEachStatement(iteration, each -> {
             if (each instanceof Statement.Local local && local.initializer().isPresent()) {
                 own.add(local.name());
                 claims[0] |= isClaim(local.type(), local.initializer().get());
             }
         });
-        Trees.forEachExpression(round, each -> {
+        Trees.forEachExpression(iteration, each -> {
             if (each instanceof Expression.Assignment assignment
                     && assignment.target() instanceof Expression.Name name
                     && body.variables().find(name.name()).isPresent()) {
@@ -55,15 +45,9 @@ final class ClaimLoops {
                 claims[0] |= holdsClaim(name.name()) || givesEpoch(assignment.value());
             }
         });
-        if (!claims[0]) {
-            return false;
-        }
-        boolean[] outside = new boolean[1];
-        Trees.forEachExpression(
-                round,
-                each -> outside[0] |=
-                        each instanceof Expression.Name name && !own.contains(name.name()) && holdsClaim(name.name()));
-        return !outside[0];
+        return claims[0]
+                && Trees.find(iteration, Expression.Name.class)
+                        .noneMatch(name -> !own.contains(name.name()) && holdsClaim(name.name()));
     }
 
     /** Whether a variable or field is a claim, or an object that holds one. */
@@ -74,7 +58,7 @@ final class ClaimLoops {
                 .or(() -> evaluator
                         .types()
                         .field(name)
-                        .map(field -> EpochFields.of(body.module()).isKept(field)
+                        .map(field -> EpochFields.of(body.module()).holdsEpoch(field)
                                 || holdsClaim(Optional.of(evaluator.types().of(field)))))
                 .orElse(false);
     }

@@ -70,14 +70,11 @@ final class ClosureEvaluator implements Closures {
         if (closure == null) {
             return;
         }
-        boolean capturesMutable = Trees.expressionsIn(closure).stream()
-                .anyMatch(each -> each instanceof Expression.Name name
-                        && body.variables()
-                                .find(name.name())
-                                .filter(captured -> !captured.value().cells().isEmpty()
-                                        || captured.value() instanceof Value.Named
-                                        || closures.containsKey(captured))
-                                .isPresent());
+        boolean capturesMutable = Trees.find(closure, Expression.Name.class)
+                .flatMap(name -> body.variables().find(name).stream())
+                .anyMatch(captured -> !captured.value().cells().isEmpty()
+                        || captured.value() instanceof Value.Named
+                        || closures.containsKey(captured));
         if (capturesMutable && body.budget().allowsPass()) {
             evaluator.readAs(new WrittenType(variable.type(), variable.arguments()), closure);
         }
@@ -101,7 +98,7 @@ final class ClosureEvaluator implements Closures {
                             i == 0 ? first.orElse(declared) : declared)
                     .read();
         }
-        if (new ClaimLoops(body, evaluator).areIn(lambda)) {
+        if (new ClaimLoops(body, evaluator).claimsPerIteration(lambda)) {
             body.claimLoops().add(lambda.span());
         }
         Value result = Lattice.joinAll(code.solve(graph, false), lambda.span());
@@ -179,12 +176,10 @@ final class ClosureEvaluator implements Closures {
 
     @Override
     public Expression resolve(Expression expression) {
-        return expression instanceof Expression.Name name
-                ? body.variables()
-                        .find(name.name())
-                        .filter(each -> !reassigned.contains(each))
-                        .map(closures::get)
-                        .orElse(expression)
-                : expression;
+        return body.variables()
+                .find(expression)
+                .filter(each -> !reassigned.contains(each))
+                .map(closures::get)
+                .orElse(expression);
     }
 }

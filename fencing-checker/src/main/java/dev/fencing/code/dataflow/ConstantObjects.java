@@ -6,192 +6,136 @@ import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.value.Value;
-import dev.fencing.sql.SqlText;
 import dev.fencing.text.TextExpression;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
 /** Evaluates the accessors of constant enums and records. */
-final class ConstantObjects {
+record ConstantObjects(MethodState body, ExpressionEvaluator evaluator) {
 
-    private static final String CONSTRUCTOR = "<init>";
-
-    private final MethodState body;
-    private final ExpressionEvaluator evaluator;
-
-    ConstantObjects(MethodState body, ExpressionEvaluator evaluator) {
-        this.body = body;
-        this.evaluator = evaluator;
-    }
-
-    Optional<Value> asked(Expression.Call call) {
+    /** Evaluates {@code Statement.CLEAR.sql()} and {@code Table.AUDIT.name()}. */
+    Optional<Value> getter(Expression.Call call) {
         if (!call.arguments().isEmpty() || call.receiver().isEmpty()) {
             return Optional.empty();
         }
         Expression object = call.receiver().get();
-        return name(call, object)
-                .or(() ->
-                        constant(object).flatMap(field -> answer(field, type -> asked(type, call.name()), call.span())))
-                .or(() -> any(object, type -> asked(type, call.name()), call.span()));
-    }
-
-    /** {@code Table.AUDIT.name()} */
-    private Optional<Value> name(Expression.Call call, Expression object) {
-        return call.name().equals("name") ? name(object, call.span()) : Optional.empty();
-    }
-
-    private Optional<Value> name(Expression object, Span use) {
         return constant(object)
-                .filter(constant -> isOfEnum(constant.in(), constant.field()))
-                .map(constant -> SqlText.builder()
-                        .appendAt(constant.field().name(), use.start())
-                        .build())
-                .map(name -> new Value.Text(new TextExpression.Literal(name)));
+                .filter(each -> call.name().equals("name") && isEnumConstant(each))
+                .map(each -> name(each, call))
+                .or(() -> component(object, type -> returnedField(type, call.name()), call.span()));
     }
 
-    /** What an enum's constant is in a text: {@code "DELETE FROM " + Table.AUDIT}, unless it says so itself. */
-    Optional<Value> inText(Expression object) {
-        return name(object, object.span())
-                .filter(name -> constant(object)
-                        .filter(constant -> constant.in().type().methods().stream()
-                                        .noneMatch(method -> method.name().equals("toString"))
-                                && constant.field().initializer().stream()
-                                        .allMatch(made -> made instanceof Expression.New plain
-                                                && plain.body().isEmpty()))
-                        .isPresent());
+    /** Evaluates {@code Statement.CLEAR.sql}. */
+    Optional<Value> field(Expression.Select select) {
+        return component(select.target(), type -> Optional.of(select.name()), select.span());
     }
 
-    private static boolean isOfEnum(Known type, Field field) {
-        return type.type().kind() == TypeDeclaration.Kind.ENUM
-                && field.type().equals(type.type().name());
+    /** Evaluates the enum constant in {@code "DELETE FROM " + Table.AUDIT}, unless it may override {@code toString}. */
+    Optional<Value> asString(Expression object) {
+        return constant(object)
+                .filter(each -> isEnumConstant(each)
+                        && creation(each).isPresent()
+                        && body.module().methods().of(each.in(), "toString").isEmpty())
+                .map(each -> name(each, object));
     }
 
-    /** {@code Statement.CLEAR.sql} */
-    Optional<Value> asked(Expression.Select select) {
-        return constant(select.target())
-                .flatMap(field -> answer(field, type -> Optional.of(select.name()), select.span()))
-                .or(() -> any(select.target(), type -> Optional.of(select.name()), select.span()));
+    private static Value name(KnownField constant, Expression use) {
+        return new Value.Text(
+                TextExpression.literal(constant.field().name(), use.span().start()));
     }
 
-    /** What any of an enum's constants answers, if all of them do: each answer is judged as if it were written out. */
-    private Optional<Value> any(Expression object, Function<TypeDeclaration, Optional<String>> asked, Span use) {
-        Optional<Known> type = evaluator
-                .types()
-                .of(object)
-                .flatMap(body.module()::type)
-                .filter(known -> known.type().kind() == TypeDeclaration.Kind.ENUM);
-        if (type.isEmpty()) {
-            return Optional.empty();
-        }
-        List<Field> constants = type.get().type().fields().stream()
-                .filter(field -> isOfEnum(type.get(), field))
-                .toList();
-        List<Value> answers = constants.stream()
-                .flatMap(field -> answer(new KnownField(type.get(), field), asked, use).stream())
-                .toList();
-        return answers.size() == constants.size() ? Value.Kept.anyOf(answers) : Optional.empty();
+    private static boolean isEnumConstant(KnownField field) {
+        return field.in().type().kind() == TypeDeclaration.Kind.ENUM
+                && field.field().type().equals(field.in().type().name());
     }
 
     private Optional<KnownField> constant(Expression expression) {
-        Optional<KnownField> field = Optional.empty();
-        if (expression instanceof Expression.Select select) {
-            field = evaluator
-                    .types()
-                    .named(select.target())
-                    .flatMap(type -> body.module().field(type, select.name()));
-        } else if (expression instanceof Expression.Name name
-                && body.variables().find(name.name()).isEmpty()) {
-            field = evaluator
-                    .types()
-                    .field(name.name())
-                    .or(() -> body.names().staticOwners(name.name()).stream()
-                            .flatMap(type -> body.module().field(type, name.name()).stream())
-                            .findFirst());
-        }
-        return field.filter(found -> found.field().isFinal());
+        return evaluator.types().field(expression).filter(found -> found.field().isFinal());
     }
 
-    /** @param asked the field of an object's type that is asked for */
-    private Optional<Value> answer(KnownField constant, Function<TypeDeclaration, Optional<String>> asked, Span use) {
-        if (!(constant.field().initializer().orElse(null) instanceof Expression.New made)
-                || made.body().isPresent()) {
-            return Optional.empty();
-        }
-        Known in = constant.in();
-        String type = body.module().qualified(made.type(), in);
-        return body.module()
-                .type(type)
-                .flatMap(known -> asked.apply(known.type()))
-                .flatMap(
-                        field -> argument(body.module().type(type).orElseThrow().type(), made.arguments(), field))
-                .flatMap(argument -> evaluator.fields().argument(constant, argument, use.start()));
-    }
-
-    /** The field that a method gives back. */
-    private static Optional<String> asked(TypeDeclaration type, String method) {
-        Optional<Method> declared = type.methods().stream()
-                .filter(each -> each.name().equals(method) && each.parameters().isEmpty())
-                .findFirst();
-        if (declared.isEmpty()) {
-            return type.kind() == TypeDeclaration.Kind.RECORD ? Optional.of(method) : Optional.empty();
-        }
-        List<Statement> statements =
-                declared.get().body().map(Statement.Block::statements).orElse(List.of());
-        return statements.size() == 1 && statements.get(0) instanceof Statement.Return returned
-                ? returned.value().flatMap(ConstantObjects::named)
+    private static Optional<Expression.New> creation(KnownField constant) {
+        return constant.field().initializer().orElse(null) instanceof Expression.New created
+                        && created.body().isEmpty()
+                ? Optional.of(created)
                 : Optional.empty();
     }
 
-    private static Optional<String> named(Expression expression) {
-        if (expression instanceof Expression.Select select && Trees.isThis(select.target())) {
-            return Optional.of(select.name());
-        }
-        return expression instanceof Expression.Name name ? Optional.of(name.name()) : Optional.empty();
+    /** Returns a field of a constant. An unknown value of an enum has the field of any of its constants. */
+    private Optional<Value> component(Expression object, Function<Known, Optional<String>> field, Span use) {
+        return constant(object)
+                .flatMap(each -> component(each, field, use))
+                .or(() -> Value.Kept.anyOf(evaluator
+                        .types()
+                        .of(object)
+                        .flatMap(body.module()::type)
+                        .filter(type -> type.type().kind() == TypeDeclaration.Kind.ENUM)
+                        .stream()
+                        .flatMap(type -> type.type().fields().stream().map(each -> new KnownField(type, each)))
+                        .filter(ConstantObjects::isEnumConstant)
+                        .map(each -> component(each, field, use).orElseGet(Value::unknown))
+                        .toList()));
     }
 
-    /** The argument that a field keeps for ever. */
+    private Optional<Value> component(KnownField constant, Function<Known, Optional<String>> field, Span use) {
+        Optional<Expression.New> created = creation(constant);
+        Optional<Known> type =
+                created.flatMap(each -> body.module().type(body.module().qualified(each.type(), constant.in())));
+        return type.flatMap(field)
+                .flatMap(name -> argument(
+                        type.orElseThrow().type(), created.orElseThrow().arguments(), name))
+                .flatMap(argument -> evaluator.fields().argument(constant, argument, use.start()));
+    }
+
+    private Optional<String> returnedField(Known type, String getter) {
+        Optional<Method> declared = body.module().methods().of(type, getter).stream()
+                .filter(each -> each.parameters().isEmpty())
+                .findFirst();
+        return declared.isEmpty() && type.type().kind() == TypeDeclaration.Kind.RECORD
+                ? Optional.of(getter)
+                : declared.flatMap(Trees::onlyResult).map(ConstantObjects::ownName);
+    }
+
+    private static String ownName(Expression expression) {
+        return expression instanceof Expression.Select select && !Trees.isThis(select.target())
+                ? ""
+                : Trees.nameOf(expression);
+    }
+
+    /** Returns the constructor argument that is stored in a final field. */
     static Optional<Expression> argument(TypeDeclaration type, List<Expression> arguments, String field) {
-        List<Field> kept = type.fields().stream()
-                .filter(each -> each.initializer().isEmpty())
+        boolean isRecord = type.kind() == TypeDeclaration.Kind.RECORD;
+        List<String> fields = type.fields().stream()
+                .filter(each -> each.initializer().isEmpty() && (isRecord || each.isFinal()))
+                .map(Field::name)
                 .toList();
-        boolean keeps = kept.stream().anyMatch(each -> each.name().equals(field) && each.isFinal());
-        if (type.kind() == TypeDeclaration.Kind.RECORD) {
-            List<String> components = kept.stream().map(Field::name).toList();
-            boolean plain =
-                    type.methods().stream().noneMatch(each -> each.name().equals(CONSTRUCTOR));
-            int place = components.indexOf(field);
-            return plain && place >= 0 && components.size() == arguments.size()
-                    ? Optional.of(arguments.get(place))
-                    : Optional.empty();
-        }
         List<Method> constructors = type.methods().stream()
-                .filter(each ->
-                        each.name().equals(CONSTRUCTOR) && each.parameters().size() == arguments.size())
+                .filter(each -> each.name().equals("<init>")
+                        && (isRecord || each.parameters().size() == arguments.size()))
                 .toList();
-        if (!keeps || constructors.size() != 1) {
-            return Optional.empty();
+        int index = -1;
+        if (isRecord) {
+            index = constructors.isEmpty() && fields.size() == arguments.size() ? fields.indexOf(field) : -1;
+        } else if (fields.contains(field) && constructors.size() == 1) {
+            index = parameter(constructors.get(0), field);
         }
-        return parameter(constructors.get(0), field).map(arguments::get);
+        return index < 0 ? Optional.empty() : Optional.of(arguments.get(index));
     }
 
-    private static Optional<Integer> parameter(Method constructor, String field) {
-        List<Integer> found = new ArrayList<>();
-        List<String> parameters =
-                constructor.parameters().stream().map(each -> each.name()).toList();
-        Trees.forEachExpression(constructor, each -> {
-            if (each instanceof Expression.Assignment assignment
-                    && named(assignment.target()).filter(field::equals).isPresent()
-                    && assignment.value() instanceof Expression.Name value) {
-                found.add(parameters.indexOf(value.name()));
-            }
-        });
-        return found.size() == 1 && found.get(0) >= 0 ? Optional.of(found.get(0)) : Optional.empty();
+    private static int parameter(Method constructor, String field) {
+        List<Expression.Assignment> writes = Trees.find(constructor, Expression.Assignment.class)
+                .filter(each -> ownName(each.target()).equals(field))
+                .toList();
+        return writes.size() == 1 && writes.get(0).value() instanceof Expression.Name value
+                ? constructor.parameters().stream()
+                        .map(Parameter::name)
+                        .toList()
+                        .indexOf(value.name())
+                : -1;
     }
 }

@@ -9,7 +9,6 @@ import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Span;
-import dev.fencing.code.types.Callees;
 import dev.fencing.code.types.LambdaParameters;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.Value;
@@ -17,29 +16,11 @@ import java.util.List;
 import java.util.Optional;
 
 /** Evaluates constructor calls. */
-final class ConstructorCalls {
-
-    private final MethodState body;
-    private final ExpressionEvaluator evaluator;
-    private final Callees callees;
-    private final Arguments arguments;
-
-    private final LambdaParameters lambdas;
-    private final Beans objects;
-
-    ConstructorCalls(MethodState body, ExpressionEvaluator evaluator, Callees callees, Arguments arguments) {
-        this.body = body;
-        this.evaluator = evaluator;
-        this.callees = callees;
-        this.arguments = arguments;
-
-        this.lambdas = new LambdaParameters(body, evaluator);
-        this.objects = new Beans(body, evaluator);
-    }
+record ConstructorCalls(MethodState body, ExpressionEvaluator evaluator) {
 
     Value read(Expression.New made) {
         String created = body.qualified(made.type());
-        List<Operation> operations = callees.operations(Optional.of(created), "<init>");
+        List<Operation> operations = evaluator.callees().operations(Optional.of(created), "<init>");
         Optional<Value> modelled = evaluator.firstModel(model -> model.onNew(made, created, operations));
         if (modelled.isPresent()) {
             return modelled.get();
@@ -50,8 +31,9 @@ final class ConstructorCalls {
         if (operations.stream().anyMatch(each -> SentRequests.isOne(each, made.arguments()))) {
             body.effects().add(made.span());
         }
-        boolean free = body.module().isThrown(body.qualified(made.type()))
-                || operations.stream().anyMatch(Operation.Tells.class::isInstance);
+        boolean free =
+                body.module().isThrown(created) || operations.stream().anyMatch(Operation.Tells.class::isInstance);
+        Arguments arguments = new Arguments(body, evaluator);
         WrapperArguments passed = new WrapperArguments(body, evaluator, made.arguments());
         List<Value> values = passed.values();
         for (int i = 0; i < made.arguments().size(); i++) {
@@ -65,31 +47,24 @@ final class ConstructorCalls {
                 Optional<Parameter> parameter =
                         constructor.flatMap(taker -> body.module().parameter(taker, at));
 
-                boolean told = MessageNames.isOne(made.type())
-                        || parameter
-                                .map(Parameter::name)
-                                .filter(MessageNames::isOne)
-                                .isPresent();
+                boolean told = MessageNames.isOne(made.type()) || Arguments.isMessage(parameter);
                 Value value = arguments.read(
                         argument,
                         new Arguments.Taking(false, false, told),
                         Optional.empty(),
                         Optional.empty(),
-                        () -> lambdas.ofParameter(parameter, constructor));
+                        () -> new LambdaParameters(body, evaluator).ofParameter(parameter, constructor));
                 passed.add(value, before);
             }
         }
-        passed.bind(at -> constructor
-                .flatMap(known -> body.module().parameter(known, at))
-                .map(Parameter::many)
-                .orElse(true));
+        passed.bind(constructor);
         constructor.ifPresent(known -> arguments.passed(known, made.type(), made.arguments(), values));
         made.body().ifPresent(type -> evaluator.closures().inner(type, Optional.empty()));
-        if (Names.isToken(body.qualified(made.type()))) {
+        if (Names.isToken(created)) {
             token(made, values);
             return Value.claim();
         }
-        return objects.made(made, constructor, values).orElseGet(() -> evaluator.opaque(made));
+        return new Beans(body, evaluator).made(made, constructor, values).orElseGet(() -> evaluator.opaque(made));
     }
 
     /** A token that is made up holds the epoch as its last: that of a claim, or what is to be said of it here. */

@@ -46,8 +46,9 @@ public final class ExpressionEvaluator implements Evaluator {
     private final List<LibraryModel> models;
     private final CallEvaluator calls;
     private final BodyEvaluator code;
+    private final ClosureEvaluator closures;
     private final ElementTypes elementTypes;
-    private final AssignedFields assignedTexts;
+    private final AssignedFields assignedFields;
     private final Assignments assignments;
     private final ExpressionTypes types;
 
@@ -58,8 +59,9 @@ public final class ExpressionEvaluator implements Evaluator {
         this.models = Models.create(body, this);
         this.calls = new CallEvaluator(body, this);
         this.code = new BodyEvaluator(body, this);
+        this.closures = new ClosureEvaluator(body, this, code);
         this.elementTypes = new ElementTypes(body, this);
-        this.assignedTexts = new AssignedFields(body, this);
+        this.assignedFields = new AssignedFields(body, this);
         this.assignments = new Assignments(body, this);
     }
 
@@ -81,8 +83,8 @@ public final class ExpressionEvaluator implements Evaluator {
         return elementTypes;
     }
 
-    public AssignedFields assignedTexts() {
-        return assignedTexts;
+    public AssignedFields assignedFields() {
+        return assignedFields;
     }
 
     @Override
@@ -90,15 +92,11 @@ public final class ExpressionEvaluator implements Evaluator {
         return types;
     }
 
-    public CallEvaluator calls() {
-        return calls;
-    }
-
     /** Reads what is kept in a variable or field of a type, as written. */
     public Value readAs(WrittenType type, Expression expression) {
 
         if (expression instanceof Expression.Lambda lambda) {
-            Value given = code.lent().lambda(lambda, Optional.empty(), new LambdaParameters(body, this).ofType(type));
+            Value given = closures.lambda(lambda, Optional.empty(), new LambdaParameters(body, this).ofType(type));
             return supplied(lambda, given);
         }
         return read(expression);
@@ -115,14 +113,12 @@ public final class ExpressionEvaluator implements Evaluator {
         } else if (expression instanceof Expression.Value value) {
             return new Value.Plain(
                     new Source.Other(value.asWritten()), Optional.of(value.asWritten()), Optional.empty());
-        } else if (expression instanceof Expression.Name name) {
-            return new NameEvaluator(body, this).name(name);
-        } else if (expression instanceof Expression.Select select) {
-            return new NameEvaluator(body, this).select(select);
+        } else if (expression instanceof Expression.Name || expression instanceof Expression.Select) {
+            return new NameEvaluator(body, this).read(expression);
         } else if (expression instanceof Expression.Call call) {
             return calls.read(call);
         } else if (expression instanceof Expression.New made) {
-            return calls.made(made);
+            return new ConstructorCalls(body, this).read(made);
         } else if (expression instanceof Expression.Array array) {
             return row(array.elements());
         } else if (expression instanceof Expression.Concatenation concatenation) {
@@ -133,9 +129,9 @@ public final class ExpressionEvaluator implements Evaluator {
         } else if (expression instanceof Expression.Switch chosen) {
             return code.switched(chosen);
         } else if (expression instanceof Expression.Lambda lambda) {
-            return supplied(lambda, code.lent().lambda(lambda, Optional.empty(), Purpose.UNKNOWN));
+            return supplied(lambda, closures.lambda(lambda, Optional.empty(), Purpose.UNKNOWN));
         } else if (expression instanceof Expression.Reference reference) {
-            return calls.reference(reference);
+            return new MethodReferences(body, this).read(reference, Optional.empty());
         } else if (expression instanceof Expression.Assignment assignment) {
             return assignments.read(assignment);
         } else if (expression instanceof Expression.Element element) {
@@ -284,7 +280,7 @@ public final class ExpressionEvaluator implements Evaluator {
         Optional<Integer> sum = Optional.of(0);
         ConstantObjects constants = new ConstantObjects(body, this);
         for (Expression part : concatenation.parts()) {
-            Value value = constants.inText(part).orElseGet(() -> read(part));
+            Value value = constants.asString(part).orElseGet(() -> read(part));
             sum = sum.flatMap(before -> value.number().map(next -> before + next));
             isText |= value instanceof Value.Text
                     || value instanceof Value.Kept
@@ -316,11 +312,7 @@ public final class ExpressionEvaluator implements Evaluator {
                 read(operand);
             }
         }
-        if (operation.operator().startsWith("++")
-                || operation.operator().endsWith("++")
-                || operation.operator().contains("--")) {
-            assignments.store(operands.get(0), Value.other(written(operation.span())));
-        }
+        FieldWrites.target(operation).ifPresent(target -> assignments.store(target, opaque(operation)));
         return Value.other(written(operation.span()));
     }
 
@@ -365,17 +357,17 @@ public final class ExpressionEvaluator implements Evaluator {
 
     @Override
     public ClosureEvaluator closures() {
-        return code.lent();
+        return closures;
     }
 
     @Override
     public void invoke(ProgramIndex.Known in, Method method, List<Value> arguments, Span call) {
-        new Invocations(body, this).evaluate(in, method, arguments, Optional.of(call));
+        new Invocations(body, this, false).evaluate(in, method, arguments, Optional.of(call));
     }
 
     @Override
     public Value orElse(Value value, Expression fallback) {
-        return calls.claims().orElse(value, fallback);
+        return new ClaimCalls(body, this).orElse(value, fallback);
     }
 
     @Override
@@ -385,7 +377,7 @@ public final class ExpressionEvaluator implements Evaluator {
 
     @Override
     public boolean holdsEpoch(String type) {
-        return EpochFields.of(body.module()).areIn(type);
+        return EpochFields.of(body.module()).hasClaimField(type);
     }
 
     @Override

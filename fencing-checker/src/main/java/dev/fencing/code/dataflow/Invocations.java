@@ -20,23 +20,10 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** Evaluates a callee in the context of its arguments. Recursion over scalar arguments is iterated to a fixed point. */
-final class Invocations {
+record Invocations(MethodState caller, ExpressionEvaluator evaluator, Receiver receiver) {
 
-    /** The evaluated body of a callee, and the join of what it returns. */
-    record Invocation(MethodState body, Value result) {}
-
-    private final MethodState caller;
-    private final Receiver receiver;
-    private final ExpressionEvaluator evaluator;
-
-    Invocations(MethodState caller, ExpressionEvaluator evaluator) {
-        this(caller, evaluator, new Receiver(Optional.empty()));
-    }
-
-    Invocations(MethodState caller, ExpressionEvaluator evaluator, Receiver receiver) {
-        this.receiver = receiver;
-        this.caller = caller;
-        this.evaluator = evaluator;
+    Invocations(MethodState caller, ExpressionEvaluator evaluator, boolean onThis) {
+        this(caller, evaluator, onThis ? caller.receiver() : new Receiver(Optional.empty()));
     }
 
     /** Evaluates a method. If it is in another file, what it does is reported at {@code call}. */
@@ -62,22 +49,20 @@ final class Invocations {
         if (scalar && active.containsKey(context)) {
             Value assumed = active.get(context).orElse(Value.nothing());
             active.put(context, Optional.of(assumed));
-            return new Invocation(caller.inside(callee, call, receiver), assumed);
+            return new Invocation(caller.inside(callee, call, receiver), List.of(assumed));
         }
         if (scalar) {
             active.put(context, Optional.empty());
         }
         while (true) {
             MethodState body = caller.inside(callee, call, receiver);
-            Value result = Lattice.joinAll(
-                    new ExpressionEvaluator(body, evaluator.fields()).code().method(method, arguments),
-                    body.seen(method.span()));
+            Value result = Invocation.of(body, evaluator.fields(), arguments).result();
             Optional<Value> assumed = scalar ? Objects.requireNonNull(active.remove(context)) : Optional.empty();
             Optional<Value> next = assumed.map(each -> new Value.Plain(Lattice.join(
                     each.origin(""), result instanceof Value.Plain plain ? plain.origin() : new Source.Unknown())));
             if (next.equals(assumed)) {
                 adopt(body, call.isEmpty() && method.isPrivate(), arguments);
-                return new Invocation(body, result);
+                return new Invocation(body, List.of(result));
             }
             active.put(context, next);
         }

@@ -12,10 +12,10 @@ import dev.fencing.code.resolve.Names;
 import dev.fencing.code.state.CallSite;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.Callees;
 import dev.fencing.code.types.GeneratedMethods;
 import dev.fencing.code.types.LambdaParameters;
 import dev.fencing.code.types.LambdaParameters.Purpose;
@@ -34,34 +34,10 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /** Evaluates the calls that no library model handles. */
-final class MethodCalls {
+record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
 
     private static final String STATEMENT = "java.sql.PreparedStatement";
     private static final Pattern KEEPING = Pattern.compile("put|set|add|with");
-
-    private final MethodState body;
-    private final ExpressionEvaluator evaluator;
-    private final Callees callees;
-    private final Arguments arguments;
-
-    private final ClaimCalls claims;
-    private final LambdaParameters lambdas;
-    private final ValueListModel lists;
-    private final Beans objects;
-    private final CallInliner helpers;
-
-    MethodCalls(MethodState body, ExpressionEvaluator evaluator, Callees callees, Arguments arguments) {
-        this.body = body;
-        this.evaluator = evaluator;
-        this.callees = callees;
-        this.arguments = arguments;
-
-        this.claims = new ClaimCalls(body, evaluator);
-        this.lambdas = new LambdaParameters(body, evaluator);
-        this.lists = new ValueListModel(body, evaluator);
-        this.objects = new Beans(body, evaluator);
-        this.helpers = new CallInliner(body, evaluator);
-    }
 
     /**
      * What a call gives.
@@ -71,7 +47,10 @@ final class MethodCalls {
      * @param operations what libraries say of the method
      */
     Value read(Expression.Call call, Optional<Value> receiver, Optional<String> owner, List<Operation> operations) {
-        Optional<Callee> callee = callees.callee(call, owner);
+        Optional<Callee> callee = evaluator.callees().callee(call, owner);
+        Arguments arguments = new Arguments(body, evaluator);
+        LambdaParameters lambdas = new LambdaParameters(body, evaluator);
+        Beans objects = new Beans(body, evaluator);
         WrapperArguments passed = new WrapperArguments(body, evaluator, call.arguments());
         List<Value> values = passed.values();
         List<SqlUse> texts = new ArrayList<>();
@@ -81,17 +60,16 @@ final class MethodCalls {
             int at = i;
             Optional<Parameter> parameter =
                     callee.flatMap(taking -> body.module().parameter(taking, at));
+            boolean run = callee.filter(known -> runs(known, at)).isPresent();
+            boolean message = (isMessage(call) || (at == 1 && isKeyed(call)) || Arguments.isMessage(parameter))
+                    && callee.filter(known -> StringTemplates.of(body.module(), known)
+                                    .executed()
+                                    .contains(at))
+                            .isEmpty();
             Arguments.Taking how = new Arguments.Taking(
-                    callee.filter(known -> runs(known, at)).isPresent(),
+                    run,
                     parameter.map(Parameter::name).filter(SqlShapes::isNamedSo).isPresent(),
-                    callee.filter(known -> StringTemplates.runs(body.module(), known, at))
-                                    .isEmpty()
-                            && (isMessage(call)
-                                    || (at == 1 && isKeyed(call))
-                                    || parameter
-                                            .map(Parameter::name)
-                                            .filter(MessageNames::isOne)
-                                            .isPresent()));
+                    message);
             int before = body.uses().size();
             Expression argument = call.arguments().get(i);
             Supplier<Purpose> made = () -> lambdas.ofArgument(call, lambdas.ofParameter(parameter, callee), operations);
@@ -107,8 +85,9 @@ final class MethodCalls {
             if (statement.isPresent()) {
                 SqlUse use = statement.get();
                 texts.add(use);
-                if (callee.filter(known ->
-                                StringTemplates.parts(body.module(), known).contains(at))
+                if (callee.filter(known -> StringTemplates.ofPrivate(body.module(), known)
+                                .joined()
+                                .contains(at))
                         .isPresent()) {
                     use.mark(SqlUse.Trait.CHECKED_ELSEWHERE);
                 }
@@ -119,9 +98,7 @@ final class MethodCalls {
                 }
             }
         }
-        passed.bind(at -> callee.flatMap(known -> body.module().parameter(known, at))
-                .map(Parameter::many)
-                .orElse(true));
+        passed.bind(callee);
         callee.ifPresent(known -> arguments.passed(known, known.name(), call.arguments(), values));
         body.calls()
                 .compute(
@@ -132,14 +109,16 @@ final class MethodCalls {
                                 operations,
                                 site != null && site.logs(),
                                 values.stream().anyMatch(Value::isClaim)));
-        callees.constructor(call)
+        evaluator
+                .callees()
+                .constructor(call)
                 .ifPresent(known -> arguments.passed(known, Names.simple(known.owner()), call.arguments(), values));
         objects.checkGeneratedSetter(call, callee, values);
         Optional<Value> inside = receiver.filter(Value.Made.class::isInstance)
                 .flatMap(object -> objects.on(call, (Value.Made) object, callee, values))
                 .or(() -> objects.builder(call))
-                .or(() -> lists.mapped(call, values))
-                .or(() -> callee.flatMap(known -> helpers.read(call, known, values)));
+                .or(() -> new ValueListModel(body, evaluator).mapped(call, values))
+                .or(() -> callee.flatMap(known -> new CallInliner(body, evaluator).read(call, known, values)));
         boolean followed = isFollowed(call, texts)
                 && (inside.filter(SqlShapes::isWrite).isPresent()
                         || texts.stream().allMatch(use -> isUsedAgain(use.at())));
@@ -154,7 +133,7 @@ final class MethodCalls {
         }
         afterCall(call, owner, values, texts);
         if (inside.filter(value -> !SqlShapes.isUnknown(value)).isPresent()) {
-            inside.flatMap(Value.Kept::textOf).ifPresent(whole -> judgeWith(whole, parts));
+            inside.flatMap(Value.Kept::textOf).ifPresent(whole -> checkAsPartOf(whole, parts));
             return inside.get();
         }
         if (inside.isEmpty()
@@ -162,7 +141,7 @@ final class MethodCalls {
                 && values.stream().anyMatch(Value::isClaim)) {
             values.forEach(value -> Arguments.mayHoldClaim(value, call.span()));
         }
-        Value result = result(call, callees.typeOf(call, owner), callee, values, inside);
+        Value result = result(call, evaluator.callees().typeOf(call, owner), callee, values, inside);
         // Whatever is made of a list that holds the epoch may hold it too.
         boolean mayHoldClaim = receiver.filter(Sequences::isList)
                 .filter(list -> !(Sequences.of(list).any() instanceof Source.Other))
@@ -203,7 +182,7 @@ final class MethodCalls {
     }
 
     /** What is passed in to be a part of what comes out is judged with the rest of it. */
-    private static void judgeWith(TextExpression whole, List<SqlUse> parts) {
+    private static void checkAsPartOf(TextExpression whole, List<SqlUse> parts) {
         parts.stream().filter(use -> SqlShapes.isPart(use.text(), whole)).forEach(SqlUse.Trait.CHECKED_ELSEWHERE::mark);
     }
 
@@ -229,7 +208,7 @@ final class MethodCalls {
         boolean generatedGetter = callee.isEmpty()
                 && new GeneratedMethods(body.module(), evaluator)
                         .field(call)
-                        .filter(EpochFields.of(body.module())::isKept)
+                        .filter(EpochFields.of(body.module())::holdsEpoch)
                         .isPresent();
         boolean wrapsClaim = values.size() == 1
                 && values.get(0).isClaim()
@@ -239,7 +218,9 @@ final class MethodCalls {
             return Value.claim();
         }
         boolean maybeToken = type.isEmpty() && callee.isEmpty() && ClaimCalls.isCalledToken(call);
-        return maybeToken || claims.isReadByClaim(call) ? Value.unknown() : evaluator.opaque(call);
+        return maybeToken || new ClaimCalls(body, evaluator).isReadByClaim(call)
+                ? Value.unknown()
+                : evaluator.opaque(call);
     }
 
     private void handed(Expression.Call call, Callee callee, List<Value> values, Optional<Value> given) {
@@ -259,7 +240,14 @@ final class MethodCalls {
             return Optional.empty();
         }
         boolean kept = SqlShapes.isWrite(statements.get(0))
-                || callee.filter(known -> StringTemplates.isKnownToKeep(body.module(), known))
+                || callee.filter(known -> body.module()
+                                        .methods()
+                                        .declaration(known)
+                                        .flatMap(Method::body)
+                                        .isPresent()
+                                && StringTemplates.of(body.module(), known)
+                                        .templates()
+                                        .isEmpty())
                         .isPresent();
         return kept ? Optional.of(statements.get(0)) : Optional.empty();
     }
@@ -267,7 +255,7 @@ final class MethodCalls {
     private boolean runs(Callee callee, int argument) {
         int at = Math.min(argument, callee.parameters() - 1);
         return callee.texts().contains(at)
-                || StringTemplates.runs(body.module(), callee).contains(at);
+                || StringTemplates.ofPrivate(body.module(), callee).executed().contains(at);
     }
 
     /** Accounts for the SQL and the mutable objects that were passed. */
@@ -320,15 +308,14 @@ final class MethodCalls {
     /** Whether an argument is a parameter, or a local variable that is used after the call. */
     private boolean isUsedAgain(Span argument) {
         String name = body.file().written(argument);
-        List<Expression> all = new ArrayList<>();
-        body.code().forEach(code -> Trees.forEachExpression(code, all::add));
+
         return body.variables()
                 .find(name)
                 .filter(variable ->
                         body.code().stream().noneMatch(code -> code.span().contains(variable.declared()))
-                                || all.stream()
-                                        .anyMatch(each -> each instanceof Expression.Name use
-                                                && use.name().equals(name)
+                                || body.code().stream()
+                                        .flatMap(code -> Trees.find(code, Expression.Name.class))
+                                        .anyMatch(use -> use.name().equals(name)
                                                 && use.span().start() > argument.end()))
                 .isPresent();
     }

@@ -10,7 +10,6 @@ import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Facts;
 import dev.fencing.code.tree.Span;
-import dev.fencing.code.types.Callees;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.Sequences;
 import dev.fencing.code.value.Value;
@@ -20,35 +19,18 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** Evaluates a method reference as a call on each element. */
-final class MethodReferences {
+record MethodReferences(MethodState body, ExpressionEvaluator evaluator) {
 
     private static final int MAX_PARAMETERS = 8;
 
-    private final MethodState body;
-    private final ExpressionEvaluator evaluator;
-    private final Callees callees;
-    private final StatementModel libraries;
-    private final CallInliner helpers;
-
-    MethodReferences(MethodState body, ExpressionEvaluator evaluator, Callees callees, StatementModel libraries) {
-        this.body = body;
-        this.evaluator = evaluator;
-        this.callees = callees;
-        this.libraries = libraries;
-        this.helpers = new CallInliner(body, evaluator);
-    }
-
     Value read(Expression.Reference reference, Optional<Expression> receiver) {
         Value target = evaluator.read(reference.target());
-        Optional<String> owner = evaluator
-                .types()
-                .named(reference.target())
-                .or(() -> evaluator.types().of(reference.target()));
+        Optional<String> owner = evaluator.types().ofReceiver(reference.target());
         Optional<Callee> referenced = owner.flatMap(type -> Methods.first(IntStream.rangeClosed(0, MAX_PARAMETERS)
                 .mapToObj(count -> body.module().methods().method(type, reference.name(), count))
                 .flatMap(Optional::stream)
                 .toList()));
-        List<Operation> operations = callees.operations(owner, reference.name());
+        List<Operation> operations = evaluator.callees().operations(owner, reference.name());
         body.calls()
                 .put(
                         reference,
@@ -82,7 +64,7 @@ final class MethodReferences {
                     reference.name(),
                     List.of(element),
                     reference.facts());
-            libraries.writes(call, operations);
+            evaluator.model(StatementModel.class).writes(call, operations);
             boolean texts = passed.isEmpty() || passed.get().endsWith("String");
             boolean bound = evaluator.types().named(reference.target()).isEmpty();
             if (receiver.isPresent() && texts && bound && operations.stream().anyMatch(MethodReferences::runsFirst)) {
@@ -102,11 +84,16 @@ final class MethodReferences {
         for (List<Expression> arguments : List.of(List.of(element), List.<Expression>of())) {
             Expression.Call call = new Expression.Call(
                     reference.span(), Optional.of(reference.target()), reference.name(), arguments, Facts.NONE);
-            Optional<Value> made = callees.callee(call, owner)
-                    .flatMap(callee -> helpers.read(
-                            call,
-                            callee,
-                            arguments.stream().map(each -> Value.unknown()).toList()))
+            Optional<Value> made = evaluator
+                    .callees()
+                    .callee(call, owner)
+                    .flatMap(callee -> new CallInliner(body, evaluator)
+                            .read(
+                                    call,
+                                    callee,
+                                    arguments.stream()
+                                            .map(each -> Value.unknown())
+                                            .toList()))
                     .filter(value -> ValueListModel.isRow(value) || value.isClaim());
             if (made.isPresent()) {
                 return made;

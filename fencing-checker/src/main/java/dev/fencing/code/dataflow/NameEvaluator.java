@@ -5,101 +5,71 @@ import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.ExpressionTypes;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Variable;
+import dev.fencing.text.TextExpression;
 import java.util.Optional;
 
 /** Evaluates variables, fields and constants. */
-final class NameEvaluator {
+record NameEvaluator(MethodState body, ExpressionEvaluator evaluator) {
 
-    private final MethodState body;
-    private final ExpressionEvaluator evaluator;
-    private final ExpressionTypes types;
-    private final FieldValues fields;
-
-    NameEvaluator(MethodState body, ExpressionEvaluator evaluator) {
-        this.body = body;
-        this.evaluator = evaluator;
-        this.types = evaluator.types();
-        this.fields = evaluator.fields();
-    }
-
-    Value name(Expression.Name name) {
-        Optional<Variable> variable = body.variables().find(name.name());
+    Value read(Expression name) {
+        Optional<Variable> variable = body.variables().find(name);
         if (variable.isPresent()) {
             variable.get().read();
             evaluator.closures().used(variable.get());
             return variable.get().value();
         }
-        Optional<KnownField> field = types.field(name.name());
-        if (field.isPresent()) {
-            return own(field.get(), name);
+        Optional<KnownField> own = evaluator.types().ownField(name);
+        if (own.isPresent()) {
+            return ExpressionEvaluator.BUILDERS.contains(evaluator.types().of(own.get()))
+                    ? evaluator.assignedFields().builder(own.get(), name)
+                    : new Overrides(body, evaluator)
+                            .ofReceiver(own.get(), name.span())
+                            .orElseGet(() -> value(own.get(), name));
         }
-        for (String owner : body.names().staticOwners(name.name())) {
-            Optional<Value> imported = constant(owner, name.name(), name);
-            if (imported.isPresent()) {
-                return imported.get();
+        if (name instanceof Expression.Select select) {
+            Optional<Value> component = new ConstantObjects(body, evaluator).field(select);
+            if (component.isPresent()) {
+                return component.get();
+            }
+            if (evaluator.types().named(select.target()).isEmpty()) {
+                evaluator.read(select.target());
             }
         }
-        return otherwise(name, name.name());
-    }
-
-    Value select(Expression.Select select) {
-        if (Trees.isThis(select.target())) {
-            return types.field(select.name())
-                    .map(found -> own(found, select))
-                    .orElseGet(() -> otherwise(select, evaluator.written(select.span())));
+        String field = Trees.nameOf(name);
+        for (String owner : evaluator.types().owners(name)) {
+            Optional<Value> found = body.module()
+                    .field(owner, field)
+                    .map(source -> value(source, name))
+                    .or(() -> body.module()
+                            .outside()
+                            .constant(owner, field)
+                            .map(text -> constant(owner + "." + field, text, name)));
+            if (found.isPresent()) {
+                return found.get();
+            }
         }
-        Optional<Value> ofConstant = new ConstantObjects(body, evaluator).asked(select);
-        if (ofConstant.isPresent()) {
-            return ofConstant.get();
-        }
-        Optional<String> type = types.named(select.target());
-        if (type.isPresent()) {
-            return constant(type.get(), select.name(), select)
-                    .orElseGet(() -> otherwise(select, evaluator.written(select.span())));
-        }
-        evaluator.read(select.target());
-        return types.of(select.target())
-                .flatMap(owner -> body.module().field(owner, select.name()))
-                .map(found -> value(found, select))
-                .orElseGet(() -> otherwise(select, evaluator.written(select.span())));
-    }
-
-    private Optional<Value> constant(String type, String name, Expression use) {
-        Optional<KnownField> known = body.module().field(type, name);
-        if (known.isPresent()) {
-            return Optional.of(value(known.get(), use));
-        }
-        return fields.outside(type, name, use.span().start()).map(Value.Text::new);
-    }
-
-    /** The value of a field of the object itself. */
-    private Value own(KnownField field, Expression use) {
-        return ExpressionEvaluator.BUILDERS.contains(types.of(field))
-                ? evaluator.assignedTexts().built(field, use)
-                : new Overrides(body, evaluator).ofReceiver(field, use.span()).orElseGet(() -> value(field, use));
+        return unresolved(name);
     }
 
     private Value value(KnownField field, Expression use) {
-        return fields.text(field, use.span().start(), body.file().path())
-                .<Value>map(Value.Text::new)
-                .or(() -> fields.number(field))
-                .or(() -> fields.part(field, use.span().start()))
-                .or(() -> fields.texts(field, use.span().start()))
-                .or(() -> Optional.of(field)
-                        .filter(EpochFields.of(body.module())::isKept)
-                        .map(kept -> Value.claim()))
-                .orElseGet(() -> otherwise(use, evaluator.written(use.span())));
+        return evaluator
+                .fields()
+                .value(field, use.span().start(), body.file())
+                .orElseGet(() -> EpochFields.of(body.module()).holdsEpoch(field) ? Value.claim() : unresolved(use));
     }
 
-    private Value otherwise(Expression expression, String written) {
-        Optional<String> constant = expression.facts().constant();
-        if (constant.isPresent()) {
-            return new Value.Text(FieldValues.constant(
-                    written, constant.get(), expression.span().start()));
+    private Value unresolved(Expression name) {
+        if (name.facts().constant().isPresent()) {
+            return constant(
+                    evaluator.written(name.span()), name.facts().constant().get(), name);
         }
-        return types.of(expression).filter(Names::isToken).isPresent() ? Value.claim() : Value.other(written);
+        return evaluator.types().of(name).filter(Names::isToken).isPresent() ? Value.claim() : evaluator.opaque(name);
+    }
+
+    private static Value constant(String name, String text, Expression use) {
+        int at = use.span().start();
+        return new Value.Text(new TextExpression.Constant(name, at, TextExpression.literal(text, at), false));
     }
 }

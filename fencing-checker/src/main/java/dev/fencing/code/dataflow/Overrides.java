@@ -5,9 +5,7 @@ import dev.fencing.code.resolve.Implementations.Implementation;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.state.MethodState;
-import dev.fencing.code.state.Receiver;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Callee;
@@ -21,15 +19,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Evaluates virtual calls, for all overrides or for one receiver type. */
-final class Overrides {
-
-    private final MethodState body;
-    private final ExpressionEvaluator evaluator;
-
-    Overrides(MethodState body, ExpressionEvaluator evaluator) {
-        this.body = body;
-        this.evaluator = evaluator;
-    }
+record Overrides(MethodState body, ExpressionEvaluator evaluator) {
 
     Optional<Value> read(Callee open, Span call) {
         List<Implementation> all = body.module().implementations().of(open);
@@ -50,10 +40,10 @@ final class Overrides {
                 .map(parameter -> Value.unknown())
                 .toList();
         String name = each.in().type().qualifiedName() + "." + each.method().name();
-        return Optional.of(new Invocations(body, evaluator)
+        return Optional.of(new Invocations(body, evaluator, false)
                         .evaluate(each.in(), each.method(), parameters, Optional.of(call))
                         .result())
-                .flatMap(value -> Value.Kept.textOf(value).stream().findFirst())
+                .flatMap(Value.Kept::textOf)
                 .filter(text -> Expansion.of(text).stream().noneMatch(Alternative::isUnknown))
                 .map(text -> new Value.Kept(new TextExpression.Constant(name, call.start(), text, false)));
     }
@@ -106,7 +96,7 @@ final class Overrides {
 
     private Value evaluate(Implementation target, Expression.Call call, List<Value> arguments) {
         return !body.isWithin(target.method()) && body.mayInline()
-                ? new Invocations(body, evaluator, isOnThis(call) ? body.receiver() : new Receiver(Optional.empty()))
+                ? new Invocations(body, evaluator, isOnThis(call))
                         .evaluate(target.in(), target.method(), arguments, Optional.of(call.span()))
                         .result()
                 : Value.unknown();
@@ -123,29 +113,22 @@ final class Overrides {
         List<ProgramIndex.Known> hierarchy =
                 body.receiver().require().map(body.module()::hierarchy).orElse(List.of());
         List<Value> values = new ArrayList<>();
-        hierarchy.stream()
-                .filter(each -> each.type().supertypes().stream()
-                        .anyMatch(parent -> Names.simple(parent.name()).equals(Names.simple(owner))))
-                .forEach(subclass -> {
-                    for (Method constructor : body.module().methods().of(subclass, "<init>")) {
-                        Trees.forEachExpression(constructor, each -> {
-                            if (each instanceof Expression.Call call
-                                    && call.name().equals("super")) {
-                                values.add(ConstantObjects.argument(
-                                                field.in().type(),
-                                                call.arguments(),
-                                                field.field().name())
-                                        .flatMap(argument -> evaluator
-                                                .fields()
-                                                .argument(
-                                                        new ProgramIndex.KnownField(subclass, field.field()),
-                                                        argument,
-                                                        use.start()))
-                                        .orElseGet(Value::unknown));
-                            }
-                        });
-                    }
-                });
+        for (ProgramIndex.Known subclass : hierarchy) {
+            if (subclass.type().supertypes().stream()
+                    .anyMatch(parent -> Names.simple(parent.name()).equals(Names.simple(owner)))) {
+                ProgramIndex.KnownField inherited = new ProgramIndex.KnownField(subclass, field.field());
+                body.module().methods().of(subclass, "<init>").stream()
+                        .flatMap(constructor -> Trees.find(constructor, Expression.Call.class))
+                        .filter(call -> call.name().equals("super"))
+                        .map(call -> ConstantObjects.argument(
+                                field.in().type(),
+                                call.arguments(),
+                                field.field().name()))
+                        .map(argument ->
+                                argument.flatMap(each -> evaluator.fields().argument(inherited, each, use.start())))
+                        .forEach(value -> values.add(value.orElseGet(Value::unknown)));
+            }
+        }
         return Optional.of(Lattice.joinAll(values, use)).filter(Value.Text.class::isInstance);
     }
 }

@@ -1,22 +1,17 @@
 package dev.fencing.code.dataflow;
 
-import dev.fencing.code.resolve.FieldMentions;
+import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.state.EnclosingMember;
-import dev.fencing.code.state.MethodState;
 import dev.fencing.code.state.MethodState.Assigned;
 import dev.fencing.code.tree.Annotation;
+import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.value.Value;
-import dev.fencing.rule.Bindings.Source;
 import dev.fencing.text.Alternative;
 import dev.fencing.text.Expansion;
 import dev.fencing.text.TextExpression;
@@ -27,147 +22,118 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Collects every string that the private fields of a file can hold. */
 final class PrivateFieldStrings {
 
-    private static final int ROUNDS = 4;
+    private static final int MAX_PASSES = 4;
 
     private final ProgramIndex module;
     private final SourceFile file;
     private final Map<String, KnownField> fields = new HashMap<>();
     private final Map<String, TextExpression> texts = new HashMap<>();
-    private final Set<String> open = new HashSet<>();
-    private boolean begun;
+    private final Set<String> unknown = new HashSet<>();
+    private boolean started;
 
     PrivateFieldStrings(ProgramIndex module, SourceFile file) {
         this.module = module;
         this.file = file;
     }
 
+    /** Whether a field is a private string that only the code of its class assigns. */
+    static boolean isTracked(Field field) {
+        boolean constant = field.isFinal() && field.initializer().isPresent();
+        boolean injected = !field.isFinal() && !field.annotations().isEmpty();
+        return field.isPrivate() && !constant && !injected && Names.isTextType(field.type());
+    }
+
     /**
-     * The text of a private field, if all that it can hold is known. While that is being found out it is what is known
-     * so far: {@code sql = sql.formatted(prefix)} makes a text of the first one.
+     * Returns the strings of a field if all are known. During the analysis it returns those found so far, which
+     * {@code sql = sql.formatted(prefix)} needs.
      */
     Optional<TextExpression> text(KnownField field) {
-        if (!begun) {
-            begun = true;
-            read();
+        if (!started) {
+            started = true;
+            solve(FieldWrites.of(module, file));
         }
         return Optional.ofNullable(texts.get(field.qualifiedName()));
     }
 
-    private void read() {
-        file.types().forEach(this::gather);
-        if (fields.isEmpty()) {
-            return;
+    private void solve(FieldWrites writes) {
+        for (Known in : Known.in(file)) {
+            in.type().fields().stream()
+                    .filter(field -> isTracked(field) && !isAllowed(field.annotations()))
+                    .filter(field -> !writes.isUsedOnOtherObjects(field)
+                            && !module.memberUsers(file).of(in, field).isEmpty())
+                    .map(field -> new KnownField(in, field))
+                    .forEach(field -> fields.put(field.qualifiedName(), field));
         }
-        FieldMentions mentions = new FieldMentions(fields.values());
-        file.types().forEach(mentions::see);
-        fields.values().removeIf(field -> !mentions.areAllOfThis(field));
-        for (int round = 0; round < ROUNDS && !fields.isEmpty(); round++) {
-            if (areAllKnown(mentions)) {
+        // Dropping a field with an unknown value can make other fields unknown.
+        for (int pass = 0; pass < MAX_PASSES && !fields.isEmpty(); pass++) {
+            evaluate(writes);
+            if (!fields.keySet().removeAll(unknown)) {
                 return;
             }
+            texts.clear();
         }
-        texts.clear();
     }
 
-    /** Reads what the fields are given, and takes away those of which that is not known: others may be made of them. */
-    private boolean areAllKnown(FieldMentions mentions) {
-        texts.clear();
-        open.clear();
-        initial();
-        List<Assigned> assigned = new ArrayList<>();
-        file.types().forEach(type -> code(type, mentions, assigned));
-        assigned.forEach(this::give);
-        Set<Span> seen = new HashSet<>();
-        assigned.forEach(each -> seen.add(each.at().span()));
+    private void evaluate(FieldWrites writes) {
+        TreeSet<Integer> offsets = new TreeSet<>();
         for (KnownField field : fields.values()) {
-            if (!seen.containsAll(mentions.assignments(field))) {
-                open.add(field.qualifiedName());
-            }
-        }
-        return !fields.keySet().removeAll(open);
-    }
-
-    private void gather(TypeDeclaration type) {
-        Known in = new Known(file, type);
-        type.fields().stream()
-                .map(field -> new KnownField(in, field))
-                .filter(FieldValues::isGivenText)
-                .filter(field -> !isAllowed(field.field().annotations()))
-                .forEach(field -> fields.put(field.qualifiedName(), field));
-        type.types().forEach(this::gather);
-    }
-
-    private void initial() {
-        for (KnownField field : fields.values()) {
+            writes.to(field.field()).forEach(write -> offsets.add(write.start()));
             field.field()
                     .initializer()
-                    .ifPresent(value ->
-                            give(field, evaluator(field.in(), Optional.empty()).read(value)));
+                    .ifPresent(value -> add(
+                            field, new FieldValues(module).evaluator(field.in()).read(value)));
         }
-    }
-
-    /** Reads all code that assigns to one of the fields. */
-    private void code(TypeDeclaration type, FieldMentions mentions, List<Assigned> assigned) {
-        Known in = new Known(file, type);
-        for (Statement.Block block : type.initializers()) {
-            if (mentions.isAssigned(consumer -> Trees.forEachExpression(block, consumer))) {
-                ExpressionEvaluator evaluator = evaluator(in, Optional.empty());
-                evaluator.code().initializer(block);
-                assigned.addAll(evaluator.body().assigned());
+        List<Assigned> assigned = new ArrayList<>();
+        for (Known in : Known.in(file)) {
+            assigned.addAll(FieldWrites.inInitializers(module, in));
+            for (Method method : in.type().methods()) {
+                if (!offsets.subSet(method.span().start(), method.span().end()).isEmpty()) {
+                    assigned.addAll(assignedIn(in, method));
+                }
             }
         }
-        for (Method method : type.methods()) {
-            if (mentions.isAssigned(consumer -> Trees.forEachExpression(method, consumer))) {
-                ExpressionEvaluator evaluator = evaluator(in, Optional.of(method));
-                evaluator.code().method(method, parameters(method));
-                boolean allowed = isAllowed(method.annotations());
-                evaluator.body().assigned().forEach(each -> assigned.add(allowed ? each.unknown() : each));
-            }
-        }
-        type.types().forEach(inner -> code(inner, mentions, assigned));
+        assigned.forEach(each -> each.field()
+                .filter(field -> fields.containsKey(field.qualifiedName()))
+                .ifPresent(field -> add(field, each.value())));
+        Set<Span> evaluated = assigned.stream().map(each -> each.at().span()).collect(Collectors.toSet());
+        fields.values().stream()
+                .filter(field -> !evaluated.containsAll(writes.to(field.field())))
+                .forEach(field -> unknown.add(field.qualifiedName()));
     }
 
-    /** What is allowed where it stands is judged there. */
+    private List<Assigned> assignedIn(Known in, Method method) {
+        // An @ExecutesSql argument is checked at the call site, so it adds nothing here.
+        List<Value> arguments = method.parameters().stream()
+                .map(each -> module.names(file).has(each.annotations(), "ExecutesSql")
+                        ? new Value.Text(new TextExpression.Nothing())
+                        : Value.unknown())
+                .toList();
+        List<Assigned> assigned = Invocation.of(
+                        module, EnclosingMember.toRead(in, Optional.of(method), Set.of()), arguments)
+                .body()
+                .assigned();
+        return isAllowed(method.annotations())
+                ? assigned.stream().map(Assigned::unknown).toList()
+                : assigned;
+    }
+
+    /** SQL under an allowance must be checked where the allowance applies. */
     private boolean isAllowed(List<Annotation> annotations) {
         return module.names(file).has(annotations, "UnfencedWriteAllowed");
     }
 
-    private ExpressionEvaluator evaluator(Known in, Optional<Method> method) {
-        EnclosingMember nowhere = EnclosingMember.toRead(in, method, Set.of());
-        return new ExpressionEvaluator(new MethodState(module, nowhere), new FieldValues(module));
-    }
-
-    /** What is passed in is not known here; where the callers are looked at, there is nothing more to know. */
-    private List<Value> parameters(Method method) {
-        List<Value> values = new ArrayList<>();
-        for (Parameter parameter : method.parameters()) {
-            boolean given = module.names(file).has(parameter.annotations(), "ExecutesSql");
-            values.add(given ? new Value.Text(new TextExpression.Nothing()) : new Value.Plain(new Source.Unknown()));
-        }
-        return values;
-    }
-
-    private void give(Assigned assigned) {
-        assigned.field()
-                .filter(each -> fields.containsKey(each.qualifiedName()))
-                .ifPresent(field -> give(field, assigned.value()));
-    }
-
-    private void give(KnownField field, Value value) {
-        boolean nothing = value instanceof Value.Plain plain
-                && plain.literal().filter("null"::equals).isPresent();
-        if (nothing) {
-            return;
-        }
+    private void add(KnownField field, Value value) {
         if (value instanceof Value.Text text
                 && Expansion.of(text.text()).stream().noneMatch(Alternative::isUnknown)) {
             texts.merge(field.qualifiedName(), text.text(), TextExpression::either);
-        } else {
-            open.add(field.qualifiedName());
+        } else if (!value.isNull()) {
+            unknown.add(field.qualifiedName());
         }
     }
 }

@@ -11,6 +11,7 @@ import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Statement;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.WrittenType;
 import dev.fencing.code.value.Lattice;
 import dev.fencing.code.value.Memory;
@@ -133,11 +134,8 @@ final class ValueFlow implements Analysis<Store> {
             return true;
         }
         if (value instanceof Value.Building) {
-            Optional<Expression> at = Optional.of(expression);
-            while (at.isPresent() && at.get() instanceof Expression.Call call) {
-                at = call.receiver();
-            }
-            return at.flatMap(body.variables()::find)
+            return body.variables()
+                    .find(Trees.root(expression))
                     .filter(variable -> variable.value() instanceof Value.Building)
                     .isPresent();
         }
@@ -172,7 +170,7 @@ final class ValueFlow implements Analysis<Store> {
                         new WrittenType(method.get().result(), method.get().resultArguments()), expression)
                 : evaluator.read(expression);
         results.add(result);
-        method.ifPresent(claim -> evaluator.calls().claims().given(claim, expression));
+        method.ifPresent(claim -> new ClaimCalls(body, evaluator).checkResult(claim, expression));
         int first = body.uses().size();
         if (outermost || !(result instanceof Value.Text) || result.cells().isEmpty()) {
             evaluator.consume(
@@ -186,7 +184,7 @@ final class ValueFlow implements Analysis<Store> {
     private void enter(Statement.Loop loop) {
         loop.over().ifPresent(over -> iterables.put(loop, evaluator.read(over)));
         // Nested unrolled loops would multiply.
-        List<Value> elements = unrolled.isEmpty() ? new BindingLoops(body, evaluator).rounds(loop) : List.of();
+        List<Value> elements = unrolled.isEmpty() ? new BindingLoops(body, evaluator).elements(loop) : List.of();
         if (!elements.isEmpty()) {
             unrolled.put(loop, new ArrayDeque<>(elements));
         }
@@ -210,7 +208,7 @@ final class ValueFlow implements Analysis<Store> {
                     .declare(local.name(), type, evaluator.code().arguments(local.arguments()), local.span(), element)
                     .read();
         });
-        if (new ClaimLoops(body, evaluator).areIn(loop)) {
+        if (new ClaimLoops(body, evaluator).claimsPerIteration(loop)) {
             body.claimLoops().add(loop.span());
         }
         return next.isEmpty() && loop.over().isPresent() ? List.of(Kind.TRUE, Kind.FALSE) : List.of(Kind.TRUE);

@@ -18,15 +18,9 @@ import java.util.stream.IntStream;
  *
  * <p>What the method does is often beyond the sources. Its name or its parameter's then says that it takes a table.
  */
-public final class DecoratedTables {
+public record DecoratedTables(ProgramIndex module) {
 
     private static final Pattern NAME = Pattern.compile("[\\p{L}_][\\p{L}\\d_$]*");
-
-    private final ProgramIndex module;
-
-    public DecoratedTables(ProgramIndex module) {
-        this.module = module;
-    }
 
     /** The name that a call is given, or that name behind a prefix; nothing if the call gives something else. */
     public Optional<Value> of(Expression.Call call, Optional<Callee> callee, List<Value> values) {

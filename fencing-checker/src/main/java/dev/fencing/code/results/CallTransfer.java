@@ -5,8 +5,8 @@ import dev.fencing.code.library.Callbacks.Flow;
 import dev.fencing.code.results.Fact.Dependence;
 import dev.fencing.code.results.Rejection.Phase;
 import dev.fencing.code.tree.Expression;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import dev.fencing.code.tree.Trees;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -39,13 +39,10 @@ final class CallTransfer {
             rejection.escape(contents);
             return invoke(created, contents.with(""));
         }
-        Deque<Expression.Call> chain = new ArrayDeque<>();
-        Expression first = expression;
-        while (first instanceof Expression.Call call) {
-            chain.push(call);
-            first = call.receiver().orElse(null);
-        }
-        Fact value = first == null || chain.isEmpty() ? Fact.UNRELATED : evaluator.evaluate(first);
+        List<Expression.Call> chain = Trees.chain(expression);
+        Fact value = chain.isEmpty()
+                ? Fact.UNRELATED
+                : chain.get(0).receiver().map(evaluator::evaluate).orElse(Fact.UNRELATED);
         for (Expression.Call call : chain) {
             value = invoke(call, call(call, value));
         }

@@ -92,8 +92,7 @@ final class Decisions {
     private static boolean visitsElements(Statement.Loop loop) {
         return loop.over().isPresent()
                 || loop.condition().stream()
-                        .flatMap(condition -> Trees.expressionsIn(condition).stream())
-                        .anyMatch(
-                                each -> each instanceof Expression.Call call && Callbacks.advancesCursor(call.name()));
+                        .flatMap(condition -> Trees.find(condition, Expression.Call.class))
+                        .anyMatch(call -> Callbacks.advancesCursor(call.name()));
     }
 }

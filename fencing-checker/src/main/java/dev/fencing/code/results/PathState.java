@@ -2,6 +2,7 @@ package dev.fencing.code.results;
 
 import dev.fencing.code.results.Rejection.Phase;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -44,12 +45,6 @@ final class PathState {
 
     /** Returns the name of the variable, field or array that an expression denotes; empty for anything else. */
     static String nameOf(Expression expression) {
-        if (expression instanceof Expression.Element element) {
-            return nameOf(element.array());
-        }
-        if (expression instanceof Expression.Select select) {
-            return select.name();
-        }
-        return expression instanceof Expression.Name name ? name.name() : "";
+        return expression instanceof Expression.Element element ? nameOf(element.array()) : Trees.nameOf(expression);
     }
 }

@@ -105,9 +105,7 @@ public final class ResultAnalysis {
         }
         Rejection rejection = new Rejection(calls, call.span());
         follow(rejection);
-        String name = call instanceof Expression.Call invoked
-                ? invoked.name()
-                : call instanceof Expression.Reference reference ? reference.name() : "";
+        String name = Trees.methodOf(call);
         if (rejection.continues) {
             defects.add(new Defect(rejection.retried ? Kind.RETRIED : Kind.CONTINUED, call.span(), name));
         } else if (callee.result().isPresent() && rejection.reached && (!rejection.used || rejection.overwritten)) {

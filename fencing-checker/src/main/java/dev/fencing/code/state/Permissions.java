@@ -50,7 +50,7 @@ public final class Permissions {
     private final ProgramIndex.Known known;
     private final IdentityHashMap<Method, Optional<Rights>> rights = new IdentityHashMap<>();
     private final IdentityHashMap<Method, Optional<Rights>> ofCallers = new IdentityHashMap<>();
-    private final IdentityHashMap<Method, Boolean> checkedAtCallers = new IdentityHashMap<>();
+    private final IdentityHashMap<Method, Boolean> onlyCalled = new IdentityHashMap<>();
     private final IdentityHashMap<Field, Optional<Rights>> ofFields = new IdentityHashMap<>();
 
     private Permissions(ProgramIndex module, ProgramIndex.Known known) {
@@ -208,12 +208,14 @@ public final class Permissions {
     /** Whether every call of a method is visible, so that its bindings can be checked with each caller's arguments. */
     public boolean isCheckedAtCallers(Method method) {
         return method.isPrivate()
-                && checkedAtCallers.computeIfAbsent(
-                        method,
-                        key -> !method.name().equals("<init>")
-                                && users().isOnlyCalled(known, method)
-                                && (rights(method).lent()
-                                        || method.parameters().stream().anyMatch(Permissions::isLong)));
+                && !method.name().equals("<init>")
+                && isOnlyCalled(method)
+                && (rights(method).lent() || method.parameters().stream().anyMatch(Permissions::isLong));
+    }
+
+    /** Whether a method is called in its file, and never used as a method reference. */
+    public boolean isOnlyCalled(Method method) {
+        return onlyCalled.computeIfAbsent(method, key -> users().isOnlyCalled(known, method));
     }
 
     public static boolean isLong(Parameter parameter) {

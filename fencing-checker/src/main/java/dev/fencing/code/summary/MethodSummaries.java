@@ -1,9 +1,7 @@
 package dev.fencing.code.summary;
 
 import dev.fencing.code.dataflow.EpochFields;
-import dev.fencing.code.dataflow.ExpressionEvaluator;
-import dev.fencing.code.dataflow.FieldValues;
-import dev.fencing.code.dataflow.StringTemplates;
+import dev.fencing.code.dataflow.Invocation;
 import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.library.Operation;
@@ -17,7 +15,6 @@ import dev.fencing.code.results.RejectionSummary;
 import dev.fencing.code.results.ResultAnalysis;
 import dev.fencing.code.state.Budget;
 import dev.fencing.code.state.CallSite;
-import dev.fencing.code.state.EnclosingMember;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
@@ -25,7 +22,6 @@ import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Callee;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -118,7 +114,7 @@ public final class MethodSummaries {
                 module.type(callee.owner()).isEmpty() && !callee.owner().startsWith("dev.fencing.");
         boolean takesJob = compiled
                 && Callee.COUNTS.contains(callee.result())
-                && callee.parameterTypes().stream().anyMatch(EpochFields.of(module)::areIn);
+                && callee.parameterTypes().stream().anyMatch(EpochFields.of(module)::hasClaimField);
         Optional<Fact> result = callee.answers() || takesJob
                 ? Optional.of(isCompletion(callee) ? Fact.COMPLETION : rejectedValue(contentType(callee)))
                 : Optional.empty();
@@ -198,16 +194,15 @@ public final class MethodSummaries {
     }
 
     private static boolean stops(MethodState body) {
-        List<Statement> statements = new ArrayList<>();
-        Trees.forEachStatement(body.code().get(0), statements::add);
-        List<Span> handlers = statements.stream()
-                .flatMap(each -> each instanceof Statement.Try attempt ? attempt.catches().stream() : Stream.empty())
+        Statement code = body.code().get(0);
+        List<Span> handlers = Trees.find(code, Statement.Try.class)
+                .flatMap(attempt -> attempt.catches().stream())
                 .map(Statement.Catch::span)
                 .toList();
         return body.assigned().stream()
                         .anyMatch(each ->
                                 each.field().isPresent() && each.at().operator().equals("="))
-                || statements.stream()
+                || Trees.find(code, Statement.class)
                         .filter(each -> handlers.stream().noneMatch(handler -> handler.contains(each.span())))
                         .anyMatch(each -> each instanceof Statement.Throw
                                 || (each instanceof Statement.Run run
@@ -252,14 +247,8 @@ public final class MethodSummaries {
                 key -> module.methods()
                         .declaration(callee)
                         .filter(method -> method.body().isPresent())
-                        .map(method -> {
-                            ProgramIndex.Known in = module.type(callee.owner()).orElseThrow();
-                            EnclosingMember place = EnclosingMember.toRead(in, Optional.of(method), callee.epochs());
-                            MethodState body = new MethodState(module, place);
-                            new ExpressionEvaluator(body, new FieldValues(module))
-                                    .code()
-                                    .method(method, StringTemplates.parameters(module, in, method, place));
-                            return body;
-                        }));
+                        .map(method -> Invocation.of(
+                                        module, module.type(callee.owner()).orElseThrow(), method)
+                                .body()));
     }
 }

@@ -14,6 +14,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Resolves the target and the result type of a call. */
 public final class Callees {
@@ -47,14 +48,7 @@ public final class Callees {
         if (known == null && at instanceof Expression.Call) {
             return Optional.empty();
         }
-        return callee(
-                call,
-                call.facts()
-                        .owner()
-                        .or(() -> call.receiver()
-                                .flatMap(receiver -> resolver.types()
-                                        .named(receiver)
-                                        .or(() -> resolver.types().of(receiver)))));
+        return callee(call, call.facts().owner().or(() -> call.receiver().flatMap(resolver.types()::ofReceiver)));
     }
 
     public Optional<Callee> callee(Expression.Call call, Optional<String> owner) {
@@ -64,22 +58,13 @@ public final class Callees {
         if (call.receiver().isPresent() && !Trees.isThis(call.receiver().get())) {
             return Optional.empty();
         }
-        String type = body.place().className();
-        while (body.module().type(type).isPresent()) {
-            Optional<Callee> found = callee(call, type);
-            if (found.isPresent()) {
-                return found;
-            }
-            int dot = type.lastIndexOf('.');
-            type = dot < 0 ? "" : type.substring(0, dot);
-        }
-        for (String imported : body.names().staticOwners(call.name())) {
-            Optional<Callee> found = callee(call, imported);
-            if (found.isPresent()) {
-                return found;
-            }
-        }
-        return Optional.empty();
+        return Stream.concat(
+                        body.module().withEnclosing(body.place().in()).stream()
+                                .map(each -> each.type().qualifiedName())
+                                .filter(type -> body.module().type(type).isPresent()),
+                        body.names().staticOwners(call.name()).stream())
+                .flatMap(type -> callee(call, type).stream())
+                .findFirst();
     }
 
     /** Of several methods of one name, those that take a token are for calls that pass one. */

@@ -2,7 +2,6 @@ package dev.fencing.code.types;
 
 import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.Libraries;
-import dev.fencing.code.resolve.Methods;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
@@ -25,7 +24,7 @@ import java.util.stream.Stream;
  *
  * <p>A chain of calls is taken to hand on what it began with, unless one of its calls says more.
  */
-public final class ElementTypes {
+public record ElementTypes(MethodState body, TypeResolver resolver) {
 
     private static final int LONGEST_CHAIN = 20;
 
@@ -55,14 +54,6 @@ public final class ElementTypes {
             "getObject",
             "getIfAvailable",
             "getIfUnique");
-
-    private final MethodState body;
-    private final TypeResolver resolver;
-
-    public ElementTypes(MethodState body, TypeResolver resolver) {
-        this.body = body;
-        this.resolver = resolver;
-    }
 
     /** Qualified names, as far as anything is known. */
     public List<String> of(Expression expression) {
@@ -102,20 +93,17 @@ public final class ElementTypes {
     }
 
     private List<String> own(Expression expression) {
-        if (expression instanceof Expression.Name name) {
-            return body.variables()
-                    .find(name.name())
-                    .map(Variable::arguments)
-                    .or(() -> resolver.types().field(name.name()).map(this::ofField))
-                    .orElse(List.of());
-        } else if (expression instanceof Expression.Select select && Trees.isThis(select.target())) {
-            return resolver.types().field(select.name()).map(this::ofField).orElse(List.of());
-        } else if (expression instanceof Expression.New made) {
+        if (expression instanceof Expression.New made) {
             return named(made.arguments());
-        } else if (expression instanceof Expression.Call call) {
+        }
+        if (expression instanceof Expression.Call call) {
             return ofCall(call);
         }
-        return List.of();
+        return body.variables()
+                .find(expression)
+                .map(Variable::arguments)
+                .or(() -> resolver.types().ownField(expression).map(this::ofField))
+                .orElse(List.of());
     }
 
     private List<String> ofField(KnownField field) {
@@ -124,13 +112,6 @@ public final class ElementTypes {
                 .ofField(field, body.place().scope())
                 .type()
                 .arguments();
-    }
-
-    private List<String> qualified(List<String> written, Known in) {
-        Names names = body.module().names(in.file());
-        return written.stream()
-                .map(each -> names.qualified(each, in.type().qualifiedName()))
-                .toList();
     }
 
     /** The types whose classes are among arguments. */
@@ -179,15 +160,13 @@ public final class ElementTypes {
         }
         Optional<Callee> callee = resolver.callees().callee(call);
         Optional<Known> in = callee.flatMap(found -> body.module().type(found.owner()));
-        if (callee.isPresent() && in.isPresent()) {
-            Optional<Method> method = body.module().methods().of(in.get(), call.name()).stream()
-                    .filter(each -> Methods.takes(each, call.arguments().size()))
-                    .findFirst();
-            List<String> result = method.map(each -> qualified(each.resultArguments(), in.get()))
-                    .orElse(List.of());
-            if (!result.isEmpty()) {
-                return result;
-            }
+        List<String> result = callee.flatMap(body.module().methods()::declaration)
+                .map(Method::resultArguments)
+                .orElse(List.of());
+        if (!result.isEmpty()) {
+            return result.stream()
+                    .map(each -> body.module().qualified(each, in.orElseThrow()))
+                    .toList();
         }
         Optional<KnownField> got =
                 callee.isPresent() ? Optional.empty() : new GeneratedMethods(body.module(), resolver).field(call);
@@ -203,8 +182,7 @@ public final class ElementTypes {
 
     /** Whether a callback in the chain may have changed the element type. */
     private static boolean isMapped(Expression holder) {
-        return Trees.expressionsIn(holder).stream()
-                .anyMatch(each ->
-                        each instanceof Expression.Call call && Callbacks.flow(call.name()) == Callbacks.Flow.MAP);
+        return Trees.find(holder, Expression.Call.class)
+                .anyMatch(call -> Callbacks.flow(call.name()) == Callbacks.Flow.MAP);
     }
 }

@@ -1,24 +1,18 @@
 package dev.fencing.code.types;
 
 import dev.fencing.code.library.Libraries;
+import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.resolve.TypeVariables;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Variable;
+import java.util.List;
 import java.util.Optional;
 
 /** Resolves the type of an expression. */
-public final class ExpressionTypes {
-
-    private final MethodState body;
-    private final TypeResolver resolver;
-
-    public ExpressionTypes(MethodState body, TypeResolver resolver) {
-        this.body = body;
-        this.resolver = resolver;
-    }
+public record ExpressionTypes(MethodState body, TypeResolver resolver) {
 
     /** The qualified name of an expression's type, as far as the sources or the compiler tell. */
     public Optional<String> of(Expression expression) {
@@ -32,7 +26,7 @@ public final class ExpressionTypes {
                     .filter(type -> !type.isEmpty())
                     .map(type ->
                             body.module().variables().erased(type, body.place().scope()))
-                    .or(() -> field(name.name()).map(this::of))
+                    .or(() -> field(name).map(this::of))
                     .or(() -> new UndeclaredTypes(body).ofName(name.name()));
         } else if (expression instanceof Expression.Select select) {
             return Trees.isThis(select.target())
@@ -70,20 +64,48 @@ public final class ExpressionTypes {
         return Optional.empty();
     }
 
-    /** A field of the class around the code, of one around that, or of what they extend. */
+    /** Returns a field of an enclosing class or of its supertypes. */
     public Optional<KnownField> field(String name) {
-        String type = body.place().className();
-        while (true) {
-            Optional<KnownField> found = body.module().field(type, name);
-            int dot = type.lastIndexOf('.');
-            if (found.isPresent() || dot < 0) {
+        for (Known type : body.module().withEnclosing(body.place().in())) {
+            Optional<KnownField> found = body.module().field(type.type().qualifiedName(), name);
+            if (found.isPresent()) {
                 return found;
             }
-            type = type.substring(0, dot);
-            if (body.module().type(type).isEmpty()) {
-                return Optional.empty();
-            }
         }
+        return Optional.empty();
+    }
+
+    /** Returns the field in {@code name} or {@code this.name}. */
+    public Optional<KnownField> ownField(Expression expression) {
+        boolean own = expression instanceof Expression.Select select
+                ? Trees.isThis(select.target())
+                : expression instanceof Expression.Name
+                        && body.variables().find(expression).isEmpty();
+        return own ? field(Trees.nameOf(expression)) : Optional.empty();
+    }
+
+    /** Returns the field that an expression reads, also through a static import, a type or another object. */
+    public Optional<KnownField> field(Expression expression) {
+        return ownField(expression)
+                .or(() -> owners(expression).stream()
+                        .flatMap(type -> body.module().field(type, Trees.nameOf(expression)).stream())
+                        .findFirst());
+    }
+
+    /** Returns the other types that may declare the field which an expression reads. */
+    public List<String> owners(Expression expression) {
+        if (expression instanceof Expression.Select select) {
+            return ofReceiver(select.target()).stream().toList();
+        }
+        return expression instanceof Expression.Name name
+                        && body.variables().find(name).isEmpty()
+                ? body.names().staticOwners(name.name())
+                : List.of();
+    }
+
+    /** Returns the type in which the members of a value or of a type name are looked up. */
+    public Optional<String> ofReceiver(Expression receiver) {
+        return named(receiver).or(() -> of(receiver));
     }
 
     public String of(KnownField field) {

@@ -8,18 +8,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Infers the getters and builders that processors such as Lombok generate. */
-public final class GeneratedMethods {
+public record GeneratedMethods(ProgramIndex module, TypeResolver resolver) {
 
     private static final int LONGEST_CHAIN = 50;
     private static final Set<String> BEGINNINGS = Set.of("builder", "newBuilder");
-
-    private final ProgramIndex module;
-    private final TypeResolver resolver;
-
-    public GeneratedMethods(ProgramIndex module, TypeResolver resolver) {
-        this.module = module;
-        this.resolver = resolver;
-    }
 
     /** The type of what a call gives. */
     public Optional<String> typeOf(Expression.Call call) {

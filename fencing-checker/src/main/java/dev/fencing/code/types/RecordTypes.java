@@ -10,18 +10,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Infers the types of generated records whose classes are missing. */
-public final class RecordTypes {
+public record RecordTypes(ExpressionTypes types, ElementTypes elements) {
 
     /** What gives one of those that its receiver holds. */
     private static final Set<String> ONE = Set.of("get", "getFirst", "next", "orElseThrow", "orElse", "into");
-
-    private final ExpressionTypes types;
-    private final ElementTypes elements;
-
-    RecordTypes(ExpressionTypes types, ElementTypes elements) {
-        this.types = types;
-        this.elements = elements;
-    }
 
     /** {@code newRecord(STOCK)}, {@code selectFrom(STOCK).fetchOne()} */
     public Optional<String> one(Expression.Call call) {

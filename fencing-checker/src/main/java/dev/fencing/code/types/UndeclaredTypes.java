@@ -11,13 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Guesses types from names and class literals where no declaration is available. */
-public final class UndeclaredTypes {
-
-    private final MethodState body;
-
-    UndeclaredTypes(MethodState body) {
-        this.body = body;
-    }
+public record UndeclaredTypes(MethodState body) {
 
     /** That of a name alone, as {@code super} or an inherited field. */
     Optional<String> ofName(String name) {

@@ -59,63 +59,19 @@ public final class BuiltStatement {
         use = Optional.empty();
     }
 
-    /**
-     * A column is given a value.
-     *
-     * @param known whether it is that value; otherwise nobody can say what is stored
-     */
+    /** Assigns a column. The value is unknown unless {@code known} is set and every path assigns it. */
     public void assign(Fragment column, Fragment value, boolean known) {
         add((parts, always) -> parts.assign(column, value, known && always));
     }
 
-    /** Adds an assignment that is whole. */
-    public void assign(Fragment assignment) {
-        add((parts, always) -> parts.assign(assignment));
-    }
-
-    /** It stores more than can be read. */
-    public void leaveOpen() {
-        add((parts, always) -> parts.leaveOpen());
-    }
-
-    public void columns(List<Fragment> more) {
-        add((parts, always) -> parts.columns(more));
-    }
-
-    public void row(List<Fragment> values) {
-        add((parts, always) -> parts.row(values));
-    }
-
-    /** What is assigned from here on belongs to another row. */
-    public void nextRow() {
-        add((parts, always) -> parts.nextRow());
-    }
-
-    /**
-     * Adds conditions.
-     *
-     * @param joiner what joins them to those before; empty, if they take their place
-     */
+    /** Adds conditions with {@code AND} or {@code OR}. An empty joiner replaces the earlier ones. */
     public void restrict(List<Fragment> more, String joiner) {
         add((parts, always) -> parts.restrict(more, joiner, always));
     }
 
-    /** Adds a condition that is not looked at. */
-    public void narrow() {
-        add((parts, always) -> parts.narrow());
-    }
-
-    /** Does something of which nothing is known: which rows are written then is open. */
-    public void widen() {
-        add((parts, always) -> parts.widen());
-    }
-
-    public void join(Fragment other) {
-        add((parts, always) -> parts.join(other));
-    }
-
-    public void onExisting(boolean updates) {
-        add((parts, always) -> parts.onExisting(updates));
+    /** Makes a change whose effect does not depend on whether every path makes it. */
+    public void change(Consumer<StatementParts> change) {
+        add((parts, always) -> change.accept(parts));
     }
 
     /** What was put together is one of several statements that are run together; the next one begins anew. */

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** What a statement that is put together call by call consists of, as the text that the library would make of it. */
-final class StatementParts {
+public final class StatementParts {
 
     private final Span at;
     private final Verb verb;
@@ -48,20 +48,21 @@ final class StatementParts {
     }
 
     /** It stores more than can be read. */
-    void leaveOpen() {
+    public void leaveOpen() {
+        assign(Fragment.unknown(at), Fragment.unknown(at), true);
         open = true;
     }
 
-    void columns(List<Fragment> more) {
+    public void columns(List<Fragment> more) {
         more.forEach(each -> rows.column(each.unqualified()));
     }
 
-    void row(List<Fragment> values) {
+    public void row(List<Fragment> values) {
         rows.add(values);
     }
 
     /** What is assigned from here on belongs to another row. */
-    void nextRow() {
+    public void nextRow() {
         rows.next();
     }
 
@@ -91,20 +92,20 @@ final class StatementParts {
     }
 
     /** Adds a condition that is not looked at. It narrows what is known; what widens it later cannot go without it. */
-    void narrow() {
+    public void narrow() {
         narrowed = true;
     }
 
     /** Does something of which nothing is known: which rows are written then is open. */
-    void widen() {
+    public void widen() {
         restrict(List.of(Fragment.unknown(at)), "OR", true);
     }
 
-    void join(Fragment other) {
+    public void join(Fragment other) {
         joined.add(other);
     }
 
-    void onExisting(boolean updates) {
+    public void onExisting(boolean updates) {
         updatesExisting = Optional.of(updates);
     }
 

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** What is known of the value of an expression. */
 public sealed interface Value {
@@ -117,6 +118,10 @@ public sealed interface Value {
     record Building(List<BuiltStatement> statements) implements Value {
         public Building {
             statements = List.copyOf(statements);
+        }
+
+        public void change(Consumer<StatementParts> change) {
+            statements.forEach(each -> each.change(change));
         }
     }
 

@@ -68,7 +68,7 @@ public final class Wrapper {
     /** Returns the statement for a table. */
     public BuiltStatement of(Fragment table, Operation.Verb verb, Span run) {
         BuiltStatement statement = new BuiltStatement(run, memory, verb, table, library, Operation.Language.SQL);
-        resolve(assignments).forEach(statement::assign);
+        resolve(assignments).forEach(each -> statement.change(parts -> parts.assign(each)));
         condition().ifPresent(all -> statement.restrict(List.of(all), "AND"));
         return statement;
     }

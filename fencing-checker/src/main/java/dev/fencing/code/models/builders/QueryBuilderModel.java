@@ -10,7 +10,9 @@ import dev.fencing.code.spi.LibraryModel;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.NamedValues;
+import dev.fencing.code.value.StatementParts;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Value.Fragment;
 import dev.fencing.text.Formats;
@@ -52,8 +54,10 @@ public final class QueryBuilderModel implements LibraryModel {
     public Optional<Value> onCall(Expression.Call call, Optional<String> owner, List<Operation> operations) {
         return onColumn(call)
                 .or(() -> call(call, owner, operations))
-                .or(() -> begunBy(call, evaluator.callees().typeOf(call, owner)))
-                .or(() -> owner.filter(evaluator.callees()::isKnown).isPresent() ? Optional.empty() : begins(call));
+                .or(() -> begun.byHelper(call, evaluator.callees().typeOf(call, owner)))
+                .or(() -> owner.filter(evaluator.callees()::isKnown).isPresent()
+                        ? Optional.empty()
+                        : call(call, Optional.empty(), begun.ofUnknown(call)));
     }
 
     @Override
@@ -81,22 +85,12 @@ public final class QueryBuilderModel implements LibraryModel {
         return Optional.empty();
     }
 
-    /** A call by whose name and arguments alone a statement is begun, on something of which nothing is known. */
-    Optional<Value> begins(Expression.Call call) {
-        return call(call, Optional.empty(), begun.ofUnknown(call));
-    }
-
-    /** A call of a helper that is given what to write, and gives the statement that it has begun. */
-    Optional<Value> begunBy(Expression.Call call, Optional<String> result) {
-        return begun.byHelper(call, result);
-    }
-
     private Optional<Value> begin(Expression.Call call, Optional<String> owner, Operation.Builds builds) {
         Optional<Value> statement = begun.by(call, owner, builds);
         if (statement.isPresent() && statement.get() instanceof Value.Building building) {
             List<Fragment> columns = fragments(call.arguments()
                     .subList(builds.table() + 1, call.arguments().size()));
-            building.statements().forEach(each -> each.columns(columns));
+            building.change(each -> each.columns(columns));
         }
         return statement;
     }
@@ -109,12 +103,12 @@ public final class QueryBuilderModel implements LibraryModel {
                 assigned(arguments, building, call.span());
             } else if (step instanceof Operation.AddsColumns) {
                 List<Fragment> columns = fragments(arguments);
-                building.statements().forEach(each -> each.columns(columns));
+                building.change(each -> each.columns(columns));
             } else if (step instanceof Operation.AddsValues) {
                 List<Fragment> row = arguments.stream().map(this::value).toList();
-                building.statements().forEach(each -> each.row(row));
+                building.change(each -> each.row(row));
             } else if (step instanceof Operation.BeginsRow) {
-                building.statements().forEach(each -> each.nextRow());
+                building.change(each -> each.nextRow());
             } else if (step instanceof Operation.Batches) {
                 building.statements().forEach(each -> each.batch(body.uses()::add));
             } else if (step instanceof Operation.Restricts restricts) {
@@ -122,10 +116,10 @@ public final class QueryBuilderModel implements LibraryModel {
             } else if (step instanceof Operation.Joins) {
                 return joined(arguments, building);
             } else if (step instanceof Operation.OnExisting existing) {
-                building.statements().forEach(each -> each.onExisting(existing.updates()));
+                building.change(each -> each.onExisting(existing.updates()));
             } else if (step instanceof Operation.Narrows) {
                 arguments.forEach(evaluator::read);
-                building.statements().forEach(each -> each.narrow());
+                building.change(each -> each.narrow());
             } else if (step instanceof Operation.Keeps) {
                 arguments.forEach(evaluator::read);
             } else {
@@ -134,7 +128,7 @@ public final class QueryBuilderModel implements LibraryModel {
             return building;
         }
         arguments.forEach(evaluator::read);
-        building.statements().forEach(each -> each.widen());
+        building.change(each -> each.widen());
         return building;
     }
 
@@ -160,7 +154,7 @@ public final class QueryBuilderModel implements LibraryModel {
             assigned(named.values(), building, at);
         } else {
             arguments.forEach(evaluator::read);
-            unread(building, at);
+            building.change(StatementParts::leaveOpen);
         }
     }
 
@@ -171,18 +165,12 @@ public final class QueryBuilderModel implements LibraryModel {
             }
         });
         if (values.isOpen() || values.all().isEmpty()) {
-            unread(building, at);
+            building.change(StatementParts::leaveOpen);
         }
     }
 
     private void assign(Value.Building building, Fragment column, Fragment value, boolean sure) {
         building.statements().forEach(each -> each.assign(column, value, sure));
-    }
-
-    /** Something is stored in some columns, and nobody can say what in which. */
-    private void unread(Value.Building building, Span at) {
-        assign(building, Fragment.unknown(at), Fragment.unknown(at), true);
-        building.statements().forEach(each -> each.leaveOpen());
     }
 
     /** {@code row(A, B)}, {@code List.of(A, B)} */
@@ -227,7 +215,7 @@ public final class QueryBuilderModel implements LibraryModel {
         }
         Expression table = arguments.get(0);
         Fragment other = names.table(table).orElseGet(() -> Fragment.unknown(table.span()));
-        building.statements().forEach(each -> each.join(other));
+        building.change(each -> each.join(other));
         return building;
     }
 
@@ -242,13 +230,10 @@ public final class QueryBuilderModel implements LibraryModel {
 
     /** What is called on a builder of conditions changes it, and gives it back. */
     private void gathered(Expression.Call call, Value condition) {
-        Optional<Expression> at = call.receiver();
-        while (at.isPresent()
-                && at.get() instanceof Expression.Call before
-                && !before.name().equals("getValue")) {
-            at = before.receiver();
-        }
-        at.flatMap(body.variables()::find)
+        body.variables()
+                .find(Trees.root(call))
+                .filter(variable -> call.receiver().map(Trees::chain).orElse(List.of()).stream()
+                        .noneMatch(step -> step.name().equals("getValue")))
                 .filter(variable -> variable.type().equals(QueryDsl.BUILDER))
                 .ifPresent(variable -> variable.set(condition));
     }

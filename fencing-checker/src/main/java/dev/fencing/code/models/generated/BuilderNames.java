@@ -6,7 +6,6 @@ import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.spi.Evaluator;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Value;
@@ -15,11 +14,10 @@ import dev.fencing.code.value.Variable;
 import dev.fencing.table.TableName;
 import dev.fencing.text.Expansion;
 import dev.fencing.text.TextExpression;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The names that code gives to tables and columns where statements are put together: constants of generated classes,
@@ -65,9 +63,7 @@ public final class BuilderNames {
     }
 
     private Optional<Fragment> variable(Expression expression) {
-        return expression instanceof Expression.Name name
-                ? body.variables().find(name.name()).map(Variable::value).flatMap(BuilderNames::part)
-                : Optional.empty();
+        return body.variables().find(expression).map(Variable::value).flatMap(BuilderNames::part);
     }
 
     /** {@code static final Table<?> STOCK = DSL.table("stock")} */
@@ -205,29 +201,17 @@ public final class BuilderNames {
     private Optional<String> nameOf(Known generated) {
         return generated.type().methods().stream()
                 .filter(method -> method.name().equals("<init>"))
-                .flatMap(method -> {
-                    List<String> names = new ArrayList<>();
-                    Trees.forEachExpression(method, each -> nameIn(each).ifPresent(names::add));
-                    return names.stream();
-                })
+                .flatMap(method -> nameIn(method).stream())
                 .findFirst();
     }
 
-    private static Optional<String> nameIn(Field field) {
-        List<String> names = new ArrayList<>();
-        field.initializer()
-                .ifPresent(value ->
-                        Trees.forEachExpression(value, each -> nameIn(each).ifPresent(names::add)));
-        return names.stream().findFirst();
-    }
-
-    /** {@code DSL.name("inventory")} */
-    private static Optional<String> nameIn(Expression expression) {
-        return expression instanceof Expression.Call call
-                        && call.name().equals("name")
-                        && call.arguments().size() == 1
-                        && call.arguments().get(0) instanceof Expression.Text text
-                ? Optional.of(text.text().text())
-                : Optional.empty();
+    /** Returns the name in {@code DSL.name("inventory")} within a field or constructor. */
+    private static Optional<String> nameIn(Object member) {
+        return Trees.find(member, Expression.Call.class)
+                .filter(call -> call.name().equals("name") && call.arguments().size() == 1)
+                .flatMap(call -> call.arguments().get(0) instanceof Expression.Text text
+                        ? Stream.of(text.text().text())
+                        : Stream.empty())
+                .findFirst();
     }
 }

@@ -9,13 +9,12 @@ import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.spi.Evaluator;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Value.Fragment;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What QueryDSL's generated classes stand for: {@code QInventory.inventory} for the entity {@code Inventory} or for the
@@ -23,18 +22,10 @@ import java.util.Optional;
  *
  * <p>The build makes these classes, so that they are often not among the sources. Then they are told by their names.
  */
-public final class QueryPaths {
+public record QueryPaths(MethodState body, Evaluator evaluator) {
 
     /** An entity or a table that a statement is of. */
     public record Root(String name, Language language) {}
-
-    private final MethodState body;
-    private final Evaluator evaluator;
-
-    public QueryPaths(MethodState body, Evaluator evaluator) {
-        this.body = body;
-        this.evaluator = evaluator;
-    }
 
     /** Whether an expression stands for an entity or a table, known or not. */
     public boolean isPath(Expression expression) {
@@ -81,18 +72,13 @@ public final class QueryPaths {
 
     /** {@code super(QInventory.class, forVariable(variable), "app", "inventory")}, as is generated from a table. */
     private static Optional<String> nameOf(Known generated) {
-        List<String> names = new ArrayList<>();
-        for (Method method : generated.type().methods()) {
-            Trees.forEachExpression(method, each -> {
-                if (each instanceof Expression.Call call
-                        && call.name().equals("super")
-                        && call.arguments().size() == 4
-                        && call.arguments().get(3) instanceof Expression.Text table) {
-                    names.add(table.text().text());
-                }
-            });
-        }
-        return names.stream().findFirst();
+        return generated.type().methods().stream()
+                .flatMap(method -> Trees.find(method, Expression.Call.class))
+                .filter(call -> call.name().equals("super") && call.arguments().size() == 4)
+                .flatMap(call -> call.arguments().get(3) instanceof Expression.Text table
+                        ? Stream.of(table.text().text())
+                        : Stream.empty())
+                .findFirst();
     }
 
     /**

@@ -25,17 +25,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Binds the arguments of a library call to the parameters of its statement. */
-final class BoundArguments {
-
-    private final MethodState body;
-    private final Evaluator evaluator;
-    private final NamedParameterModel given;
-
-    BoundArguments(MethodState body, Evaluator evaluator, NamedParameterModel given) {
-        this.body = body;
-        this.evaluator = evaluator;
-        this.given = given;
-    }
+record BoundArguments(MethodState body, Evaluator evaluator, NamedParameterModel given) {
 
     /**
      * Binds the arguments of a call that passes all values together.
@@ -245,23 +235,16 @@ final class BoundArguments {
     }
 
     private boolean isIncremented(String variable) {
-        List<Expression> all = new ArrayList<>();
-        body.place().method().ifPresent(method -> Trees.forEachExpression(method, all::add));
-        return all.stream()
-                .anyMatch(each -> each instanceof Expression.Operation operation
-                        && operation.operator().contains("++")
-                        && operation.operands().get(0) instanceof Expression.Name name
-                        && name.name().equals(variable));
+        return body.place().method().stream()
+                .flatMap(method -> Trees.find(method, Expression.Operation.class))
+                .anyMatch(step -> step.operator().contains("++")
+                        && Trees.nameOf(step.operands().get(0)).equals(variable));
     }
 
     /** Evaluates the method of a setter object, or a referenced method, that takes the statement. */
     private boolean bindsInMethod(Expression argument, SqlUse use) {
         Expression object = argument instanceof Expression.Reference reference ? reference.target() : argument;
-        Optional<ProgramIndex.Known> type = evaluator
-                .types()
-                .named(object)
-                .or(() -> evaluator.types().of(object))
-                .flatMap(body.module()::type);
+        Optional<ProgramIndex.Known> type = evaluator.types().ofReceiver(object).flatMap(body.module()::type);
         List<Method> setters = type.stream()
                 .flatMap(known -> known.type().methods().stream())
                 .filter(method -> method.name()

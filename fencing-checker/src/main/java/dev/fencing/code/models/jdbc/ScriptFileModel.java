@@ -15,15 +15,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Models the execution of script files. SQL files are checked separately, and others are unknown. */
-public final class ScriptFileModel implements LibraryModel {
-
-    private final MethodState body;
-    private final Evaluator evaluator;
-
-    public ScriptFileModel(MethodState body, Evaluator evaluator) {
-        this.body = body;
-        this.evaluator = evaluator;
-    }
+public record ScriptFileModel(MethodState body, Evaluator evaluator) implements LibraryModel {
 
     @Override
     public Optional<Value> onCall(Expression.Call call, Optional<String> owner, List<Operation> operations) {
@@ -34,9 +26,7 @@ public final class ScriptFileModel implements LibraryModel {
 
     @Override
     public Optional<Value> onNew(Expression.New made, String type, List<Operation> operations) {
-        return run(made.arguments(), operations)
-                ? Optional.of(evaluator.opaque(made))
-                : opened(made, made.arguments(), operations);
+        return onCall(LibraryModel.asCall(made), Optional.of(type), operations);
     }
 
     /** What is in the file that an object stands for which is made or asked for by this call. */

@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Models maps, parameter sources and records of bind values. */
-public final class NamedParameterModel implements LibraryModel {
+public record NamedParameterModel(MethodState body, Evaluator evaluator) implements LibraryModel {
 
     private static final Set<String> MAPS = Set.of(
             "java.util.HashMap",
@@ -38,25 +38,10 @@ public final class NamedParameterModel implements LibraryModel {
     /** A value with its SQL type before it. */
     private static final String TYPED = "org.springframework.jdbc.core.SqlParameterValue";
 
-    private final MethodState body;
-    private final Evaluator evaluator;
-    private final ValueListModel lists;
-
-    public NamedParameterModel(MethodState body, Evaluator evaluator) {
-        this.lists = new ValueListModel(body, evaluator);
-        this.body = body;
-        this.evaluator = evaluator;
-    }
-
     @Override
     public Optional<Value> onValue(Expression.Call call, Value receiver, Optional<String> owner) {
         return (receiver instanceof Value.Named named ? Optional.of(named) : filled(call, receiver, owner))
                 .map(values -> onNamed(call, values));
-    }
-
-    @Override
-    public Optional<Value> onNew(Expression.New made, String type, List<Operation> operations) {
-        return made(made);
     }
 
     /** Whether a class keeps values by name. */
@@ -139,9 +124,7 @@ public final class NamedParameterModel implements LibraryModel {
         }
         Expression given = call.receiver().get();
         Value.Named named = new Value.Named(named(given, receiver));
-        if (given instanceof Expression.Name name) {
-            body.variables().find(name.name()).ifPresent(variable -> variable.set(named));
-        }
+        body.variables().find(given).ifPresent(variable -> variable.set(named));
         return Optional.of(named);
     }
 
@@ -220,7 +203,7 @@ public final class NamedParameterModel implements LibraryModel {
             }
             return Optional.of(new Value.Named(values));
         }
-        return lists.call(call, owner);
+        return new ValueListModel(body, evaluator).call(call, owner);
     }
 
     private void take(NamedValues values, Expression other) {
@@ -240,8 +223,8 @@ public final class NamedParameterModel implements LibraryModel {
     }
 
     /** {@code new HashMap<>()}, {@code new MapSqlParameterSource("sku", sku)}, a record with its components. */
-    Optional<Value> made(Expression.New made) {
-        String type = body.qualified(made.type());
+    @Override
+    public Optional<Value> onNew(Expression.New made, String type, List<Operation> operations) {
         List<Expression> arguments = made.arguments();
         if (made.body().isPresent()) {
             return Optional.empty();
@@ -254,7 +237,7 @@ public final class NamedParameterModel implements LibraryModel {
             return Optional.of(evaluator.read(arguments.get(arguments.size() - 1)));
         }
         if (ValueListModel.isList(type)) {
-            return Optional.of(lists.made(arguments));
+            return Optional.of(new ValueListModel(body, evaluator).made(arguments));
         }
         if (!isMap(type)) {
             return body.module().type(type).flatMap(known -> components(known, arguments));

@@ -6,6 +6,7 @@ import dev.fencing.code.spi.Evaluator;
 import dev.fencing.code.spi.LibraryModel;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Value;
 import dev.fencing.text.Alternative;
 import dev.fencing.text.Expansion;
@@ -17,7 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Models strings, string builders and formatting. */
-public final class StringModel implements LibraryModel {
+public record StringModel(MethodState body, Evaluator evaluator, StringListModel listed) implements LibraryModel {
 
     private static final Set<String> SAME = Set.of(
             "toString",
@@ -75,29 +76,9 @@ public final class StringModel implements LibraryModel {
             "java.lang.StringBuilder",
             "java.lang.StringBuffer");
 
-    private final MethodState body;
-    private final Evaluator evaluator;
-    private final StringListModel listed;
-
-    public StringModel(MethodState body, Evaluator evaluator, StringListModel listed) {
-        this.listed = listed;
-        this.body = body;
-        this.evaluator = evaluator;
-    }
-
     @Override
     public Optional<Value> onValue(Expression.Call call, Value receiver, Optional<String> owner) {
         return onText(call, receiver instanceof Value.Kept kept ? new Value.Text(kept.text()) : receiver);
-    }
-
-    @Override
-    public Optional<Value> onCall(Expression.Call call, Optional<String> owner, List<Operation> operations) {
-        return making(call, owner);
-    }
-
-    @Override
-    public Optional<Value> onNew(Expression.New made, String type, List<Operation> operations) {
-        return made(made);
     }
 
     /** Whether a method of text asks something about it and makes no text of its arguments. */
@@ -129,7 +110,7 @@ public final class StringModel implements LibraryModel {
                 switch (name) {
                     case "concat", "append", "add" -> {
                         TextExpression added =
-                                arguments.isEmpty() ? TextExpression.hole(source) : part(arguments.get(0));
+                                arguments.isEmpty() ? TextExpression.hole(source) : evaluator.text(arguments.get(0));
                         yield changed(
                                 text,
                                 evaluator
@@ -138,8 +119,8 @@ public final class StringModel implements LibraryModel {
                     }
                     case "insert" -> {
                         TextExpression added =
-                                arguments.size() < 2 ? TextExpression.hole(source) : part(arguments.get(1));
-                        boolean front = !arguments.isEmpty() && isNumber(arguments.get(0), "0");
+                                arguments.size() < 2 ? TextExpression.hole(source) : evaluator.text(arguments.get(1));
+                        boolean front = !arguments.isEmpty() && Trees.isLiteral(arguments.get(0), "0");
                         yield changed(
                                 text,
                                 front ? added.then(text.text()) : text.text().then(TextExpression.hole(source)));
@@ -171,7 +152,7 @@ public final class StringModel implements LibraryModel {
                 && number.asWritten().matches("\\d{1,4}")) {
             return new TextExpression.Shortened(text, Integer.parseInt(number.asWritten()));
         }
-        boolean emptied = arguments.size() == 1 && isNumber(arguments.get(0), "0");
+        boolean emptied = arguments.size() == 1 && Trees.isLiteral(arguments.get(0), "0");
         return emptied ? new TextExpression.Nothing() : approximate(text);
     }
 
@@ -179,8 +160,8 @@ public final class StringModel implements LibraryModel {
         if (call.arguments().size() != 2) {
             return changed(text, approximate(text.text()));
         }
-        TextExpression replacement = part(call.arguments().get(1));
-        List<Alternative> target = Expansion.of(part(call.arguments().get(0)));
+        TextExpression replacement = evaluator.text(call.arguments().get(1));
+        List<Alternative> target = Expansion.of(evaluator.text(call.arguments().get(0)));
         boolean known = target.size() == 1 && !target.get(0).atUse().hasHoles();
         String what = known ? target.get(0).atUse().text() : "";
         boolean plain = call.name().equals("replace") || !what.matches(".*[\\\\^$.|?*+()\\[{].*");
@@ -193,7 +174,8 @@ public final class StringModel implements LibraryModel {
     }
 
     /** A call of the JDK that makes text: {@code String.format} and its like. */
-    Optional<Value> making(Expression.Call call, Optional<String> owner) {
+    @Override
+    public Optional<Value> onCall(Expression.Call call, Optional<String> owner, List<Operation> operations) {
         String type = owner.orElse("");
         List<Expression> arguments = call.arguments();
         int source = call.span().start();
@@ -207,7 +189,7 @@ public final class StringModel implements LibraryModel {
                 case "format" -> {
                     boolean locale = !(evaluator.read(arguments.get(0)) instanceof Value.Text) && arguments.size() > 1;
                     int first = locale ? 1 : 0;
-                    TextExpression format = part(arguments.get(first));
+                    TextExpression format = evaluator.text(arguments.get(first));
                     return Optional.of(new Value.Text(Formats.format(format, parts(arguments, first + 1), source)));
                 }
                 case "join" -> {
@@ -227,7 +209,7 @@ public final class StringModel implements LibraryModel {
             return Optional.of(evaluator.opaque(call));
         }
         if (type.equals("java.text.MessageFormat") && call.name().equals("format") && !arguments.isEmpty()) {
-            TextExpression pattern = part(arguments.get(0));
+            TextExpression pattern = evaluator.text(arguments.get(0));
             return Optional.of(new Value.Text(Formats.message(pattern, parts(arguments, 1), source)));
         }
         boolean same = (type.equals("java.util.Objects") && call.name().startsWith("requireNonNull"))
@@ -255,46 +237,30 @@ public final class StringModel implements LibraryModel {
     }
 
     private Value joined(List<Expression> arguments) {
-        Optional<Value> all = arguments.size() == 2 ? Optional.of(evaluator.read(arguments.get(1))) : Optional.empty();
-        if (all.isPresent() && all.get() instanceof Value.Listed list) {
-            return listed.joined(list, arguments.subList(0, 1), arguments.get(1));
-        }
-        if (all.isPresent() && all.get() instanceof Value.Row row) {
-            return listed.joined(row, arguments.subList(0, 1), arguments.get(1));
-        }
-        TextExpression separator = part(arguments.get(0));
-        List<TextExpression> parts = new ArrayList<>();
-        for (Expression argument : arguments.subList(1, arguments.size())) {
-            parts.add(evaluator.text(argument));
-        }
-        TextExpression joined = new TextExpression.Nothing();
-        for (int i = 0; i < parts.size(); i++) {
-            joined = joined.then(i == 0 ? new TextExpression.Nothing() : separator)
-                    .then(parts.get(i));
-        }
-        return new Value.Text(joined);
+        List<Expression> separator = arguments.subList(0, 1);
+        List<Value> parts = arguments.stream().skip(1).map(evaluator::read).toList();
+        Value only = parts.size() == 1 ? parts.get(0) : Value.unknown();
+        Expression at = arguments.get(Math.min(1, parts.size()));
+        return only instanceof Value.Listed list
+                ? listed.joined(list, separator, at)
+                : listed.joined(only instanceof Value.Row row ? row : new Value.Row(parts), separator, at);
     }
 
     /** {@code new StringBuilder("…")}, {@code new String("…")} */
-    Optional<Value> made(Expression.New made) {
-        return switch (body.qualified(made.type())) {
+    @Override
+    public Optional<Value> onNew(Expression.New made, String type, List<Operation> operations) {
+        return switch (type) {
             case "java.lang.StringBuilder", "java.lang.StringBuffer", "java.lang.String" -> {
                 boolean counts =
                         made.arguments().size() == 1 && made.arguments().get(0) instanceof Expression.Value;
                 boolean some = !made.arguments().isEmpty() && !counts;
-                yield Optional.of(new Value.Text(some ? part(made.arguments().get(0)) : empty(made)));
+                yield Optional.of(new Value.Text(
+                        some
+                                ? evaluator.text(made.arguments().get(0))
+                                : TextExpression.literal("", made.span().start())));
             }
             default -> Optional.empty();
         };
-    }
-
-    /** Empty text of its own, so that what is appended to it can be told. */
-    private static TextExpression empty(Expression.New made) {
-        return TextExpression.literal("", made.span().start());
-    }
-
-    private TextExpression part(Expression expression) {
-        return evaluator.text(expression);
     }
 
     private List<TextExpression> parts(List<Expression> arguments, int from) {
@@ -308,10 +274,6 @@ public final class StringModel implements LibraryModel {
             }
         }
         return parts;
-    }
-
-    private static boolean isNumber(Expression expression, String number) {
-        return expression instanceof Expression.Value value && value.asWritten().equals(number);
     }
 
     /** Keeps a string for finding violations after an edit that is not modelled. It no longer proves anything. */

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Models lists, arrays and tuples of bind values. */
-public final class ValueListModel implements LibraryModel {
+public record ValueListModel(MethodState body, Evaluator evaluator) implements LibraryModel {
 
     private static final Set<String> HANDING_ON = Set.of("toList", "toArray", "collect", "stream", "iterator");
     private static final Set<String> ONE = Set.of("get", "getFirst", "getLast", "next");
@@ -31,14 +31,6 @@ public final class ValueListModel implements LibraryModel {
     private static final Pattern MUTATING =
             Pattern.compile("add|addAll|addFirst|set|clear|sort|replaceAll|retainAll|remove.*");
     private static final Pattern TUPLE_ADDING = Pattern.compile("add(?!All)\\p{Lu}.*");
-
-    private final MethodState body;
-    private final Evaluator evaluator;
-
-    public ValueListModel(MethodState body, Evaluator evaluator) {
-        this.body = body;
-        this.evaluator = evaluator;
-    }
 
     @Override
     public Optional<Value> onValue(Expression.Call call, Value receiver, Optional<String> owner) {

@@ -3,6 +3,8 @@ package dev.fencing.code.models.jdk;
 import dev.fencing.code.spi.Evaluator;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
 import dev.fencing.sql.Dialects;
@@ -56,8 +58,14 @@ public final class WrapperArguments {
         return Collections.unmodifiableList(values);
     }
 
-    /** {@code many} is whether the parameter at a place takes any number of arguments, as far as anybody knows. */
-    public void bind(IntPredicate many) {
+    /** Binds the arguments after each SQL string. A parameter without source is assumed to be variadic. */
+    public void bind(Optional<Callee> callee) {
+        bind(at -> callee.flatMap(known -> body.module().parameter(known, at))
+                .map(Parameter::many)
+                .orElse(true));
+    }
+
+    void bind(IntPredicate many) {
         statements.forEach((at, use) -> {
             if (at + 1 < values.size()) {
                 bind(use, at + 1, many.test(at + 1));

@@ -5,31 +5,22 @@ import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.builders.QueryBuilderModel;
 import dev.fencing.code.models.jdk.NamedParameterModel;
 import dev.fencing.code.models.orm.ImplicitWrites;
-import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.spi.Evaluator;
 import dev.fencing.code.spi.LibraryModel;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.BuiltStatement;
+import dev.fencing.code.value.StatementParts;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Value.Fragment;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 /** Renders the statements of MyBatis Dynamic SQL, so that they are proved like any other SQL. */
-public final class DynamicSqlModel implements LibraryModel {
-
-    private final MethodState body;
-    private final Evaluator evaluator;
-
-    public DynamicSqlModel(MethodState body, Evaluator evaluator) {
-        this.body = body;
-        this.evaluator = evaluator;
-    }
+public record DynamicSqlModel(MethodState body, Evaluator evaluator) implements LibraryModel {
 
     @Override
     public Optional<Value> onCall(Expression.Call call, Optional<String> owner, List<Operation> operations) {
@@ -87,10 +78,13 @@ public final class DynamicSqlModel implements LibraryModel {
                         bound ? value(call.arguments().get(0)) : Fragment.unknown(call.span()),
                         true);
             } else if (call.name().equals("where") || call.name().equals("and")) {
-                condition(call).ifPresentOrElse(each -> statement.restrict(List.of(each), "AND"), statement::narrow);
+                condition(call)
+                        .ifPresentOrElse(
+                                each -> statement.restrict(List.of(each), "AND"),
+                                () -> statement.change(StatementParts::narrow));
             } else if (!Set.of("set", "build", "render", "limit", "orderBy").contains(call.name())) {
-                statement.narrow();
-                statement.widen();
+                statement.change(StatementParts::narrow);
+                statement.change(StatementParts::widen);
             }
         }
         return Optional.of(building);
@@ -127,42 +121,18 @@ public final class DynamicSqlModel implements LibraryModel {
                 && Set.of("column", "of", "super").contains(call.name())) {
             return call.arguments().stream().findFirst().map(scope::read).flatMap(NamedParameterModel::name);
         }
-        Optional<String> ofField = field(expression, scope)
+        Optional<String> ofField = scope.types()
+                .field(expression)
                 .filter(field -> field.field().isFinal() && visited.add(field.qualifiedName()))
                 .flatMap(field ->
                         field.field().initializer().flatMap(value -> definition(value, scope.in(field.in()), visited)));
         return ofField.or(() -> scope.types()
                 .of(expression)
                 .flatMap(body.module()::type)
-                .flatMap(type -> {
-                    List<Expression> all = new ArrayList<>();
-                    body.module()
-                            .methods()
-                            .of(type, "<init>")
-                            .forEach(constructor -> Trees.forEachExpression(constructor, all::add));
-                    return all.stream()
-                            .filter(each -> each instanceof Expression.Call call
-                                    && call.name().equals("super"))
-                            .findFirst()
-                            .flatMap(call -> definition(call, scope.in(type), visited));
-                }));
-    }
-
-    private Optional<ProgramIndex.KnownField> field(Expression expression, Evaluator scope) {
-        if (expression instanceof Expression.Select select) {
-            return scope.types()
-                    .named(select.target())
-                    .or(() -> scope.types().of(select.target()))
-                    .or(() -> field(select.target(), scope).map(scope.types()::of))
-                    .flatMap(type -> body.module().field(type, select.name()));
-        }
-        return expression instanceof Expression.Name name
-                        && scope.body().variables().find(name.name()).isEmpty()
-                ? scope.types()
-                        .field(name.name())
-                        .or(() -> scope.body().names().staticOwners(name.name()).stream()
-                                .flatMap(type -> body.module().field(type, name.name()).stream())
-                                .findFirst())
-                : Optional.empty();
+                .flatMap(type -> body.module().methods().of(type, "<init>").stream()
+                        .flatMap(constructor -> Trees.find(constructor, Expression.Call.class))
+                        .filter(call -> call.name().equals("super"))
+                        .findFirst()
+                        .flatMap(call -> definition(call, scope.in(type), visited))));
     }
 }

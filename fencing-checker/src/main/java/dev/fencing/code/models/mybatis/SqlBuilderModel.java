@@ -7,26 +7,18 @@ import dev.fencing.code.spi.LibraryModel;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Clauses;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Variable;
 import dev.fencing.text.TextExpression;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** Models the {@code SQL} builder of MyBatis. */
-public final class SqlBuilderModel implements LibraryModel {
+public record SqlBuilderModel(MethodState body, Evaluator evaluator) implements LibraryModel {
 
     private static final String THIS = "this";
-
-    private final MethodState body;
-    private final Evaluator evaluator;
-
-    public SqlBuilderModel(MethodState body, Evaluator evaluator) {
-        this.body = body;
-        this.evaluator = evaluator;
-    }
 
     @Override
     public Optional<Value> onValue(Expression.Call call, Value receiver, Optional<String> owner) {
@@ -116,14 +108,9 @@ public final class SqlBuilderModel implements LibraryModel {
     }
 
     private List<TextExpression> parts(List<Expression> arguments) {
-        List<TextExpression> parts = new ArrayList<>();
-        for (Expression argument : arguments) {
-            if (argument instanceof Expression.Array array) {
-                array.elements().forEach(each -> parts.add(evaluator.text(each)));
-            } else {
-                parts.add(evaluator.text(argument));
-            }
-        }
-        return parts;
+        return arguments.stream()
+                .flatMap(each -> Trees.elements(each).stream())
+                .map(evaluator::text)
+                .toList();
     }
 }

@@ -21,6 +21,7 @@ import dev.fencing.code.types.LambdaParameters.Purpose;
 import dev.fencing.code.types.Repositories;
 import dev.fencing.code.value.BuiltStatement;
 import dev.fencing.code.value.SqlUse;
+import dev.fencing.code.value.StatementParts;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Value.Fragment;
 import dev.fencing.code.value.Wrapper;
@@ -29,19 +30,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Models the condition wrappers of MyBatis-Plus. */
-public final class WrapperModel implements LibraryModel {
+public record WrapperModel(MethodState body, Evaluator evaluator, QueryBuilderModel builders) implements LibraryModel {
 
     private static final Library LIBRARY = Libraries.ALL.named("MyBatis-Plus");
-
-    private final MethodState body;
-    private final Evaluator evaluator;
-    private final QueryBuilderModel builders;
-
-    public WrapperModel(MethodState body, Evaluator evaluator, QueryBuilderModel builders) {
-        this.body = body;
-        this.evaluator = evaluator;
-        this.builders = builders;
-    }
 
     @Override
     public Optional<Value> onValue(Expression.Call call, Value receiver, Optional<String> owner) {
@@ -118,9 +109,8 @@ public final class WrapperModel implements LibraryModel {
 
     /** The entity that a wrapper is for by its type, or by the getters that name its columns. */
     private Optional<Entity> named(Expression wrapper) {
-        Stream<String> getters = Trees.expressionsIn(wrapper).stream()
-                .filter(Expression.Reference.class::isInstance)
-                .flatMap(each -> evaluator.types().named(((Expression.Reference) each).target()).stream());
+        Stream<String> getters = Trees.find(wrapper, Expression.Reference.class)
+                .flatMap(each -> evaluator.types().named(each.target()).stream());
         return Stream.concat(evaluator.elementTypes().of(wrapper).stream(), getters)
                 .flatMap(type -> Entities.of(body.module()).ofRows(type).stream())
                 .findFirst();
@@ -149,12 +139,8 @@ public final class WrapperModel implements LibraryModel {
                 boolean sure = made.values().isSure(name);
                 statements.forEach(each -> each.assign(column, Fragment.parameter("value_" + name, bound), sure));
             });
-        } else if (!(value instanceof Value.Plain plain
-                && plain.literal().filter("null"::equals).isPresent())) {
-            statements.forEach(each -> {
-                each.assign(Fragment.unknown(at), Fragment.unknown(at), true);
-                each.leaveOpen();
-            });
+        } else if (!value.isNull()) {
+            statements.forEach(each -> each.change(StatementParts::leaveOpen));
         }
     }
 
