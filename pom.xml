@@ -116,6 +116,8 @@
             --add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED
         </javac.exports>
 
+        <!-- Test runs end before the optimising compiler pays off; without it they need less than half the CPU time. -->
+        <test.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Xms512m</test.jvm>
         <!-- The arguments that the profile "quick" replaces. -->
         <javac.error-prone>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.fencing ${javac.fencing}</javac.error-prone>
         <!-- The tables that a module's own code writes, for the checks of this project. -->
@@ -568,6 +570,7 @@
                     <artifactId>maven-surefire-plugin</artifactId>
                     <version>3.6.1</version>
                     <configuration>
+                        <argLine>${javac.exports} ${test.jvm}</argLine>
                         <trimStackTrace>false</trimStackTrace>
                         <properties>
                             <configurationParameters>

@@ -85,9 +85,6 @@
             </plugin>
             <plugin>
                 <artifactId>maven-surefire-plugin</artifactId>
-                <configuration>
-                    <argLine>${javac.exports}</argLine>
-                </configuration>
                 <executions>
                     <execution>
                         <id>default-test</id>

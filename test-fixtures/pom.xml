@@ -298,7 +298,7 @@
             <plugin>
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
-                    <argLine>${javac.exports} -XX:+UseSerialGC</argLine>
+                    <forkCount>2</forkCount>
                     <groups>${test.groups}</groups>
                     <excludedGroups>${test.excludedGroups}</excludedGroups>
                     <systemPropertyVariables>
