@@ -17,7 +17,9 @@ public final class FencedWriteTables {
         Methods methods = sources.index().methods();
         return sources.index()
                 .allTypes()
-                .flatMap(in -> in.type().methods().stream().map(method -> methods.callee(in, method)))
+                .flatMap(in -> in.type().methods().stream()
+                        .filter(method -> method.annotations().stream().anyMatch(each -> each.is("FencedWrite")))
+                        .map(method -> methods.callee(in, method)))
                 .flatMap(callee -> callee.fencedTables().orElse(List.of()).stream())
                 .flatMap(name -> TableName.parse(name).stream())
                 .collect(Collectors.toCollection(LinkedHashSet::new));

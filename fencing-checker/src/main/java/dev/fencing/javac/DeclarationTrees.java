@@ -44,7 +44,7 @@ final class DeclarationTrees {
     }
 
     private SourceFile file(CompilationUnitTree unit, String path, String source) {
-        String name = unit.getPackageName() == null ? "" : unit.getPackageName().toString();
+        String name = unit.getPackageName() == null ? "" : statements.name(unit.getPackageName());
         List<Annotation> onPackage =
                 unit.getPackage() == null ? List.of() : statements.annotations(unit.getPackageAnnotations());
         List<TypeDeclaration> types = new ArrayList<>();
@@ -54,12 +54,12 @@ final class DeclarationTrees {
             }
         }
         List<SourceFile.Import> imports =
-                unit.getImports().stream().map(DeclarationTrees::imported).toList();
+                unit.getImports().stream().map(this::imported).toList();
         return new SourceFile(path, source, name, onPackage, imports, types);
     }
 
-    private static SourceFile.Import imported(ImportTree each) {
-        String name = StatementTrees.name(each.getQualifiedIdentifier());
+    private SourceFile.Import imported(ImportTree each) {
+        String name = statements.name(each.getQualifiedIdentifier());
         boolean onDemand = name.endsWith(".*");
         return new SourceFile.Import(onDemand ? name.substring(0, name.length() - 2) : name, each.isStatic(), onDemand);
     }
@@ -190,7 +190,7 @@ final class DeclarationTrees {
                 statements.arguments(method.getReturnType()),
                 parameters,
                 method.getThrows().stream().map(statements::written).toList(),
-                method.getModifiers().getFlags().contains(Modifier.PRIVATE),
+                (((JCTree.JCMethodDecl) method).mods.flags & Flags.PRIVATE) != 0,
                 statements.annotations(method.getModifiers().getAnnotations()),
                 Optional.ofNullable(method.getBody()).map(statements::block));
     }

@@ -77,19 +77,26 @@ final class ExpressionTrees {
     }
 
     List<Expression> expressions(List<? extends Tree> trees) {
-        return trees.stream().map(this::expression).toList();
+        Expression[] converted = new Expression[trees.size()];
+        int count = 0;
+        for (Tree tree : trees) {
+            converted[count++] = expression(tree);
+        }
+        return List.of(converted);
     }
 
     private Expression unwrapped(Tree tree) {
+        if (tree instanceof MethodInvocationTree call) {
+            return call(call);
+        }
         Span span = positions.span(tree);
         if (tree instanceof LiteralTree literal) {
             return literal(literal, span);
         } else if (tree instanceof IdentifierTree name) {
-            return new Expression.Name(span, name.getName().toString(), symbols.facts(tree));
+            return new Expression.Name(span, symbols.string(name.getName()), symbols.facts(tree));
         } else if (tree instanceof MemberSelectTree select) {
             return select(select, span);
-        } else if (tree instanceof MethodInvocationTree call) {
-            return call(call);
+
         } else if (tree instanceof NewClassTree made) {
             return made(made, span);
         } else if (tree instanceof NewArrayTree array) {
@@ -207,11 +214,14 @@ final class ExpressionTrees {
     }
 
     private Expression select(MemberSelectTree select, Span span) {
-        if (select.getIdentifier().contentEquals("class")) {
+        if (symbols.string(select.getIdentifier()).equals("class")) {
             return new Expression.ClassLiteral(span, statements.written(select.getExpression()));
         }
         return new Expression.Select(
-                span, expression(select.getExpression()), select.getIdentifier().toString(), symbols.facts(select));
+                span,
+                expression(select.getExpression()),
+                symbols.string(select.getIdentifier()),
+                symbols.facts(select));
     }
 
     private Expression call(MethodInvocationTree last) {
@@ -240,10 +250,10 @@ final class ExpressionTrees {
         return call.getMethodSelect() instanceof MemberSelectTree select ? select.getExpression() : null;
     }
 
-    private static String name(Tree select) {
+    private String name(Tree select) {
         return select instanceof MemberSelectTree member
-                ? member.getIdentifier().toString()
-                : select instanceof IdentifierTree name ? name.getName().toString() : "";
+                ? symbols.string(member.getIdentifier())
+                : select instanceof IdentifierTree name ? symbols.string(name.getName()) : "";
     }
 
     private Expression made(NewClassTree made, Span span) {

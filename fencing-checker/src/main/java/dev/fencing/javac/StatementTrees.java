@@ -20,6 +20,7 @@ import com.sun.source.tree.IfTree;
 import com.sun.source.tree.LabeledStatementTree;
 import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.ParameterizedTypeTree;
+import com.sun.source.tree.PrimitiveTypeTree;
 import com.sun.source.tree.ReturnTree;
 import com.sun.source.tree.StatementTree;
 import com.sun.source.tree.SwitchTree;
@@ -46,6 +47,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -55,11 +57,13 @@ import org.jspecify.annotations.Nullable;
 final class StatementTrees {
 
     private final Positions positions;
+    private final Symbols symbols;
     private final ExpressionTrees expressions;
     private final DeclarationTrees declarations;
 
     StatementTrees(Positions positions, Symbols symbols, DeclarationTrees declarations) {
         this.positions = positions;
+        this.symbols = symbols;
         this.expressions = new ExpressionTrees(positions, symbols, this);
         this.declarations = declarations;
     }
@@ -73,9 +77,7 @@ final class StatementTrees {
     }
 
     Statement.Block block(BlockTree block) {
-        return new Statement.Block(
-                positions.span(block),
-                block.getStatements().stream().map(this::statement).toList());
+        return new Statement.Block(positions.span(block), all(block.getStatements()));
     }
 
     private Statement statement(StatementTree tree) {
@@ -206,9 +208,15 @@ final class StatementTrees {
     }
 
     private List<Statement> all(@Nullable List<? extends StatementTree> statements) {
-        return statements == null
-                ? List.of()
-                : statements.stream().map(this::statement).toList();
+        if (statements == null) {
+            return List.of();
+        }
+        Statement[] converted = new Statement[statements.size()];
+        int count = 0;
+        for (StatementTree each : statements) {
+            converted[count++] = statement(each);
+        }
+        return List.of(converted);
     }
 
     private Statement behindArrow(@Nullable Tree body, boolean valued) {
@@ -227,7 +235,7 @@ final class StatementTrees {
                 positions.span(local),
                 written(local.getType()),
                 arguments(local.getType()),
-                local.getName().toString(),
+                symbols.string(local.getName()),
                 optional(local.getInitializer()),
                 annotations(local.getModifiers().getAnnotations()));
     }
@@ -239,7 +247,7 @@ final class StatementTrees {
                 positions.span(parameter),
                 type,
                 arguments(parameter.getType()),
-                parameter.getName().toString(),
+                symbols.string(parameter.getName()),
                 many,
                 annotations(parameter.getModifiers().getAnnotations()));
     }
@@ -251,7 +259,9 @@ final class StatementTrees {
     }
 
     List<Annotation> annotations(List<? extends AnnotationTree> annotations) {
-        return annotations.stream().map(this::annotation).toList();
+        return annotations.isEmpty()
+                ? List.of()
+                : annotations.stream().map(this::annotation).toList();
     }
 
     Annotation annotation(AnnotationTree annotation) {
@@ -271,11 +281,13 @@ final class StatementTrees {
     }
 
     List<TypeParameter> variables(List<? extends TypeParameterTree> parameters) {
-        return parameters.stream()
-                .map(each -> new TypeParameter(
-                        each.getName().toString(),
-                        each.getBounds().stream().map(this::type).toList()))
-                .toList();
+        return parameters.isEmpty()
+                ? List.of()
+                : parameters.stream()
+                        .map(each -> new TypeParameter(
+                                each.getName().toString(),
+                                each.getBounds().stream().map(this::type).toList()))
+                        .toList();
     }
 
     WrittenType type(Tree type) {
@@ -308,11 +320,14 @@ final class StatementTrees {
         return at == null ? "var" : name(at);
     }
 
-    /** Avoids {@code toString}, which starts javac's pretty printer, for simple and qualified names. */
-    static String name(Tree tree) {
+    /** Avoids {@code toString}, which starts javac's pretty printer, for names and primitive types. */
+    String name(Tree tree) {
         if (tree instanceof MemberSelectTree select) {
-            return name(select.getExpression()) + "." + select.getIdentifier();
+            return name(select.getExpression()) + "." + symbols.string(select.getIdentifier());
         }
-        return tree instanceof IdentifierTree simple ? simple.getName().toString() : tree.toString();
+        if (tree instanceof PrimitiveTypeTree primitive) {
+            return primitive.getPrimitiveTypeKind().name().toLowerCase(Locale.ROOT);
+        }
+        return tree instanceof IdentifierTree simple ? symbols.string(simple.getName()) : tree.toString();
     }
 }

@@ -10,13 +10,16 @@ import com.sun.tools.javac.tree.JCTree;
 import com.sun.tools.javac.tree.TreeInfo;
 import com.sun.tools.javac.util.Context;
 import dev.fencing.code.tree.Facts;
+import java.util.IdentityHashMap;
 import java.util.Optional;
+import javax.lang.model.element.Name;
 import org.jspecify.annotations.Nullable;
 
 /** What javac knows of expressions, once it has attributed them. */
 final class Symbols {
 
     private final Types types;
+    private final IdentityHashMap<Name, String> strings = new IdentityHashMap<>();
 
     Symbols(Context context) {
         this.types = Types.instance(context);
@@ -28,11 +31,20 @@ final class Symbols {
             return Facts.NONE;
         }
         Symbol symbol = symbol(expression);
-        Optional<String> owner = Optional.ofNullable(symbol)
-                .map(found -> found.owner)
-                .filter(Symbol.ClassSymbol.class::isInstance)
-                .map(found -> found.getQualifiedName().toString());
+        Optional<String> owner = symbol != null && symbol.owner instanceof Symbol.ClassSymbol type
+                ? Optional.of(string(type.fullname))
+                : Optional.empty();
         return new Facts(name(expression.type), owner, constant(symbol));
+    }
+
+    /** Returns a name as a string. javac decodes it anew on every call of {@code toString}. */
+    String string(Name name) {
+        String known = strings.get(name);
+        if (known == null) {
+            known = name.toString();
+            strings.put(name, known);
+        }
+        return known;
     }
 
     private static @Nullable Symbol symbol(JCTree tree) {
@@ -53,12 +65,13 @@ final class Symbols {
         if (type.hasTag(TypeTag.METHOD) || type.hasTag(TypeTag.FORALL) || type.hasTag(TypeTag.BOT)) {
             return Optional.empty();
         }
-        Type erased = types.erasure(type);
-        if (erased.isPrimitiveOrVoid() || erased.hasTag(TypeTag.ARRAY)) {
+        Type erased = (type.hasTag(TypeTag.CLASS) && !type.isCompound()) || type.isPrimitiveOrVoid()
+                ? type
+                : types.erasure(type);
+        if (erased.hasTag(TypeTag.ARRAY)) {
             return Optional.of(erased.toString());
         }
-        return Optional.ofNullable(erased.tsym)
-                .map(found -> found.getQualifiedName().toString());
+        return erased.tsym == null ? Optional.empty() : Optional.of(string(erased.tsym.getQualifiedName()));
     }
 
     /** Whether what a lambda or method reference is passed to takes no result of it. */

@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -41,12 +40,6 @@ public record Libraries(List<Library> all, Map<String, List<Library>> byType) {
             Effects.LIBRARY,
             Prose.LIBRARY,
             Assertions.LIBRARY));
-
-    private static final Set<String> SINK_NAMES = ALL.all.stream()
-            .flatMap(library -> library.operations().entrySet().stream())
-            .filter(entry -> entry.getValue().stream().anyMatch(Operation::isSink))
-            .map(entry -> entry.getKey().substring(entry.getKey().indexOf('#') + 1))
-            .collect(Collectors.toSet());
 
     public Libraries {
         all = List.copyOf(all);
@@ -125,13 +118,28 @@ public record Libraries(List<Library> all, Map<String, List<Library>> byType) {
         return List.of();
     }
 
-    /** Whether a method of this name is a sink in any library. */
-    public boolean maySink(String method) {
-        for (int end = 0; end <= method.length(); end++) {
-            if (SINK_NAMES.contains(method.substring(0, end) + "*")) {
-                return true;
+    /** Returns the sinks that a method of this name is, in any library. */
+    public List<Operation> sinksNamed(String method) {
+        List<Operation> found = new ArrayList<>(Sinks.BY_NAME.getOrDefault(method, List.of()));
+        for (String prefix : Sinks.PREFIXES) {
+            if (method.startsWith(prefix)) {
+                found.addAll(Sinks.BY_NAME.getOrDefault(prefix + "*", List.of()));
             }
         }
-        return SINK_NAMES.contains(method);
+        return found;
+    }
+
+    /** Built on first use, because only code without types needs it. */
+    private static final class Sinks {
+        static final Map<String, List<Operation>> BY_NAME = ALL.all.stream()
+                .flatMap(library -> library.operations().entrySet().stream())
+                .collect(Collectors.groupingBy(
+                        entry -> entry.getKey().substring(entry.getKey().indexOf('#') + 1),
+                        Collectors.flatMapping(
+                                entry -> entry.getValue().stream().filter(Operation::isSink), Collectors.toList())));
+        static final List<String> PREFIXES = BY_NAME.keySet().stream()
+                .filter(name -> name.endsWith("*"))
+                .map(name -> name.substring(0, name.length() - 1))
+                .toList();
     }
 }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Finds the subclasses of a type and the overrides of a method. */
 public final class Implementations {
@@ -64,18 +65,12 @@ public final class Implementations {
     private void named(SourceFile file, TypeDeclaration type) {
         String within = type.qualifiedName();
         add(file, type, within);
-        type.fields()
-                .forEach(field -> field.initializer()
-                        .ifPresent(value -> Trees.forEachExpression(value, each -> see(file, each, within))));
-        type.initializers().forEach(block -> Trees.forEachExpression(block, each -> see(file, each, within)));
-        for (Method method : type.methods()) {
-            Trees.forEachExpression(method, each -> see(file, each, within));
-            Trees.forEachStatement(method, each -> {
-                if (each instanceof Statement.Declare declare) {
-                    add(file, declare.type(), within);
-                }
-            });
-        }
+        Stream.of(type.fields(), type.initializers(), type.methods())
+                .forEach(members -> Trees.forEach(members, each -> see(file, each, within), each -> {
+                    if (each instanceof Statement.Declare declare) {
+                        add(file, declare.type(), within);
+                    }
+                }));
         type.types().forEach(inner -> named(file, inner));
     }
 

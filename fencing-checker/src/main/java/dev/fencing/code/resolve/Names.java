@@ -5,6 +5,7 @@ import dev.fencing.code.library.Libraries;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.table.TableName;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +52,9 @@ public final class Names {
 
     private final SourceFile file;
     private final Set<String> known;
+    private final List<SourceFile.Import> staticImports = new ArrayList<>();
+    private final List<SourceFile.Import> onDemand = new ArrayList<>();
+    private final Map<String, String> imported = new HashMap<>();
     private final ClasspathLookup outside;
     private final Map<String, Optional<String>> found = new HashMap<>();
 
@@ -59,6 +63,16 @@ public final class Names {
         this.outside = outside;
         this.file = file;
         this.known = known;
+        for (SourceFile.Import each : file.imports()) {
+            if (each.onDemand()) {
+                onDemand.add(each);
+            } else {
+                imported.putIfAbsent(simple(each.name()), each.name());
+            }
+            if (each.isStatic()) {
+                staticImports.add(each);
+            }
+        }
     }
 
     /**
@@ -96,18 +110,16 @@ public final class Names {
                 return Optional.of(around + "." + name);
             }
         }
-        for (SourceFile.Import each : file.imports()) {
-            if (!each.onDemand() && each.name().endsWith("." + name)) {
-                return Optional.of(each.name());
-            }
+        if (imported.containsKey(name)) {
+            return Optional.of(imported.get(name));
         }
         String here = file.packageName().isEmpty() ? name : file.packageName() + "." + name;
         if (exists(here)) {
             return Optional.of(here);
         }
-        for (SourceFile.Import each : file.imports()) {
+        for (SourceFile.Import each : onDemand) {
             String there = each.name() + "." + name;
-            if (each.onDemand() && (exists(there) || Libraries.ALL.knows(there) || isOurs(there))) {
+            if (exists(there) || Libraries.ALL.knows(there) || isOurs(there)) {
                 return Optional.of(there);
             }
         }
@@ -147,11 +159,12 @@ public final class Names {
 
     /** The class from which a static import takes a name. */
     public List<String> staticOwners(String name) {
-        return file.imports().stream()
-                .filter(SourceFile.Import::isStatic)
-                .filter(each -> each.onDemand() || each.name().endsWith("." + name))
-                .map(each -> each.onDemand() ? each.name() : parent(each.name()))
-                .toList();
+        return staticImports.isEmpty()
+                ? List.of()
+                : staticImports.stream()
+                        .filter(each -> each.onDemand() || each.name().endsWith("." + name))
+                        .map(each -> each.onDemand() ? each.name() : parent(each.name()))
+                        .toList();
     }
 
     public static boolean isToken(String type) {

@@ -71,6 +71,7 @@ public final class ProgramIndex {
     private final Map<String, Optional<Known>> signatures = new HashMap<>();
     private final Map<String, Names> names = new HashMap<>();
     private final Set<String> mentions = new HashSet<>();
+    private final Set<String> scanned = new HashSet<>();
     private final Map<String, Set<String>> subclasses = new HashMap<>();
     private final Map<String, List<String>> supertypes = new HashMap<>();
 
@@ -105,6 +106,9 @@ public final class ProgramIndex {
     }
 
     private void mention(SourceFile file) {
+        if (!scanned.add(file.path())) {
+            return;
+        }
         Trees.forEachExpression(file, expression -> {
             if (expression instanceof Expression.Name name) {
                 mentions.add(file.path() + "#" + name.name());
@@ -202,12 +206,15 @@ public final class ProgramIndex {
 
     /** Whether anything among the sources mentions a field, apart from the field itself. */
     public boolean mentions(KnownField field) {
-        if (mentions.isEmpty()) {
+        // Most fields are used in their own file, which saves scanning the others.
+        mention(field.in().file());
+        if (mentions.contains(field.in().file().path() + "#" + field.field().name())) {
+            return true;
+        }
+        if (scanned.size() < names.size()) {
             files.forEach(this::mention);
         }
-        return mentions.contains(field.in().file().path() + "#" + field.field().name())
-                || mentions.contains(
-                        field.in().type().name() + "." + field.field().name())
+        return mentions.contains(field.in().type().name() + "." + field.field().name())
                 || mentions.contains("this." + field.field().name())
                 || subclasses(field.in().type().qualifiedName()).stream()
                         .anyMatch(path ->

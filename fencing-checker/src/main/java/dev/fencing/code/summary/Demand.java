@@ -1,12 +1,10 @@
 package dev.fencing.code.summary;
 
 import dev.fencing.code.library.Libraries;
-import dev.fencing.code.library.Operation;
-import dev.fencing.code.library.Persistence;
-import dev.fencing.code.library.QueryDsl;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Field;
@@ -16,22 +14,24 @@ import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeDeclaration;
+import dev.fencing.code.types.DeclaredTypes;
 import dev.fencing.code.types.Repositories;
 import dev.fencing.table.Declarations;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
@@ -40,38 +40,28 @@ import java.util.stream.IntStream;
  */
 public final class Demand {
 
-    private static final List<String> VERBS =
-            List.of("update", "delete", "insert", "merge", "replace", "truncate", "upsert", "copy", "load");
-
-    /** The start of a write, or a verb to which the table may be appended. */
-    private static final Pattern WRITE = Pattern.compile("(?:^|[;()>/\\n])\\s{0,200}+(?:" + String.join("|", VERBS)
-            + ")\\s|\\b(?:delete\\s+from|insert\\s+into|merge\\s+into|truncate|update\\s+\\S+\\s+set)\\b");
-
     private static final int MAX_CALLBACK_PARAMETERS = 4;
     private static final Set<String> INERT_ANNOTATIONS = Set.of("Override", "Deprecated", "SuppressWarnings");
 
     private final ProgramIndex module;
-    private final MethodSummaries summaries;
+    private final SinkCalls sinks;
+    private final SqlLiterals literals;
     private final Set<String> mappers = new HashSet<>();
-    private final Set<String> tables = new HashSet<>();
+
     private final Set<String> seedFiles = new HashSet<>();
 
     /** Simple names of the members and types through which SQL or a claim can leave its file. */
     private final Set<String> names = new HashSet<>();
 
-    private final Map<List<?>, Boolean> typedCalls = new HashMap<>();
-    private final Map<String, Boolean> untypedCalls = new HashMap<>();
-
     public Demand(ProgramIndex module, MethodSummaries summaries, Set<String> mapperMethods, Declarations declared) {
-        declared.fenced().forEach(table -> tables.add(table.name().name()));
-        declared.claims().forEach(table -> tables.add(table.name().name()));
         mapperMethods.forEach(method -> mappers.add(method.substring(0, Math.max(0, method.lastIndexOf('.')))));
         this.module = module;
-        this.summaries = summaries;
+        this.sinks = new SinkCalls(module, summaries);
+        this.literals = new SqlLiterals(declared);
         Map<String, List<String>> dependents = new HashMap<>();
         for (SourceFile file : module.files()) {
             boolean fencing = usesFencing(file);
-            boolean sql = hasSqlLiteral(file.text());
+            boolean sql = literals.occurIn(file.text());
             if (fencing || sql) {
                 seedFiles.add(file.path());
             }
@@ -100,11 +90,23 @@ public final class Demand {
             return Optional.of(member -> true);
         }
         TreeSet<Integer> triggers = new TreeSet<>();
+        NavigableMap<Integer, Expression.Call> byName = new TreeMap<>();
         Trees.forEachExpression(file, each -> {
-            if (isTrigger(each, file)) {
-                triggers.add(each.span().start());
+            if (!isTrigger(each, file)) {
+                return;
             }
+            if (each instanceof Expression.Call call
+                    && call.facts().owner().isEmpty()
+                    && !names.contains(call.name())
+                    && byName.putIfAbsent(call.span().end(), call) == null) {
+                return;
+            }
+            triggers.add(each.span().start());
         });
+        if (!byName.isEmpty()) {
+            file.types().forEach(type -> dropOtherReceivers(new Known(file, type), byName));
+            byName.values().forEach(call -> triggers.add(call.span().start()));
+        }
         Predicate<Span> triggered = member ->
                 !triggers.subSet(member.start(), true, member.end(), true).isEmpty();
         // A private helper is checked through its callers.
@@ -114,6 +116,25 @@ public final class Demand {
                         file.types().stream().anyMatch(type -> hasPrivate(type, triggered))
                                 ? member -> true
                                 : triggered);
+    }
+
+    /**
+     * Names such as {@code execute} and {@code remove} are common, and are mostly called on types that cannot write.
+     */
+    private void dropOtherReceivers(Known in, NavigableMap<Integer, Expression.Call> callsByEnd) {
+        for (Method method : in.type().methods()) {
+            Collection<Expression.Call> calls = callsByEnd
+                    .subMap(method.span().start(), false, method.span().end(), true)
+                    .descendingMap()
+                    .values();
+            if (!calls.isEmpty()) {
+                DeclaredTypes declared = new DeclaredTypes(module, in, method);
+                if (calls.stream().noneMatch(call -> sinks.matches(call, declared))) {
+                    calls.clear();
+                }
+            }
+        }
+        in.type().types().forEach(inner -> dropOtherReceivers(new Known(in.file(), inner), callsByEnd));
     }
 
     private static boolean hasPrivate(TypeDeclaration type, Predicate<Span> triggered) {
@@ -163,41 +184,13 @@ public final class Demand {
                             "<init>",
                             created.arguments().size());
         }
-        return expression instanceof Expression.TooDeep || isSql(expression) || names.contains(name(expression));
+        return expression instanceof Expression.TooDeep
+                || literals.isSql(expression)
+                || names.contains(name(expression));
     }
 
     private boolean isTrigger(Optional<String> owner, String method, int arguments) {
-        if (names.contains(method)) {
-            return true;
-        }
-        if (owner.isEmpty()) {
-            return untypedCalls.computeIfAbsent(
-                    method,
-                    key -> Libraries.ALL.maySink(method)
-                            || Persistence.isWrapped(method)
-                            || module.outside().mayUseFencing(method));
-        }
-        return typedCalls.computeIfAbsent(
-                List.of(owner.get(), method, arguments), key -> isRelevant(owner.get(), method, arguments));
-    }
-
-    private boolean isRelevant(String owner, String method, int arguments) {
-        List<String> types = module.withSupertypes(owner);
-        for (String type : types) {
-            if (Libraries.ALL.operations(type, method).stream().anyMatch(Operation::isSink)) {
-                return true;
-            }
-        }
-        if (owner.startsWith("java.")) {
-            return false;
-        }
-        return (Persistence.isWrapped(method) && !Entities.of(module).all().isEmpty())
-                || module.methods().named(types, method, arguments).stream()
-                        .anyMatch(callee -> callee.answers()
-                                || callee.signals()
-                                || !callee.texts().isEmpty()
-                                || QueryDsl.begins(callee.result()).isPresent()
-                                || summaries.takesClaim(callee));
+        return names.contains(method) || sinks.matches(owner, method, arguments);
     }
 
     private void index(TypeDeclaration type, boolean fencing, boolean sql, BiConsumer<String, String> depends) {
@@ -229,7 +222,7 @@ public final class Demand {
     }
 
     private void export(Expression expression, String member, BiConsumer<String, String> depends) {
-        if (isSql(expression)) {
+        if (literals.isSql(expression)) {
             names.add(member);
         } else if (!name(expression).isEmpty()) {
             depends.accept(name(expression), member);
@@ -249,54 +242,6 @@ public final class Demand {
         return file.text().contains("dev.fencing.")
                 || file.text().contains("Fenced")
                 || file.text().contains("Fencing");
-    }
-
-    private boolean isSql(Expression expression) {
-        return expression instanceof Expression.Text text
-                ? looksLikeSql(text.text().text())
-                : expression.facts().constant().filter(this::looksLikeSql).isPresent();
-    }
-
-    private boolean looksLikeSql(String text) {
-        String lower = text.toLowerCase(Locale.ROOT);
-        for (String table : tables) {
-            if (lower.contains(table)) {
-                return true;
-            }
-        }
-        for (String verb : VERBS) {
-            if (lower.contains(verb)) {
-                return WRITE.matcher(lower).find();
-            }
-        }
-        return false;
-    }
-
-    /**
-     * Searches the source text after each quote, up to the next quote or line end, which is cheaper than walking the
-     * tree.
-     */
-    private boolean hasSqlLiteral(String source) {
-        for (int quote = source.indexOf('"'); quote >= 0; ) {
-            int next = source.indexOf('"', quote + 1);
-            int end = quote + 1;
-            boolean block = source.startsWith("\"\"\"", quote);
-            if (block) {
-                next = Math.max(source.indexOf("\"\"\"", quote + 3), quote + 3);
-                end = next;
-            }
-            while (end < next && source.charAt(end) != '\n') {
-                end++;
-            }
-            if ((block || end == next)
-                    && looksLikeSql(source.substring(quote + 1, end)
-                            .replace("\\n", "\n")
-                            .replace("\\t", " "))) {
-                return true;
-            }
-            quote = block ? source.indexOf('"', next + 3) : next;
-        }
-        return false;
     }
 
     /** Whether an initializer is more than a single word or a logger. */

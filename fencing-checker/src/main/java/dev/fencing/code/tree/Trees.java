@@ -27,6 +27,11 @@ public final class Trees {
         walk(new ArrayDeque<>(file.types()), expressions, statements);
     }
 
+    /** Visits every expression and statement in some fields, initializers or methods. */
+    public static void forEach(List<?> members, Consumer<Expression> expressions, Consumer<Statement> statements) {
+        walk(new ArrayDeque<>(members), expressions, statements);
+    }
+
     public static void forEachExpression(Method method, Consumer<Expression> consumer) {
         Deque<Object> rest = new ArrayDeque<>();
         rest.push(method);
@@ -51,8 +56,8 @@ public final class Trees {
     }
 
     /**
-     * Returns the expressions or statements of one kind in a declaration, statement or expression, in no particular
-     * order.
+     * Returns the expressions or statements of one kind in a declaration, statement or expression, each before those in
+     * it.
      */
     public static <T> Stream<T> find(Object tree, Class<T> kind) {
         List<T> found = new ArrayList<>();
@@ -187,7 +192,9 @@ public final class Trees {
 
     private static void pushAll(Deque<Object> rest, List<?>... lists) {
         for (List<?> list : lists) {
-            list.forEach(rest::push);
+            for (int i = 0; i < list.size(); i++) {
+                rest.push(list.get(i));
+            }
         }
     }
 

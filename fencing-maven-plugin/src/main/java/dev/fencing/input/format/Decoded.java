@@ -1,6 +1,7 @@
 package dev.fencing.input.format;
 
 import dev.fencing.sql.Chars;
+import java.io.CharArrayWriter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -31,9 +32,9 @@ record Decoded(Chars text, OptionalInt malformed) {
     /** Decodes a file from the channel's position on. */
     static Decoded of(FileChannel file, Charset encoding) throws IOException {
         if (file.size() <= LARGEST_ON_HEAP) {
-            StringBuilder text = new StringBuilder((int) file.size());
-            OptionalInt malformed = decode(file, encoding, block -> text.append(block.array(), 0, block.limit()));
-            return new Decoded(Chars.of(text), malformed);
+            CharArrayWriter text = new CharArrayWriter((int) file.size());
+            OptionalInt malformed = decode(file, encoding, block -> text.write(block.array(), 0, block.limit()));
+            return new Decoded(Chars.of(text.toString()), malformed);
         }
         // The mapping outlives the channel; the space is freed when the text is garbage collected.
         try (FileChannel spill = FileChannel.open(

@@ -1,0 +1,90 @@
+package dev.fencing.code.summary;
+
+import dev.fencing.code.library.Libraries;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.library.Persistence;
+import dev.fencing.code.library.QueryDsl;
+import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.types.DeclaredTypes;
+import dev.fencing.code.value.Callee;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Recognises the calls into libraries and class files that may write, or that may take a claim. */
+final class SinkCalls {
+    private final ProgramIndex module;
+    private final MethodSummaries summaries;
+    private final Map<String, Map<String, Map<Integer, Boolean>>> typed = new HashMap<>();
+    private final Map<String, List<Operation>> sinksByName = new HashMap<>();
+
+    SinkCalls(ProgramIndex module, MethodSummaries summaries) {
+        this.module = module;
+        this.summaries = summaries;
+    }
+
+    /** Decides by the type that declares the method, or by the name alone if the type is not known. */
+    boolean matches(Optional<String> owner, String method, int arguments) {
+        if (owner.isEmpty()) {
+            return !sinks(method).isEmpty() || matchesAnyOwner(method);
+        }
+        return typed.computeIfAbsent(owner.get(), key -> new HashMap<>())
+                .computeIfAbsent(method, key -> new HashMap<>())
+                .computeIfAbsent(arguments, key -> matchesOn(owner.get(), method, arguments));
+    }
+
+    /** Whether a call that matches by its name still does, given the declared type of its receiver. */
+    boolean matches(Expression.Call call, DeclaredTypes declared) {
+        if (matchesAnyOwner(call.name()) || !declared.resolves(call)) {
+            return true;
+        }
+        Optional<String> owner = declared.owner(call);
+        // On an unknown receiver, a query builder is recognised by its first argument.
+        boolean mayBuild = !call.arguments().isEmpty()
+                && (call.receiver().isEmpty()
+                        || owner.filter(declared.callees()::isKnown).isEmpty())
+                && sinks(call.name()).stream().anyMatch(Operation.Builds.class::isInstance);
+        return mayBuild
+                || declared.callees().operations(owner, call.name()).stream().anyMatch(Operation::isSink)
+                || (owner.isPresent()
+                        && matches(owner, call.name(), call.arguments().size()));
+    }
+
+    private boolean matchesAnyOwner(String method) {
+        return wrapsEntityWrite(method) || module.outside().mayUseFencing(method);
+    }
+
+    private boolean wrapsEntityWrite(String method) {
+        return Persistence.isWrapped(method) && !Entities.of(module).all().isEmpty();
+    }
+
+    private List<Operation> sinks(String method) {
+        return sinksByName.computeIfAbsent(method, Libraries.ALL::sinksNamed);
+    }
+
+    private boolean matchesOn(String owner, String method, int arguments) {
+        for (String type : module.withSupertypes(owner)) {
+            for (Operation operation : Libraries.ALL.operations(type, method)) {
+                if (operation.isSink()) {
+                    return true;
+                }
+            }
+            // Demand knows the relevant methods among the sources by their names.
+            if (!type.startsWith("java.") && module.type(type).isEmpty()) {
+                for (Callee callee : module.outside().methods(type, method, arguments)) {
+                    if (callee.answers()
+                            || callee.signals()
+                            || !callee.texts().isEmpty()
+                            || QueryDsl.begins(callee.result()).isPresent()
+                            || summaries.takesClaim(callee)) {
+                        return true;
+                    }
+                }
+            }
+        }
+        return !owner.startsWith("java.") && wrapsEntityWrite(method);
+    }
+}

@@ -1,0 +1,74 @@
+package dev.fencing.code.summary;
+
+import dev.fencing.code.tree.Expression;
+import dev.fencing.table.Declarations;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Recognises the string literals that may be part of a write: those with a write verb or a declared table. */
+final class SqlLiterals {
+    private static final List<String> VERBS =
+            List.of("update", "delete", "insert", "merge", "replace", "truncate", "upsert", "copy", "load");
+
+    /** The start of a write, or a verb to which the table may be appended. */
+    private static final Pattern WRITE = Pattern.compile("(?:^|[;()>/\\n])\\s{0,200}+(?:" + String.join("|", VERBS)
+            + ")\\s|\\b(?:delete\\s+from|insert\\s+into|merge\\s+into|truncate|update\\s+\\S+\\s+set)\\b");
+
+    private final Set<String> tables = new HashSet<>();
+
+    SqlLiterals(Declarations declared) {
+        declared.fenced().forEach(table -> tables.add(table.name().name()));
+        declared.claims().forEach(table -> tables.add(table.name().name()));
+    }
+
+    boolean isSql(Expression expression) {
+        return expression instanceof Expression.Text text
+                ? looksLikeSql(text.text().text())
+                : expression.facts().constant().filter(this::looksLikeSql).isPresent();
+    }
+
+    private boolean looksLikeSql(String text) {
+        String lower = text.toLowerCase(Locale.ROOT);
+        for (String table : tables) {
+            if (lower.contains(table)) {
+                return true;
+            }
+        }
+        for (String verb : VERBS) {
+            if (lower.contains(verb)) {
+                return WRITE.matcher(lower).find();
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Searches the source text after each quote, up to the next quote or line end, which is cheaper than walking the
+     * tree.
+     */
+    boolean occurIn(String source) {
+        for (int quote = source.indexOf('"'); quote >= 0; ) {
+            int next = source.indexOf('"', quote + 1);
+            int end = quote + 1;
+            boolean block = source.startsWith("\"\"\"", quote);
+            if (block) {
+                next = Math.max(source.indexOf("\"\"\"", quote + 3), quote + 3);
+                end = next;
+            }
+            while (end < next && source.charAt(end) != '\n') {
+                end++;
+            }
+            if ((block || end == next)
+                    && looksLikeSql(source.substring(quote + 1, end)
+                            .replace("\\n", "\n")
+                            .replace("\\t", " "))) {
+                return true;
+            }
+            quote = block ? source.indexOf('"', next + 3) : next;
+        }
+        return false;
+    }
+}
