@@ -28,7 +28,7 @@ assert !log.contains('ould not look into')
 
 assert log.contains('No database is named: give its JDBC address with -Dfencing.url.')
 assert log.contains('No JDBC driver takes the address that fencing.url names')
-assert log.contains("Guards are written for postgresql, mysql, mariadb and h2, where each of them is tested, and not for 'oracle'")
+assert log.contains("Guards support postgresql, mysql, mariadb and h2, not 'oracle'")
 assert log.contains('AUDITOR with ***')
 assert !log.contains('sample-password')
 assert !(log =~ /(?m)^\s+at [\w.$\/]+\(/)

@@ -20,7 +20,7 @@ assert log.contains('Skipped: fencing.skip is set.')
 
 // One sentence for what is wrong in the configuration.
 assert log.contains("The option fencing.migrations names 'db/migratoin', and there is no such file or folder")
-assert log =~ /'STRCIT' is no comparison: write STRICT or REENTRANT/
+assert log =~ /'STRCIT' is not a comparison: write STRICT or REENTRANT/
 assert log.contains('No table is declared, so there is nothing to protect')
 
 // Hostile files: each is answered where it stands.

@@ -8,7 +8,7 @@ import dev.fencing.rule.Rule;
 
 /** The rule {@link Rule#EpochNotAdvanced}. */
 @BugPattern(
-        summary = "The epoch is compared and the new epoch is not stored",
+        summary = "A write does not store the claim's epoch",
         severity = ERROR,
         linkType = CUSTOM,
         link = Rule.EXPLAIN + "docs/rules/EpochNotAdvanced.md")

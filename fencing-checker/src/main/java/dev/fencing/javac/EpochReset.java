@@ -8,7 +8,7 @@ import dev.fencing.rule.Rule;
 
 /** The rule {@link Rule#EpochReset}. */
 @BugPattern(
-        summary = "An epoch is set by hand and the counter on the other side is not",
+        summary = "Stored epochs and the claim counter are not reset together",
         severity = ERROR,
         linkType = CUSTOM,
         link = Rule.EXPLAIN + "docs/rules/EpochReset.md")

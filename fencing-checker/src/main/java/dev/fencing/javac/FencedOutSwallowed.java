@@ -8,7 +8,7 @@ import dev.fencing.rule.Rule;
 
 /** The rule {@link Rule#FencedOutSwallowed}. */
 @BugPattern(
-        summary = "A fenced-out signal is retried, looped over or ignored",
+        summary = "The worker retries or continues after being fenced out",
         severity = ERROR,
         linkType = CUSTOM,
         link = Rule.EXPLAIN + "docs/rules/FencedOutSwallowed.md")

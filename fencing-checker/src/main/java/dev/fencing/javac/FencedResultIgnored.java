@@ -8,7 +8,7 @@ import dev.fencing.rule.Rule;
 
 /** The rule {@link Rule#FencedResultIgnored}. */
 @BugPattern(
-        summary = "The outcome of a fenced write or of an acknowledgement is dropped",
+        summary = "The result of a fenced write or an acknowledgement is ignored",
         severity = ERROR,
         linkType = CUSTOM,
         link = Rule.EXPLAIN + "docs/rules/FencedResultIgnored.md")

@@ -8,7 +8,7 @@ import dev.fencing.rule.Rule;
 
 /** The rule {@link Rule#InvalidAllowance}. */
 @BugPattern(
-        summary = "An allowance without a reason, past its date, misspelt or misplaced",
+        summary = "An allowance has no reason, or is expired, misspelt or misplaced",
         severity = ERROR,
         linkType = CUSTOM,
         link = Rule.EXPLAIN + "docs/rules/InvalidAllowance.md")

@@ -8,7 +8,7 @@ import dev.fencing.rule.Rule;
 
 /** The rule {@link Rule#MutableFencedEntity}. */
 @BugPattern(
-        summary = "A JPA entity of a fenced table that the provider would flush",
+        summary = "JPA dirty checking can write a fenced table",
         severity = WARNING,
         linkType = CUSTOM,
         link = Rule.EXPLAIN + "docs/rules/MutableFencedEntity.md")

@@ -8,7 +8,7 @@ import dev.fencing.rule.Rule;
 
 /** The rule {@link Rule#UnfencedAcknowledgement}. */
 @BugPattern(
-        summary = "A write to a claimed job does not carry the epoch of its claim",
+        summary = "A write to a claimed job does not compare the claim's epoch",
         severity = ERROR,
         linkType = CUSTOM,
         link = Rule.EXPLAIN + "docs/rules/UnfencedAcknowledgement.md")

@@ -8,7 +8,7 @@ import dev.fencing.rule.Rule;
 
 /** The rule {@link Rule#UnfencedClaim}. */
 @BugPattern(
-        summary = "A claim does not increment the epoch, or takes what is not free",
+        summary = "A claim does not increment the epoch, or does not require the job to be free",
         severity = ERROR,
         linkType = CUSTOM,
         link = Rule.EXPLAIN + "docs/rules/UnfencedClaim.md")

@@ -8,7 +8,7 @@ import dev.fencing.rule.Rule;
 
 /** The rule {@link Rule#UnfencedWrite}. */
 @BugPattern(
-        summary = "A write to a fenced table from a place that may not write it, or that cannot be fenced",
+        summary = "A fenced table is written outside a permitted method, or by a statement that cannot be fenced",
         severity = ERROR,
         linkType = CUSTOM,
         link = Rule.EXPLAIN + "docs/rules/UnfencedWrite.md")

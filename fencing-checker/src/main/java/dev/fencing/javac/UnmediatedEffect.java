@@ -8,7 +8,7 @@ import dev.fencing.rule.Rule;
 
 /** The rule {@link Rule#UnmediatedEffect}. */
 @BugPattern(
-        summary = "An effect outside the arbiter's reach without a key or precondition",
+        summary = "An external side effect has no idempotency key or precondition",
         severity = WARNING,
         linkType = CUSTOM,
         link = Rule.EXPLAIN + "docs/rules/UnmediatedEffect.md")

@@ -8,7 +8,7 @@ import dev.fencing.rule.Rule;
 
 /** The rule {@link Rule#UnparsableSql}. */
 @BugPattern(
-        summary = "A statement next to a fenced table's name cannot be analysed",
+        summary = "A statement that may write a fenced table cannot be parsed",
         severity = ERROR,
         linkType = CUSTOM,
         link = Rule.EXPLAIN + "docs/rules/UnparsableSql.md")

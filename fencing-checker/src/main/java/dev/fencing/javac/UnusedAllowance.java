@@ -8,7 +8,7 @@ import dev.fencing.rule.Rule;
 
 /** The rule {@link Rule#UnusedAllowance}. */
 @BugPattern(
-        summary = "An allowance that allows nothing",
+        summary = "An allowance suppresses no finding",
         severity = WARNING,
         linkType = CUSTOM,
         link = Rule.EXPLAIN + "docs/rules/UnusedAllowance.md")

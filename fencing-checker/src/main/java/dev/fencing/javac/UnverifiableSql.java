@@ -8,7 +8,7 @@ import dev.fencing.rule.Rule;
 
 /** The rule {@link Rule#UnverifiableSql}. */
 @BugPattern(
-        summary = "Text is run as SQL and nothing is known about it",
+        summary = "The SQL to be executed cannot be determined",
         severity = WARNING,
         linkType = CUSTOM,
         link = Rule.EXPLAIN + "docs/rules/UnverifiableSql.md")

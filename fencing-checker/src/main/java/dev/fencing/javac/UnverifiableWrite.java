@@ -8,7 +8,7 @@ import dev.fencing.rule.Rule;
 
 /** The rule {@link Rule#UnverifiableWrite}. */
 @BugPattern(
-        summary = "The table that is written is only known at run time and may be a fenced one",
+        summary = "A table name computed at run time may refer to a fenced table",
         severity = ERROR,
         linkType = CUSTOM,
         link = Rule.EXPLAIN + "docs/rules/UnverifiableWrite.md")

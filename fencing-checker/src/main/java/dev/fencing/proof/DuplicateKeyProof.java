@@ -36,7 +36,7 @@ final class DuplicateKeyProof {
         List<Change> epoch = new ArrayList<>();
         for (Assignment assignment : assignments) {
             if (!scope.isTarget(assignment.qualifier().stream().toList())) {
-                return missing("nobody can say which row's " + assignment.column() + " it assigns");
+                return missing("the table of the assigned column " + assignment.column() + " cannot be determined");
             }
             List<Change> own =
                     changes(assignment.value(), assignment.column(), new Known(Facts.nothing(), Reach.everywhere()), 0);

@@ -128,7 +128,7 @@ final class FactReader {
         Facts facts = each.stream().reduce(Facts::or).orElse(Facts.nothing());
         boolean lost = facts.anyValue().isEmpty() && !facts.isNull();
         return lost && each.stream().anyMatch(part -> part.anyValue().isPresent())
-                ? facts.because("a part of an OR lets rows in whose epoch it does not compare")
+                ? facts.because("one branch of an OR does not compare the epoch")
                 : facts;
     }
 
@@ -157,8 +157,7 @@ final class FactReader {
         }
         boolean foreign = scope.isForeignEpoch(left.term()) || scope.isForeignEpoch(right.term());
         return foreign
-                ? Facts.nothing("the " + scope.epoch()
-                        + " that its condition compares is that of another row than the one written")
+                ? Facts.nothing("its condition compares the " + scope.epoch() + " of a different row")
                 : Facts.nothing();
     }
 
@@ -168,8 +167,8 @@ final class FactReader {
             case LESS -> facts.and(bound(Strength.OLDER, other));
             case LESS_OR_EQUAL -> facts.and(bound(Strength.AT_MOST, other));
             case EQUAL -> facts.and(bound(Strength.AT_MOST, other)).and(equal(facts, other));
-            case GREATER, GREATER_OR_EQUAL -> facts.because("it lets in rows whose epoch is newer than the value");
-            case DIFFERENT -> facts.because("being different from the value does not make the row's epoch older");
+            case GREATER, GREATER_OR_EQUAL -> facts.because("its condition matches rows with a newer epoch");
+            case DIFFERENT -> facts.because("a not-equal comparison also matches rows with a newer epoch");
         };
     }
 
@@ -258,10 +257,8 @@ final class FactReader {
         boolean query = opaque.tokens().list().stream().anyMatch(token -> token.is("SELECT"));
         return Facts.nothing(
                 query
-                        ? "its " + scope.epoch()
-                                + " is compared inside a subquery, which says nothing about the row written"
-                        : "its " + scope.epoch()
-                                + " stands in an expression that proves nothing about the row written");
+                        ? scope.epoch() + " is compared in a subquery, which does not constrain the written row"
+                        : scope.epoch() + " is used in an expression that is not a recognised epoch predicate");
     }
 
     /** Whether the text names the epoch or sequence column, so that it is worth reading. */

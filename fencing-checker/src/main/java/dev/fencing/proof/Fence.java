@@ -51,15 +51,15 @@ record Fence(FencedTable table, Facts facts, Map<String, Bound> proved) {
                             + culprit.value().asWritten() + ", which is " + culprit.why());
         }
         if (bound.isPresent() && !suffices(bound.get(), table)) {
-            return new Verdict.MissingPredicate("its condition also lets in rows of the same epoch, and " + table.name()
-                    + " is strict: one write per row and epoch");
+            return new Verdict.MissingPredicate("its condition also matches an equal epoch, and " + table.name()
+                    + " is strict (one write per row and epoch)");
         }
         if (bound.isPresent()) {
-            return new Verdict.MissingPredicate("the parts of its OR compare " + table.epochColumn()
-                    + " with different tokens, so that neither of them is a bound");
+            return new Verdict.MissingPredicate(
+                    "the branches of its OR compare " + table.epochColumn() + " with different tokens");
         }
         return new Verdict.MissingPredicate(facts.why()
-                .orElse("its condition does not compare " + table.epochColumn() + " with the epoch of the claim"));
+                .orElse("its condition does not compare " + table.epochColumn() + " with the claim's epoch"));
     }
 
     private static boolean suffices(Bound bound, FencedTable table) {

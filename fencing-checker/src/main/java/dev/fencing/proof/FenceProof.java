@@ -36,7 +36,7 @@ public final class FenceProof {
         if (write instanceof Write.Merge merge) {
             return new MergeProof(merge, table, rules, declarations).verdict();
         }
-        return new Verdict.MissingPredicate("it has no place for a condition on " + table.epochColumn());
+        return new Verdict.MissingPredicate("it cannot have a condition on " + table.epochColumn());
     }
 
     static Scope scope(Write.ToTable write, FencedTable table, ProofRules rules, List<TableReference> others) {

@@ -29,11 +29,13 @@ final class InsertProof {
     Verdict verdict() {
         if (insert.columns().isEmpty() && !hasNoValues()) {
             return new Verdict.NotAdvanced(
-                    "it names no columns, so that nobody can say whether it stores " + table.epochColumn(), List.of());
+                    "it has no column list, so the value of " + table.epochColumn() + " cannot be determined",
+                    List.of());
         }
         Optional<List<Select>> rows = rows(insert.source());
         if (rows.isEmpty()) {
-            return new Verdict.NotAdvanced("nobody can say what its query stores in " + table.epochColumn(), List.of());
+            return new Verdict.NotAdvanced(
+                    "the value that its query stores in " + table.epochColumn() + " cannot be determined", List.of());
         }
         Scope reading = FenceProof.scope(insert, table, rules, sources());
         InsertedRows inserted = new InsertedRows(

@@ -35,14 +35,15 @@ record InsertedRows(
         if (epoch < 0) {
             return fresh && rules.newRowsStartAtZero()
                     ? new Verdict.Fenced(List.of())
-                    : notAdvanced("it leaves out " + table.epochColumn());
+                    : notAdvanced("it omits " + table.epochColumn());
         }
         List<Verdict> verdicts = new ArrayList<>();
         for (Select row : rows) {
             verdicts.add(
                     row.items().size() == columns.size()
                             ? carried(row, row.items().get(epoch))
-                            : notAdvanced("nobody can say what it stores in " + table.epochColumn()));
+                            : notAdvanced(
+                                    "the value that it stores in " + table.epochColumn() + " cannot be determined"));
         }
         return Verdicts.gravest(verdicts);
     }
@@ -81,7 +82,7 @@ record InsertedRows(
             return new Verdict.Fenced(List.of());
         }
         if (term instanceof Term.Default) {
-            return notAdvanced("it leaves " + table.epochColumn() + " to its default");
+            return notAdvanced("it uses the default for " + table.epochColumn());
         }
         if (term instanceof Term.Column column) {
             Optional<Verdict> pinned = pinned(row, column);
@@ -95,8 +96,7 @@ record InsertedRows(
         }
         return new Verdict.NotFromClaim(
                 value.tokens(),
-                "it stores " + value.tokens().asWritten() + " in " + table.epochColumn() + ", which is "
-                        + value.kind());
+                "it sets " + table.epochColumn() + " to " + value.tokens().asWritten() + ", which is " + value.kind());
     }
 
     /** The column of a row that the query only reads where it is equal to a token: the arbiter's, of this claim. */

@@ -46,11 +46,7 @@ final class LogicReader {
 
     private Logic or(int from, int to, int depth) {
         if (bringsOr(from, to)) {
-            return opaque(
-                    from,
-                    to,
-                    "text that is only known at run time stands in its condition and may bring an OR with it:"
-                            + " put that text in parentheses");
+            return opaque(from, to, "a dynamic part of its condition is not in parentheses and may contain an OR");
         }
         boolean certain = true;
         List<Logic> parts = new ArrayList<>();

@@ -49,7 +49,7 @@ final class MergeProof {
     private Verdict inserted(Write.Branch.Inserts inserts) {
         if (inserts.columns().isEmpty()) {
             return new Verdict.NotAdvanced(
-                    "its INSERT names no columns, so that nobody can say whether it stores " + table.epochColumn(),
+                    "its INSERT has no column list, so the value of " + table.epochColumn() + " cannot be determined",
                     List.of());
         }
         Tokens none = merge.at().part(0, 0);

@@ -54,7 +54,7 @@ record NewRow(Write.ToTable write, ClaimTable table, Scope scope, List<String> c
                         + row.items().get(index).asWritten()
                         + (mayClaim
                                 ? ", which is neither a constant nor the next value of a sequence"
-                                : " instead of 0 for a row that nobody holds"));
+                                : " instead of 0 for an unclaimed row"));
     }
 
     private boolean takeoverUsesSequence() {

@@ -39,7 +39,7 @@ final class StoredEpoch {
                     && KeptEpoch.areKnown(assignments)) {
                 return new Verdict.Fenced(stamped.get());
             }
-            return notAdvanced("it compares " + scope.epoch() + " and does not store the new one");
+            return notAdvanced("it compares " + scope.epoch() + " but does not set it");
         }
         // Databases that take several assignments to one column differ in which of them counts: all must be right.
         Set<TokenUse> uses = new LinkedHashSet<>();
@@ -60,7 +60,7 @@ final class StoredEpoch {
                     added, "it adds " + added.asWritten() + " to " + scope.epoch() + " instead of storing the token");
         }
         if (assignment.value().isEmpty()) {
-            return notAdvanced("nobody can say what it stores in " + scope.epoch());
+            return notAdvanced("the value that it stores in " + scope.epoch() + " cannot be determined");
         }
         Value value = values.read(assignment.value());
         Optional<TokenRef> token = value.token().or(() -> newest(value));
@@ -68,14 +68,14 @@ final class StoredEpoch {
             return stored(token.get(), all);
         }
         if (value.term() instanceof Term.Default || scope.isEpoch(value.term())) {
-            return notAdvanced("it stores no new " + scope.epoch());
+            return notAdvanced("it leaves " + scope.epoch() + " unchanged");
         }
         if (fence.facts().isNull() && isZero(value.term())) {
             return new Verdict.Fenced(List.of());
         }
         return new Verdict.NotFromClaim(
                 value.tokens(),
-                "it stores " + value.tokens().asWritten() + " in " + scope.epoch() + ", which is " + value.kind());
+                "it sets " + scope.epoch() + " to " + value.tokens().asWritten() + ", which is " + value.kind());
     }
 
     private Verdict stored(TokenRef token, List<Assignment> all) {
@@ -86,7 +86,7 @@ final class StoredEpoch {
         Bound bound = fence.proved().get(token.key());
         if (bound == null) {
             return new Verdict.NotAdvanced(
-                    "it stores another value in " + scope.epoch() + " than the one that it compares",
+                    "it compares " + scope.epoch() + " with one value and sets it to another",
                     Stream.concat(fence.uses().stream(), stored.stream()).toList());
         }
         if (bound.strength() == Strength.IN_SEQUENCE && !storesSequence(bound.sequence(), all)) {

@@ -32,13 +32,13 @@ record Value(Tokens tokens, Term term, Optional<TokenRef> token) {
             return "a column";
         }
         if (term instanceof Term.Query) {
-            return "read at write time, when it is the newest epoch whoever writes";
+            return "read at write time, so a stale worker gets the newest epoch";
         }
         if (term instanceof Term.Parameter) {
-            return "a variable that need not hold it";
+            return "a variable that may hold another value";
         }
         if (term instanceof Term.Hole) {
-            return "put into the text at run time rather than bound";
+            return "concatenated into the SQL instead of bound";
         }
         return "an expression";
     }

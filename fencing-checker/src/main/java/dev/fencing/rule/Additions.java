@@ -16,7 +16,7 @@ import java.util.Optional;
  */
 final class Additions {
 
-    private static final String OUTSIDE = "Outside of any <if> or <choose>, add ";
+    private static final String OUTSIDE = "Outside any <if> or <choose>, add ";
 
     private Additions() {}
 

@@ -45,14 +45,14 @@ public record Allowance(List<TableName> tables, String reason, Optional<LocalDat
         }
         for (TableName table : tables) {
             if (!declared.test(table)) {
-                return Optional.of("The allowance names " + table + ", and no such table is declared");
+                return Optional.of("The allowance names the undeclared table " + table);
             }
         }
         if (reason.isEmpty()) {
             return Optional.of("The allowance for " + names() + " gives no reason");
         }
         return until.filter(last -> last.isBefore(today))
-                .map(last -> "The allowance for " + names() + " ended on " + last);
+                .map(last -> "The allowance for " + names() + " expired on " + last);
     }
 
     /** Whether it covers a finding about these tables; one about none in particular is covered by any. */

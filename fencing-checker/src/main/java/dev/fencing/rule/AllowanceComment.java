@@ -71,7 +71,7 @@ record AllowanceComment(int start, int end, boolean wholeFile, Allowance allowan
             try {
                 last = Optional.of(LocalDate.parse(until.group(1)));
             } catch (DateTimeParseException e) {
-                fault = Optional.of("The allowance ends on \"" + until.group(1) + "\", which is no date");
+                fault = Optional.of("The allowance has the invalid expiry date \"" + until.group(1) + "\"");
             }
         }
         boolean spelt = who.equalsIgnoreCase("fencing")

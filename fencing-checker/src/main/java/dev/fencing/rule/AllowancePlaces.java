@@ -47,7 +47,7 @@ final class AllowancePlaces {
                     0,
                     Integer.MAX_VALUE,
                     Optional.of(step),
-                    Optional.of("The allowance stands behind its statement"),
+                    Optional.of("The allowance comes after its statement"),
                     last);
         }
     }
@@ -61,7 +61,7 @@ final class AllowancePlaces {
                     0,
                     Integer.MAX_VALUE,
                     Optional.empty(),
-                    before >= 0 ? Optional.of("The allowance for the file stands below its top") : Optional.empty(),
+                    before >= 0 ? Optional.of("The file allowance is not at the top of the file") : Optional.empty(),
                     false);
             return Optional.of(file);
         }

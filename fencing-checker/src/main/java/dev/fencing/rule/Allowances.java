@@ -132,8 +132,8 @@ final class Allowances {
             findings.add(finding(
                     comment,
                     Rule.InvalidAllowance,
-                    fault.get() + ", so it allows nothing.",
-                    "Write it directly before the statement that it is for: " + AllowanceComment.FORM));
+                    fault.get() + ", so it has no effect.",
+                    "Write it directly before the statement: " + AllowanceComment.FORM));
         } else if (covered.isEmpty()) {
             findings.add(unused(comment));
         } else {
@@ -163,7 +163,7 @@ final class Allowances {
         return finding(
                 comment,
                 Rule.UnusedAllowance,
-                "The allowance covers nothing that would be reported; it would hide the next real violation.",
+                "This allowance suppresses no finding and could hide a future violation.",
                 "Delete the comment.");
     }
 

@@ -29,8 +29,9 @@ final class ClaimWords {
                 ? "Give every assignment the same condition, and assign the column that it tests last: " + epoch
                         + " = IF(" + claimable(table) + ", " + epoch + " + 1, " + epoch + ")"
                 : (increments(table, write)
-                                ? "Take only a free row:"
-                                : "Raise the epoch and take only a free row: SET " + epoch + " = " + epoch + " + 1 …")
+                                ? "Claim only a free row:"
+                                : "Increment the epoch and claim only a free row: SET " + epoch + " = " + epoch
+                                        + " + 1 …")
                         + " WHERE … AND (" + claimable(table) + ")"
                         + (hasUnlockedQuery(write)
                                 ? ". If the subquery already tests that, lock its row instead, as with FOR UPDATE"
@@ -88,9 +89,9 @@ final class ClaimWords {
         String change = ": set " + table.epochColumn() + " = " + table.epochColumn()
                 + " + 1 in each claim and compare it afterwards.";
         if (mentions(clauses, IDENTITY)) {
-            return " An owner name or random ticket gives claims no order" + change;
+            return " An owner name or random ticket cannot order claims" + change;
         }
-        return mentions(clauses, COUNTER) ? " An attempt counter that can fall gives claims no order" + change : "";
+        return mentions(clauses, COUNTER) ? " An attempt counter that can decrease cannot order claims" + change : "";
     }
 
     private static boolean mentions(List<Tokens> clauses, Pattern words) {
@@ -137,7 +138,7 @@ final class ClaimWords {
                 "This statement claims work from " + table.name() + " outside a @ClaimStatement method.",
                 method.map(m -> "Annotate " + m.name() + " with @ClaimStatement")
                                 .orElse("Move it into a method annotated @ClaimStatement")
-                        + ", or call the one that is there.");
+                        + ", or call the existing one.");
     }
 
     static Fault acknowledgement(ClaimTable table, Write write, String why) {
@@ -155,7 +156,7 @@ final class ClaimWords {
             return Fault.of(
                     Rule.UnfencedAcknowledgement,
                     problem,
-                    "Change only a row that nobody holds: " + onlyFree
+                    "Change only unclaimed rows: " + onlyFree
                             + ". To stop a running job, record the request in another table for its worker to read.");
         }
         String noOrder = noOrder(table, condition(write));
@@ -163,7 +164,7 @@ final class ClaimWords {
                 Rule.UnfencedAcknowledgement,
                 problem + (noOrder.isEmpty() ? " A caller without a claim can add " + onlyFree + "." : noOrder),
                 reachesAll(write)
-                        ? "Name the job and its epoch: WHERE <its key> AND " + predicate
+                        ? "Select the job by key and epoch: WHERE <its key> AND " + predicate
                         : "Add to its condition: AND " + predicate);
     }
 
@@ -177,7 +178,7 @@ final class ClaimWords {
                 Rule.UnfencedAcknowledgement,
                 "This write to " + table.name()
                         + " omits the key, so it may change other workers' rows with the same epoch.",
-                "Name the row in its condition:"
+                "Add the key to its condition:"
                         + table.declaredKey().stream()
                                 .map(column -> " AND " + column + " = …")
                                 .collect(Collectors.joining()));

@@ -174,11 +174,7 @@ final class HistoryCheck {
             boolean claims = reset.guard() instanceof Guard.Claims;
             boolean both = claims ? fencedSet : counterSet;
             Draft draft = reset.draft();
-            String other = claims ? "the epoch of the fenced rows" : "the counter that the claims go on from";
-            Optional<Fault> fault = both
-                    ? Optional.empty()
-                    : Optional.of(
-                            Words.reset(reset.guard().name(), reset.guard().epochColumn(), other));
+            Optional<Fault> fault = both ? Optional.empty() : Optional.of(judge.reset(reset.guard()));
             drafts.add(draft.with(draft.kind(), fault));
         }
         resets.clear();

@@ -73,7 +73,8 @@ sealed interface Place {
         @Override
         public Optional<String> withoutClaim(TableName table, Write write, boolean isBound) {
             return Optional.of(Words.withoutClaim("migration", table, write)
-                    + " (if it has been applied, leave it as it is: the goal baseline holds the finding back)");
+                    + " (if the migration is already applied, leave it unchanged and add the finding to the"
+                    + " baseline)");
         }
     }
 

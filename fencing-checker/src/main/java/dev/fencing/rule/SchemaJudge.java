@@ -199,15 +199,15 @@ final class SchemaJudge {
                     step,
                     redefine.at(),
                     guard,
-                    "becomes " + type + ", which is no integer as wide as before",
-                    "Keep it an integer at least as wide: bigint NOT NULL DEFAULT 0"));
+                    "becomes " + type + ", which is not an integer type of at least the same width",
+                    "Use an integer type that is at least as wide: bigint NOT NULL DEFAULT 0"));
         } else if (loosened) {
             drafts.add(columnChanged(
                     step,
                     redefine.at(),
                     guard,
-                    "may become NULL, and NULL < 5 is unknown",
-                    "Say NOT NULL: " + guard.epochColumn() + " bigint NOT NULL DEFAULT 0"));
+                    "becomes nullable",
+                    "Declare it NOT NULL: " + guard.epochColumn() + " bigint NOT NULL DEFAULT 0"));
         }
     }
 

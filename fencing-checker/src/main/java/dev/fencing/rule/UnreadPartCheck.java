@@ -121,7 +121,7 @@ public final class UnreadPartCheck {
                         start,
                         part.comments().sourceOffset(comment.end() - 1) + 1,
                         allowance.tables().stream().findFirst().map(TableName::toString),
-                        fault.get() + ", so it allows nothing.",
+                        fault.get() + ", so it has no effect.",
                         Optional.of("Write it as: " + AllowanceComment.FORM)));
             } else {
                 allowance

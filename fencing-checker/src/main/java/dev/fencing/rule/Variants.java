@@ -11,8 +11,8 @@ import java.util.Map;
 public final class Variants {
 
     private static final String SOMETIMES =
-            " It is so in some of the texts that the dynamic parts of the statement come to,"
-                    + " not in all: what the fence needs must not stand in an <if> or <choose>.";
+            " Only some variants of this dynamic SQL are affected: the fence must not depend on an <if>"
+                    + " or <choose>.";
 
     private Variants() {}
 

@@ -7,22 +7,21 @@ import dev.fencing.write.Write;
 import java.util.List;
 import java.util.Optional;
 
-/** The messages: what is wrong, why it matters, what to write instead. */
+/** The wording of diagnostics: the problem in one sentence, then the fix. */
 final class Words {
 
     /** How advice writes the claim's token. */
     static final String TOKEN = ":epoch";
 
     /** How a method in Java is given the claim's token. */
-    private static final String TAKEN = "a FencingToken or a parameter @FencingEpoch long epoch";
+    private static final String TAKEN = "a FencingToken or @FencingEpoch long parameter";
 
     private Words() {}
 
     static Fault unparsable(String kind, TableName table, String why) {
         return Fault.of(
                 Rule.UnparsableSql,
-                "This " + kind + " names " + table + " and cannot be read: " + why
-                        + ". Nobody can say whether it is fenced.",
+                "This " + kind + " may write " + table + " and cannot be parsed: " + why + ".",
                 "Correct the statement, or allow it: " + allow(table));
     }
 
@@ -35,14 +34,13 @@ final class Words {
         boolean inJava = place instanceof Place.Code code && code.notation() == Notation.SQL;
         return Fault.of(
                 Rule.UnverifiableWrite,
-                "The table that this " + kind + " writes is only known at run time and may be " + which
-                        + ", which must not be written without the claim's epoch.",
-                "Write the table's name into the text"
+                "The target table of this " + kind + " is computed at run time and may be " + which + ".",
+                "Use a constant table name"
                         + (inJava
                                 ? ", or declare it with @ConfiguredTable(\"" + (tables.size() == 1 ? names : "<table>")
                                         + "\")"
                                 : "")
-                        + ". If the name is checked before and can only be another's, say so: "
+                        + ". If the name can never be a protected table, add: "
                         + (inJava
                                 ? "@SuppressWarnings(\"" + Rule.UnverifiableWrite + "\")"
                                 : allow(few ? names : "<table>, …")));
@@ -51,23 +49,21 @@ final class Words {
     static Fault unknownText() {
         return Fault.of(
                 Rule.UnverifiableSql,
-                "This text is run as SQL and nothing is known about it: it may write a fenced table.",
-                "Run a constant text with bind parameters, or one whose verb and table are constant.");
+                "The SQL executed here cannot be determined and may write a fenced table.",
+                "Use constant SQL with bind parameters, or at least a constant verb and table name.");
     }
 
     static Fault outside(String kind, FencedTable table, Place.Code place) {
         return Fault.of(
                 Rule.UnfencedWrite,
-                "This " + kind + " writes " + table.name()
-                        + " outside a @FencedWrite method: a worker that lost its claim could still write here.",
+                "This " + kind + " writes " + table.name() + " outside a @FencedWrite method.",
                 place.java()
                         .method()
                         .filter(method -> table.repository().isEmpty())
                         .map(method -> annotate(method, "FencedWrite(\"" + table.name() + "\")", place.notation()))
                         .orElse("Move it into a method annotated @FencedWrite(\"" + table.name() + "\")"
-                                + table.repository().map(r -> " of " + r).orElse("") + " that takes the claim's token, "
-                                + TAKEN
-                                + (kind.equals("INSERT") ? "." : ", and returns the number of rows.")));
+                                + table.repository().map(r -> " of " + r).orElse("") + " that takes " + TAKEN
+                                + (kind.equals("INSERT") ? "." : " and returns the update count.")));
     }
 
     /** What to do where a library runs the statement of a method without code: there is nothing to move. */
@@ -77,7 +73,7 @@ final class Words {
             case MAPPER, DYNAMIC_MAPPER -> "@Param(\"epoch\") ";
         };
         return "Annotate " + method.name() + " with @" + annotation
-                + (method.takesEpoch() ? "." : ", and give it a parameter " + parameter + "@FencingEpoch long epoch.");
+                + (method.takesEpoch() ? "." : ", and add the parameter " + parameter + "@FencingEpoch long epoch.");
     }
 
     static Fault otherTables(String kind, FencedTable table, Place.Code place) {
@@ -91,7 +87,7 @@ final class Words {
     static Fault otherClass(String kind, FencedTable table, String repository) {
         return Fault.of(
                 Rule.UnfencedWrite,
-                "This " + kind + " writes " + table.name() + ", and only " + repository + " may do that.",
+                "This " + kind + " writes " + table.name() + " outside its declared repository, " + repository + ".",
                 "Call a @FencedWrite method of " + repository + " instead.");
     }
 
@@ -100,16 +96,15 @@ final class Words {
             case "TRUNCATE", "DROP PARTITION", "DISCARD TABLESPACE" ->
                 "DELETE FROM " + table.name() + " WHERE " + predicate(table) + ".";
             case "REPLACE", "INSERT OR REPLACE", "MERGE … KEY" ->
-                "An upsert whose update compares " + table.epochColumn() + " with the incoming epoch.";
-            case "WHERE CURRENT OF" -> "Name the row by its key, and add: AND " + predicate(table) + ".";
+                "Use an upsert whose update compares " + table.epochColumn() + " with the incoming epoch.";
+            case "WHERE CURRENT OF" -> "Select the row by its key, and add: AND " + predicate(table) + ".";
             default ->
-                "Load into another table and INSERT … SELECT from there with the claim's epoch in "
+                "Load into a staging table, then INSERT … SELECT from it with the claim's epoch in "
                         + table.epochColumn() + ".";
         };
         return Fault.of(
                 Rule.UnfencedWrite,
-                kind + " has no place for a condition, so a worker that lost its claim can still overwrite "
-                        + table.name() + ".",
+                kind + " cannot have an epoch predicate, so a stale worker can overwrite " + table.name() + ".",
                 instead);
     }
 
@@ -118,42 +113,55 @@ final class Words {
             String kind, FencedTable table, Optional<TableName> firesOn, String why, Optional<String> epoch) {
         return Fault.of(
                 Rule.IndirectWrite,
-                "Whatever fires this" + firesOn.map(t -> " on " + t).orElse("") + " writes " + table.name()
-                        + ", and no epoch is asked: this " + kind + " is not fenced because " + why + ".",
+                "A trigger or rule" + firesOn.map(t -> " on " + t).orElse("") + " writes " + table.name() + ", and its "
+                        + kind + " is not fenced because " + why + ".",
                 epoch.map(session -> "Compare and store the session's epoch: " + table.epochColumn() + " < " + session
                                         + ", or write ")
                                 .orElse("Write ")
                         + table.name() + " from the code that holds the claim.");
     }
 
-    static Fault reset(TableName table, String column, String other) {
+    /**
+     * A mapper usually sets only the epoch to stamp a row. The text is the same for all variants of a statement,
+     * because the way that equal findings are merged affects their fingerprint.
+     */
+    static Fault resetInMapper(FencedTable table, String token) {
         return Fault.of(
                 Rule.EpochReset,
-                table + "." + column + " is set by hand and " + other + " is not set with it: either every write is "
-                        + "refused from now on, or stale ones are let in.",
-                "Set both in one transaction, neither of them backwards; to fill in missing epochs, add WHERE " + column
+                "This UPDATE sets only " + table.name() + "." + table.epochColumn() + " and is not fenced.",
+                "To stamp the row, store " + token + " and require "
+                        + predicate(table).replace(TOKEN, token)
+                        + " outside any <if> or <choose>. To reset epochs, set the claim counter too.");
+    }
+
+    static Fault reset(Guard table) {
+        String column = table.epochColumn();
+        String other = table instanceof Guard.Claims ? "the epochs of the fenced rows" : "the claim counter";
+        return Fault.of(
+                Rule.EpochReset,
+                table.name() + "." + column + " is reset without " + other
+                        + ", which can reject valid writes or admit stale ones.",
+                "Set both in one transaction, and lower neither. To backfill missing epochs, add WHERE " + column
                         + " IS NULL.");
     }
 
     static Fault missingPredicate(String kind, FencedTable table, String why) {
         return Fault.of(
                 Rule.MissingEpochPredicate,
-                "This " + kind + preposition(kind) + table.name() + " is not fenced because " + why
-                        + ": a worker that slept past its lease would still win.",
+                "This " + kind + preposition(kind) + table.name() + " is not fenced because " + why + ".",
                 "Add to its condition: " + predicate(table));
     }
 
     /** What to do about a write through a view in which the epoch cannot be named. */
     static String throughView(FencedTable table, TableName view) {
-        return "Write " + table.name() + " itself, where its epoch can be compared, or let " + view + " show "
-                + table.epochColumn() + ".";
+        return "Write to " + table.name() + " directly, or make " + view + " expose " + table.epochColumn() + ".";
     }
 
     static Fault notFromClaim(String kind, FencedTable table, String why, Place place) {
         return Fault.of(
                 Rule.EpochNotFromClaim,
-                "The epoch in this " + kind + preposition(kind) + table.name() + " is not the claim's: " + why
-                        + ". Only the token that the claim handed out tells a stale worker from the current one.",
+                "The epoch in this " + kind + preposition(kind) + table.name() + " does not come from the claim: " + why
+                        + ".",
                 "Bind the claim's token" + (place instanceof Place.Code ? " (" + TAKEN + ")" : "") + ": "
                         + predicate(table));
     }
@@ -162,44 +170,39 @@ final class Words {
         return Fault.of(
                 Rule.EpochNotFromClaim,
                 "The epoch in this " + kind + preposition(kind) + table + " is bound to " + what
-                        + ", which is not the claim's token: a stale worker would pass.",
-                "Bind the claim's token, which the method takes as " + TAKEN + ".");
+                        + ", which is not the claim's token.",
+                "Bind the claim's token: " + TAKEN + ".");
     }
 
     static Fault notAdvanced(String kind, FencedTable table, String why) {
         return Fault.of(
                 Rule.EpochNotAdvanced,
-                "This " + kind + preposition(kind) + table.name() + " does not store the claim's epoch in "
-                        + table.epochColumn() + ": " + why + ". The next stale worker is still let in.",
+                "This " + kind + preposition(kind) + table.name() + " does not store the claim's epoch: " + why + ".",
                 kind.equals("UPDATE")
                         ? "Add to its SET list: " + table.epochColumn() + " = :epoch"
-                        : "Store the token: " + table.epochColumn() + " among the columns, :epoch among the values");
+                        : "Add " + table.epochColumn() + " to its columns and :epoch to its values");
     }
 
     static Fault cascade(FencedTable table, TableName parent, String actions) {
         return Fault.of(
                 Rule.IndirectWrite,
-                "The database itself writes " + table.name() + " when a row of " + parent + " goes or changes ("
-                        + actions + "), and no epoch is asked.",
-                "Leave the action out, so that the statement is refused, and write " + table.name()
-                        + (table.hasEpochColumn() ? " with its predicate first." : " in a fenced transaction first."));
+                "A foreign key to " + parent + " (" + actions + ") writes " + table.name() + " without a fence.",
+                "Remove the referential action, and write " + table.name()
+                        + (table.hasEpochColumn()
+                                ? " with the epoch predicate first."
+                                : " in a fenced transaction first."));
     }
 
     static Fault truncateCascade(TableName truncated, FencedTable table) {
         return Fault.of(
                 Rule.IndirectWrite,
-                "TRUNCATE " + truncated + " CASCADE also empties " + table.name()
-                        + ", which refers to it, and no epoch is asked.",
+                "TRUNCATE " + truncated + " CASCADE also empties " + table.name() + " without a fence.",
                 "Truncate without CASCADE, after DELETE FROM " + table.name()
                         + (table.hasEpochColumn() ? " WHERE " + predicate(table) : " in a fenced transaction") + ".");
     }
 
     static Fault columnChanged(TableName table, String column, String what, String remedy) {
-        return Fault.of(
-                Rule.EpochColumnChanged,
-                table + "." + column + " " + what
-                        + ": the epochs that tell stale writes from new ones are lost or wrong.",
-                remedy);
+        return Fault.of(Rule.EpochColumnChanged, "The epoch column " + table + "." + column + " " + what + ".", remedy);
     }
 
     static Fault tableDropped(Guard table) {
@@ -211,17 +214,15 @@ final class Words {
         }
         return Fault.of(
                 Rule.EpochColumnChanged,
-                "The fenced table " + table.name()
-                        + " is dropped, and with it the epochs that tell stale writes from new ones.",
-                "Create it anew in the same script, with " + table.epochColumn()
+                "The fenced table " + table.name() + " is dropped, so its stored epochs are lost.",
+                "Create it again in the same script, with " + table.epochColumn()
                         + " bigint NOT NULL DEFAULT 0, or delete its declaration.");
     }
 
     static Fault tableReplaced(FencedTable table) {
         return Fault.of(
                 Rule.EpochColumnChanged,
-                "The fenced table " + table.name() + " makes room for another one, which has no " + table.epochColumn()
-                        + ", so no write to it can be fenced.",
+                "The fenced table " + table.name() + " is replaced by a table without " + table.epochColumn() + ".",
                 "Give the new table " + table.epochColumn() + " bigint NOT NULL, and copy the epochs into it.");
     }
 
@@ -230,8 +231,8 @@ final class Words {
         String why = table instanceof Guard.Fenced ? "so no write to it can be fenced" : "so no claim has an epoch";
         return Fault.of(
                 Rule.EpochColumnMissing,
-                "The migrations create the " + what + " table " + table.name() + " and never give it "
-                        + table.epochColumn() + ", " + why + ".",
+                "The migrations create the " + what + " table " + table.name() + " but never add " + table.epochColumn()
+                        + ", " + why + ".",
                 "In a new migration: ALTER TABLE " + table.name() + " ADD COLUMN " + table.epochColumn()
                         + " bigint NOT NULL DEFAULT 0;");
     }
@@ -240,21 +241,21 @@ final class Words {
         return Fault.of(
                 Rule.EpochColumnNullable,
                 table.name() + "." + table.epochColumn()
-                        + " may be NULL, and NULL < 5 is unknown: such a row can never be " + "written again.",
-                table.epochColumn() + " bigint NOT NULL DEFAULT 0");
+                        + " may be NULL, and a row with a NULL epoch rejects every fenced write.",
+                "Declare it as " + table.epochColumn() + " bigint NOT NULL DEFAULT 0");
     }
 
     /**
-     * What to do about a write that nobody's claim stands behind.
+     * Returns the fix for a write that runs without a claim.
      *
-     * @param what the kind of file that it stands in
+     * @param what the kind of file that contains it
      */
     static String withoutClaim(String what, TableName table, Write write) {
         String copied = write instanceof Write.Insert insert && insert.source() instanceof Write.Source.Query
-                ? "Carry the epoch of the copied rows over, or stop"
+                ? "Copy the source rows' epochs too, or stop"
                 : "Stop";
-        return "No claim stands behind a " + what + ". " + copied + " the workers that write " + table
-                + " while it runs, and say so directly before the statement: " + allow(table);
+        return "A " + what + " has no fencing token. " + copied + " the workers that write " + table
+                + " while it runs, and add this comment directly before the statement: " + allow(table);
     }
 
     /**
@@ -267,7 +268,7 @@ final class Words {
                 .filter(advice -> advice.contains(TOKEN))
                 .map(advice -> advice.endsWith(".") ? advice.substring(0, advice.length() - 1) : advice)
                 .map(advice -> fault.advising(advice.replace(TOKEN, parameter) + ", where " + parameter
-                        + " is a parameter of the routine for which its caller passes the claim's epoch"))
+                        + " is a routine parameter that receives the claim's epoch"))
                 .orElse(fault);
     }
 

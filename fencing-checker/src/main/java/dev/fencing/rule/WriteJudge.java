@@ -74,6 +74,13 @@ final class WriteJudge {
         return !(place instanceof Place.Code code) || code.java().run();
     }
 
+    /** Returns the fault of a write that sets only the epoch of this table. */
+    Fault reset(Guard table) {
+        return place instanceof Place.Mapper && table instanceof Guard.Fenced fenced
+                ? Words.resetInMapper(fenced.table(), place.placeholder())
+                : Words.reset(table);
+    }
+
     private List<Judged> toTable(Step step, Write.ToTable write, Schema now, Predicate<Guard> counts) {
         String kind = Kinds.of(write);
         if (isProse(write)) {
@@ -189,7 +196,7 @@ final class WriteJudge {
         FencedTable table = guard.table();
         String hidden = hit.epochColumn().isPresent()
                 ? ""
-                : hit.as() + ", through which it writes, does not show " + table.epochColumn();
+                : "its target " + hit.as() + " does not expose " + table.epochColumn();
         Optional<Fault> fault;
         if (verdict instanceof Verdict.Fenced fenced) {
             fault = bindings.other(fenced.uses()).map(what -> Words.boundToOther(kind, table.name(), what));
@@ -225,7 +232,7 @@ final class WriteJudge {
         if (verdict instanceof Verdict.NotFromClaim other) {
             return other.why();
         }
-        return verdict instanceof Verdict.NotAdvanced behind ? behind.why() : "the epoch is not the claim's";
+        return verdict instanceof Verdict.NotAdvanced behind ? behind.why() : "the epoch does not come from the claim";
     }
 
     private Judged claims(Step step, Write.ToTable write, String kind, Guard.Claims guard, Hit hit) {

@@ -168,7 +168,7 @@ public final class SchemaChanges {
             case "CREATE" -> CreateGrammar.read(part, kind, isTemporary(part, object), reader, into);
             case "ALTER" -> AlterGrammar.read(part, kind, reader, dialect, into);
             case "DROP" -> DropGrammar.read(part, kind, reader, into);
-            default -> throw new AssertionError("no change begins so: " + part.get(0));
+            default -> throw new AssertionError("unknown schema change: " + part.get(0));
         }
     }
 

@@ -73,7 +73,7 @@ final class DeclarationMerge {
     private static void agree(TableName table, String what, String one, String other) {
         if (!one.equals(other)) {
             throw new DeclarationException("The table " + table + " is declared twice, once with the " + what + " "
-                    + one + " and once with " + other + ": let both declarations agree, or keep one.");
+                    + one + " and once with " + other + ": make the declarations agree, or remove one.");
         }
     }
 }

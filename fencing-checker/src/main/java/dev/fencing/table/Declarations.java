@@ -68,9 +68,9 @@ public final class Declarations {
                 DeclarationMerge.fenced(fenced, other.fenced), DeclarationMerge.claims(claims, other.claims), merged);
         for (ClaimTable table : both.claims) {
             if (both.fenced(table.name()).isPresent()) {
-                throw new DeclarationException("The table " + table.name() + " is declared as a fenced table and as a"
-                        + " claim table, and a claim is made without the epoch that a fenced write must carry: keep"
-                        + " the declaration as a claim table, or give the fenced columns a table of their own.");
+                throw new DeclarationException(
+                        "The table " + table.name() + " is declared as both a fenced table and a claim table:"
+                                + " keep only the claim table declaration, or move the fenced columns to a separate table.");
             }
         }
         return both;

@@ -102,7 +102,7 @@ public final class TableIndex {
         List<String> lines = text.lines().filter(line -> !line.isBlank()).toList();
         if (lines.isEmpty() || !lines.get(0).equals(HEADER)) {
             throw new DeclarationException("The index " + PATH + " does not begin with '" + HEADER
-                    + "': it was written by another version, so use the same version of Fencing in all modules.");
+                    + "': use the same version of Fencing in all modules.");
         }
         Map<TableName, Spelling> spellings = new HashMap<>();
         Map<TableName, List<String>> keys = new HashMap<>();
@@ -201,7 +201,7 @@ public final class TableIndex {
     }
 
     private static DeclarationException unknown(String line) {
-        return new DeclarationException("The index " + PATH + " has a line that is not understood, '"
-                + line.replace('\t', ' ') + "': use the same version of Fencing in all modules.");
+        return new DeclarationException("The index " + PATH + " has the invalid line '" + line.replace('\t', ' ')
+                + "': use the same version of Fencing in all modules.");
     }
 }

@@ -103,7 +103,8 @@ public final class TableOptions {
             case "REENTRANT" -> REENTRANT;
             default ->
                 throw entry.wrong(
-                        "'" + field + "' is no comparison: write STRICT or REENTRANT, or TRANSACTION for that fence");
+                        "'" + field + "' is not a comparison: write STRICT or REENTRANT, or TRANSACTION for fenced"
+                                + " transactions");
         };
     }
 
@@ -178,10 +179,11 @@ public final class TableOptions {
                 throw entry.wrong("it has " + fields.size() + " fields: write " + kind.form());
             }
             if (fields.stream().anyMatch(String::isEmpty)) {
-                throw entry.wrong("one of its fields is empty: write " + kind.form() + ", left out from the right");
+                throw entry.wrong(
+                        "one of its fields is empty: write " + kind.form() + " and omit only trailing fields");
             }
             if (table.isEmpty()) {
-                throw entry.wrong("'" + fields.get(0) + "' is no table's name: write table or schema.table");
+                throw entry.wrong("'" + fields.get(0) + "' is not a table name: write table or schema.table");
             }
             return entry;
         }
@@ -207,12 +209,12 @@ public final class TableOptions {
 
         private String columnName(String written) {
             return QuotedNames.column(written)
-                    .orElseThrow(() -> wrong("'" + written + "' is no column's name: write " + kind.form()));
+                    .orElseThrow(() -> wrong("'" + written + "' is not a column name: write " + kind.form()));
         }
 
         DeclarationException wrong(String what) {
             return new DeclarationException(
-                    "The option " + kind.option() + " cannot be read at '" + text + "': " + what + ".");
+                    "The option " + kind.option() + " is invalid at '" + text + "': " + what + ".");
         }
     }
 }

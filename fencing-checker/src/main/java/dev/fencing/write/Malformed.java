@@ -26,8 +26,7 @@ final class Malformed {
             return false;
         }
         Optional<TableNames.Found> table = TableNames.at(code, at).filter(named -> !isType(code, named.end()));
-        table.ifPresent(named -> reading.unreadable(
-                verb, end, named, "what stands behind the table's name is no part of a statement that is known"));
+        table.ifPresent(named -> reading.unreadable(verb, end, named, "unrecognised syntax after the table name"));
         return table.isPresent();
     }
 

@@ -74,6 +74,7 @@ final class Unterminated {
         Token verb = new Token(TokenKind.WORD, verbs.start(), verbs.end(), verbs.group());
         Tokens at = new Tokens(tokens.text(), List.of(verb));
         Target target = new Target(new Target.Name.Known(table), Optional.empty(), at);
-        reading.found(new Write.Unreadable(at, reading.surroundings(), target, "a string, name or comment never ends"));
+        reading.found(new Write.Unreadable(
+                at, reading.surroundings(), target, "unterminated string, quoted name or comment"));
     }
 }

@@ -79,7 +79,7 @@ final class CompilationTest {
                         new Source("A", "class A {}")))
                 .singleElement()
                 .asString()
-                .matches("Fencing: The option tables cannot be read at .*STRIKT.*");
+                .matches("Fencing: The option tables is invalid at .*STRIKT.*");
     }
 
     @Test

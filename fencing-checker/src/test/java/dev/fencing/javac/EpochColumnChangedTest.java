@@ -22,7 +22,7 @@ final class EpochColumnChangedTest {
         Compiling.with(EpochColumnChanged.class)
                 .addSourceLines("A.java", Compiling.inA("""
                         void alter(Statement statement) throws SQLException {
-                          // BUG: Diagnostic contains: no integer as wide as before
+                          // BUG: Diagnostic contains: not an integer type of at least the same width
                           statement.execute("ALTER TABLE inventory ALTER COLUMN writer_epoch TYPE smallint");
                         }
                         """))

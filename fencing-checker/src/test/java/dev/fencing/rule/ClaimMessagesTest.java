@@ -25,7 +25,7 @@ final class ClaimMessagesTest {
         Finding finding = findings("UPDATE jobs SET status = 'done' WHERE id = :id AND " + column + " = :mine")
                 .get(0);
 
-        assertThat(finding.message()).contains("no order", "lease_epoch = lease_epoch + 1");
+        assertThat(finding.message()).contains("cannot order claims", "lease_epoch = lease_epoch + 1");
         assertThat(finding.remedy().orElseThrow()).contains("lease_epoch = :epoch");
     }
 

@@ -102,7 +102,7 @@ final class RemedyTest {
     @Test
     void anAcknowledgementOfNoJobInParticularIsToldToNameOne() {
         assertThat(fix(postgresql, "UPDATE jobs SET status = 'done', result = :result;"))
-                .isEqualTo("Name the job and its epoch: WHERE <its key> AND lease_epoch = :epoch");
+                .isEqualTo("Select the job by key and epoch: WHERE <its key> AND lease_epoch = :epoch");
     }
 
     @Test
@@ -163,10 +163,11 @@ final class RemedyTest {
                 .get(0);
 
         assertThat(finding.remedy().orElseThrow())
-                .isEqualTo("No claim stands behind a script. Stop the workers that write inventory while it runs,"
-                        + " and say so directly before the statement: -- fencing:allow inventory because <reason>");
+                .isEqualTo("A script has no fencing token. Stop the workers that write inventory while it runs,"
+                        + " and add this comment directly before the statement:"
+                        + " -- fencing:allow inventory because <reason>");
         assertThat(finding.edits()).isEmpty();
-        assertThat(fix(postgresql, "TRUNCATE inventory;")).startsWith("No claim stands behind a script.");
+        assertThat(fix(postgresql, "TRUNCATE inventory;")).startsWith("A script has no fencing token.");
         assertThat(fix(postgresql, "DELETE FROM jobs WHERE id = 7;")).contains("-- fencing:allow jobs because");
     }
 
@@ -180,7 +181,7 @@ final class RemedyTest {
         assertThat(result.findings())
                 .singleElement()
                 .satisfies(finding -> assertThat(finding.remedy().orElseThrow())
-                        .startsWith("No claim stands behind a migration. Stop the workers that write inventory")
+                        .startsWith("A migration has no fencing token. Stop the workers that write inventory")
                         .contains("-- fencing:allow inventory because <reason>")
                         .contains("baseline"));
     }
@@ -188,7 +189,7 @@ final class RemedyTest {
     @Test
     void copiedRowsKeepTheirEpoch() {
         assertThat(fix(postgresql, "INSERT INTO inventory (sku, quantity) SELECT sku, quantity FROM old_inventory;"))
-                .contains("Carry the epoch of the copied rows over, or stop the workers");
+                .contains("Copy the source rows' epochs too, or stop the workers");
     }
 
     @Test
@@ -198,17 +199,17 @@ final class RemedyTest {
                   DELETE FROM inventory WHERE sku = p_sku;
                 $$;
                 """))
-                .isEqualTo("Add to its condition: writer_epoch < p_epoch, where p_epoch is a parameter of the routine"
-                        + " for which its caller passes the claim's epoch");
+                .isEqualTo("Add to its condition: writer_epoch < p_epoch, where p_epoch is a routine parameter"
+                        + " that receives the claim's epoch");
         assertThat(fix(
                         Examples.in("sqlserver"),
                         "CREATE PROCEDURE dbo.take @sku varchar(40) AS DELETE FROM dbo.inventory WHERE sku = @sku;"))
-                .startsWith("Add to its condition: writer_epoch < @epoch, where @epoch is a parameter of the routine");
+                .startsWith("Add to its condition: writer_epoch < @epoch, where @epoch is a routine parameter");
         assertThat(
                         fix(
                                 postgresql,
                                 "CREATE FUNCTION clear() RETURNS void LANGUAGE plpgsql AS $$ BEGIN TRUNCATE inventory; END $$;"))
-                .startsWith("DELETE FROM inventory WHERE writer_epoch < p_epoch, where p_epoch is a parameter");
+                .startsWith("DELETE FROM inventory WHERE writer_epoch < p_epoch, where p_epoch is a routine parameter");
     }
 
     @Test
@@ -233,10 +234,9 @@ final class RemedyTest {
                         "CREATE PROCEDURE empty(p_epoch bigint) LANGUAGE sql AS $$ UPDATE stock SET quantity = 0 $$;"));
 
         assertThat(result.findings()).hasSize(2);
-        assertThat(result.findings().get(0).message())
-                .contains("stock, through which it writes, does not show writer_epoch");
+        assertThat(result.findings().get(0).message()).contains("its target stock does not expose writer_epoch");
         assertThat(result.findings().get(1).remedy())
-                .hasValue("Write inventory itself, where its epoch can be compared, or let stock show writer_epoch.");
+                .hasValue("Write to inventory directly, or make stock expose writer_epoch.");
     }
 
     @Test

@@ -85,7 +85,7 @@ final class ScriptTest {
                 .get(0);
         assertThat(finding.message())
                 .contains("inventory")
-                .contains("would still win")
+                .contains("is not fenced because it has no condition.")
                 .doesNotContain("null");
         assertThat(finding.remedy()).hasValueSatisfying(r -> assertThat(r).contains("fencing:allow inventory"));
         assertThat(finding.start()).isZero();

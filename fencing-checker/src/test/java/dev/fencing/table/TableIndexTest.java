@@ -66,6 +66,6 @@ class TableIndexTest {
         assertThat(List.of(plain.and(keyed), keyed.and(plain))).containsOnly(keyed);
         assertThatThrownBy(() -> keyed.and(TableOptions.parse("", jobs + ":id")))
                 .hasMessageContaining("declared twice");
-        assertThatThrownBy(() -> TableOptions.parse("", jobs + ":tenant|")).hasMessageContaining("no column's name");
+        assertThatThrownBy(() -> TableOptions.parse("", jobs + ":tenant|")).hasMessageContaining("not a column name");
     }
 }

@@ -79,17 +79,17 @@ class TableOptionsTest {
             delimiter = ';',
             quoteCharacter = '~',
             value = {
-                "inventory:writer_epoch:STRICTT; 'STRICTT' is no comparison: write STRICT or REENTRANT",
+                "inventory:writer_epoch:STRICTT; 'STRICTT' is not a comparison: write STRICT or REENTRANT",
                 "inventory:writer_epoch:STRICT:seq:more; it has 5 fields: write table:epochColumn:STRICT|REENTRANT:sequenceColumn",
                 "inventory::STRICT; one of its fields is empty",
                 ":writer_epoch; one of its fields is empty",
                 "inventory,,orders; has an empty entry",
                 "inventory,; has an empty entry",
                 "inventory,INVENTORY:writer_epoch; the table inventory is declared twice",
-                "inventory table; 'inventory table' is no table's name",
-                "a.b.c.d; 'a.b.c.d' is no table's name",
-                "\"inventory; '\"inventory' is no table's name",
-                "inventory:writer epoch; 'writer epoch' is no column's name"
+                "inventory table; 'inventory table' is not a table name",
+                "a.b.c.d; 'a.b.c.d' is not a table name",
+                "\"inventory; '\"inventory' is not a table name",
+                "inventory:writer epoch; 'writer epoch' is not a column name"
             })
     void aMistakeIsSaidInOneSentence(String option, String sentence) {
         assertThatThrownBy(() -> TableOptions.parse(option, ""))
@@ -103,7 +103,7 @@ class TableOptionsTest {
     void anEmptyStatusIsAMistake() {
         assertThatThrownBy(() -> TableOptions.parse("", "jobs:lease_epoch:status:claimed||running"))
                 .isInstanceOf(DeclarationException.class)
-                .hasMessage("The option claimTables cannot be read at 'jobs:lease_epoch:status:claimed||running': "
+                .hasMessage("The option claimTables is invalid at 'jobs:lease_epoch:status:claimed||running': "
                         + "a claimed status is empty in 'claimed||running': separate the statuses with one |.");
     }
 
@@ -124,7 +124,7 @@ class TableOptionsTest {
         assertThatThrownBy(() -> one.and(TableOptions.parse("inventory:row_epoch", "")))
                 .isInstanceOf(DeclarationException.class)
                 .hasMessage("The table inventory is declared twice, once with the epoch column writer_epoch and once "
-                        + "with row_epoch: let both declarations agree, or keep one.");
+                        + "with row_epoch: make the declarations agree, or remove one.");
         assertThatThrownBy(() -> one.and(TableOptions.parse("inventory:writer_epoch:REENTRANT", "")))
                 .isInstanceOf(DeclarationException.class);
         assertThatThrownBy(() -> one.and(TableOptions.parse("", "jobs:lease_epoch:state")))

@@ -63,9 +63,8 @@ public final class EpochColumns {
                 0,
                 0,
                 Optional.of(declared.name().toString()),
-                "The database has no table " + declared.name()
-                        + ", or this user may not see it, so nothing says whether it is fenced.",
-                Optional.of("Connect to the database that holds it, as a user who may see it."));
+                "The table " + declared.name() + " does not exist or is not visible to this user.",
+                Optional.of("Connect to the database that has it, as a user with access to it."));
     }
 
     private static Finding withoutCounter(GuardedTable declared, LiveTable table) {
@@ -76,7 +75,7 @@ public final class EpochColumns {
                 0,
                 "CREATE TABLE".length(),
                 "The claim table " + table.tableName() + " has no column " + declared.epoch()
-                        + ", so no claim can count. If another column counts them, declare that one.",
+                        + ". If its epoch column has another name, declare that name.",
                 "ALTER TABLE " + table.tableName() + " ADD COLUMN " + declared.epoch() + " bigint NOT NULL DEFAULT 0;");
     }
 
@@ -87,7 +86,7 @@ public final class EpochColumns {
                 table,
                 column,
                 table.tableName() + "." + declared.epoch() + " is " + column.type()
-                        + ", which does not hold every epoch: a claim's epoch is a 64-bit integer.");
+                        + ", which cannot hold every 64-bit epoch.");
     }
 
     private static Finding nullableCounter(GuardedTable declared, LiveTable table, LiveColumn column) {
@@ -97,7 +96,7 @@ public final class EpochColumns {
                 table,
                 column,
                 table.tableName() + "." + declared.epoch()
-                        + " may be NULL, and NULL + 1 is NULL: such a job gets no epoch by being claimed.");
+                        + " may be NULL, and a claim cannot increment a NULL epoch.");
     }
 
     private static Finding at(Rule rule, GuardedTable declared, LiveTable table, LiveColumn column, String message) {
@@ -109,7 +108,7 @@ public final class EpochColumns {
                 start,
                 start + column.ddl(table.quote()).length(),
                 message,
-                declared.epoch() + " bigint NOT NULL DEFAULT 0");
+                "Declare it as " + declared.epoch() + " bigint NOT NULL DEFAULT 0");
     }
 
     private static Finding at(

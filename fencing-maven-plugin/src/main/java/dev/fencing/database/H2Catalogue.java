@@ -58,7 +58,7 @@ final class H2Catalogue implements Catalogue {
     public List<String> unread(Connection connection) throws SQLException {
         return new TreeSet<>(Query.names(connection, IN_JAVA))
                 .stream()
-                        .map(name -> name + " in Java may write fenced tables, and only its source tells")
+                        .map(name -> name + " is implemented in Java and may write fenced tables: check its source")
                         .toList();
     }
 

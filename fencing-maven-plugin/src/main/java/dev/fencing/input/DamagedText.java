@@ -21,7 +21,7 @@ final class DamagedText {
             return Optional.of(corrupt(
                     file,
                     zero,
-                    "This file is not text: it contains a zero character.",
+                    "This file is not text: it contains a NUL character.",
                     "Save the file as " + file.encoding() + ", or move it out of the scanned folders."));
         }
         if (file.malformed().isPresent() && isOutsideComments(file)) {

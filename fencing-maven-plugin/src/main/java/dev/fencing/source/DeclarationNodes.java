@@ -172,7 +172,7 @@ final class DeclarationNodes {
             } else if (member instanceof com.github.javaparser.ast.body.TypeDeclaration<?> inner) {
                 types.add(DeclarationNodes.this.type(inner, around));
             } else if (!(member instanceof AnnotationMemberDeclaration)) {
-                throw new IllegalStateException("a member of no known kind: " + member.getClass());
+                throw new IllegalStateException("unknown kind of member: " + member.getClass());
             }
         }
 

@@ -194,8 +194,7 @@ public final class JavaSources {
                 offset,
                 offset,
                 Optional.empty(),
-                "This file cannot be read as Java, so it was not checked for writes to declared tables: " + why + ".",
-                Optional.of(
-                        "Check that the plugin is given the release that the file is written in (maven.compiler.release)."));
+                "This file cannot be parsed as Java and was not checked: " + why + ".",
+                Optional.of("Correct the syntax, or set maven.compiler.release to the file's Java version."));
     }
 }

@@ -309,7 +309,7 @@ final class StatementNodes {
                 values.put(pair.getNameAsString(), expression(pair.getValue()));
             }
         } else if (!(annotation instanceof MarkerAnnotationExpr)) {
-            throw new IllegalStateException("an annotation of no known form: " + annotation.getClass());
+            throw new IllegalStateException("unknown kind of annotation: " + annotation.getClass());
         }
         return new Annotation(offsets.span(annotation), annotation.getNameAsString(), values);
     }

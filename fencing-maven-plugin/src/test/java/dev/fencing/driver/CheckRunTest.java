@@ -334,7 +334,7 @@ class CheckRunTest {
         assertThat(remedies(sources()))
                 .singleElement()
                 .satisfies(remedy -> assertThat(remedy)
-                        .startsWith("Annotate Stocks.clear with @FencedWrite(\"inventory\"), and give it a parameter")
+                        .startsWith("Annotate Stocks.clear with @FencedWrite(\"inventory\"), and add the parameter")
                         .contains("s.writerEpoch = :epoch")
                         .contains("writerEpoch < :epoch"));
     }
@@ -404,6 +404,22 @@ class CheckRunTest {
 
         assertThat(findings(config()))
                 .containsExactly("db/m.xml:2:21 MissingEpochPredicate", "db/m.xml:8:29 MissingEpochPredicate");
+    }
+
+    @Test
+    void aStampWithAConditionalPredicateIsToldToAddThePredicate() throws IOException {
+        write("db/m.xml", """
+                <mapper namespace="m">
+                  <update id="stamp">UPDATE inventory SET writer_epoch = #{epoch}
+                    WHERE sku = #{sku} <if test="epoch != null">AND writer_epoch &lt; #{epoch}</if>
+                  </update>
+                </mapper>
+                """);
+
+        assertThat(CheckRun.of(config()).findings())
+                .extracting(f -> f.rule().id() + ": " + f.finding().remedy().orElseThrow())
+                .containsExactly("EpochReset: To stamp the row, store #{epoch} and require writer_epoch &lt; #{epoch}"
+                        + " outside any <if> or <choose>. To reset epochs, set the claim counter too.");
     }
 
     @Test
@@ -688,7 +704,7 @@ class CheckRunTest {
                         "db/Stock.xml:6:25 MissingEpochPredicate",
                         "db/Stock.xml:7:21 MissingEpochPredicate");
         assertThat(remedies(config()).get(0))
-                .isEqualTo("Outside of any dynamic element, add to its SET list: writer_epoch = #epoch#, and to its"
+                .isEqualTo("Outside any dynamic element, add to its SET list: writer_epoch = #epoch#, and to its"
                         + " condition: AND writer_epoch &lt; #epoch#.");
     }
 
@@ -802,7 +818,7 @@ class CheckRunTest {
     void aTableIsFencedOrGivesOutClaimsButNotBoth() throws IOException {
         write("db/repair.sql", STALE);
 
-        assertOneSentence(config().withTables("jobs", "app.jobs"), "as a fenced table and as a claim table");
+        assertOneSentence(config().withTables("jobs", "app.jobs"), "as both a fenced table and a claim table");
     }
 
     @Test
@@ -826,7 +842,7 @@ class CheckRunTest {
                 .extracting(f -> f.rule().id())
                 .containsExactly("UnparsableSql", "MissingEpochPredicate", "MissingEpochPredicate");
         assertThat(report.findings())
-                .extracting(f -> f.finding().message().contains("must not stand in an <if>"))
+                .extracting(f -> f.finding().message().contains("must not depend on an <if>"))
                 .containsExactly(true, true, false);
         assertThat(report.writes(WriteSite.Status.VIOLATING)).isEqualTo(3);
     }
@@ -853,12 +869,12 @@ class CheckRunTest {
 
         assertThat(remedies(config().withTables("inventory", "jobs")))
                 .containsExactly(
-                        "Outside of any <if> or <choose>, add to its SET list: writer_epoch = #{epoch}, and to its"
+                        "Outside any <if> or <choose>, add to its SET list: writer_epoch = #{epoch}, and to its"
                                 + " condition: AND writer_epoch &lt; #{epoch}.",
-                        "Outside of any <if> or <choose>, add to its condition: AND writer_epoch &lt; #{epoch}.",
-                        "Outside of any <if> or <choose>, add to its columns: writer_epoch, and to each row of its"
+                        "Outside any <if> or <choose>, add to its condition: AND writer_epoch &lt; #{epoch}.",
+                        "Outside any <if> or <choose>, add to its columns: writer_epoch, and to each row of its"
                                 + " values: #{epoch}.",
-                        "Outside of any <if> or <choose>, add to its condition: AND lease_epoch = #{epoch}.",
+                        "Outside any <if> or <choose>, add to its condition: AND lease_epoch = #{epoch}.",
                         """
                         UPDATE inventory
                                SET quantity = #{n}, writer_epoch = #{epoch}
@@ -894,11 +910,11 @@ class CheckRunTest {
         assertThat(remedies)
                 .extracting(remedy -> remedy.lines().findFirst().orElse(""))
                 .containsExactly(
-                        "Annotate InventoryMapper.setQuantity with @FencedWrite(\"inventory\"), and give it a parameter"
+                        "Annotate InventoryMapper.setQuantity with @FencedWrite(\"inventory\"), and add the parameter"
                                 + " @Param(\"epoch\") @FencingEpoch long epoch.",
                         "Annotate InventoryMapper.clear with @FencedWrite(\"inventory\").",
                         "Add \"inventory\" to the @FencedWrite of InventoryMapper.other.",
-                        "Annotate InventoryMapper.empty with @FencedWrite(\"inventory\"), and give it a parameter"
+                        "Annotate InventoryMapper.empty with @FencedWrite(\"inventory\"), and add the parameter"
                                 + " @Param(\"epoch\") @FencingEpoch long epoch.");
     }
 
@@ -918,7 +934,7 @@ class CheckRunTest {
 
         assertThat(remedies(sources()))
                 .hasSize(2)
-                .allMatch(remedy -> remedy.contains("a FencingToken or a parameter @FencingEpoch long epoch"));
+                .allMatch(remedy -> remedy.contains("a FencingToken or @FencingEpoch long parameter"));
     }
 
     @Test

@@ -32,7 +32,7 @@ class GuardRunTest {
     void aDialectWithoutGuardsIsRefusedInOneSentence(String dialect) {
         assertThatThrownBy(() -> GuardRun.of(HERE.withTables("inventory", "").withDialect(dialect)))
                 .isInstanceOf(ConfigurationException.class)
-                .hasMessageContaining("'" + dialect + "': name the database with -Dfencing.dialect");
+                .hasMessageContaining("'" + dialect + "'. Set -Dfencing.dialect");
     }
 
     @Test

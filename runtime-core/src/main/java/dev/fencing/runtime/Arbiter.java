@@ -143,7 +143,7 @@ public final class Arbiter {
      */
     public List<Claim> claimDue(int limit, String worker, Duration lease) throws SQLException {
         if (limit < 1) {
-            throw new IllegalArgumentException("a claim takes at least one job, not " + limit);
+            throw new IllegalArgumentException("The claim limit must be at least 1, not " + limit + ".");
         }
         Optional<Instant> begin = front.begin();
         ClaimRequest request = ClaimRequest.ofDue(limit, worker, micros(lease), begin, filter);
@@ -161,7 +161,7 @@ public final class Arbiter {
         try {
             all.addAll(claim(rest, lease));
         } catch (SQLException e) {
-            LOGGER.log(Level.DEBUG, "claimed fewer jobs than asked for", e);
+            LOGGER.log(Level.DEBUG, "Claiming further jobs failed. Returning those already claimed.", e);
         }
         return List.copyOf(all);
     }
@@ -376,14 +376,14 @@ public final class Arbiter {
 
     static long micros(Duration lease) {
         if (lease.compareTo(Duration.ofMillis(1)) < 0) {
-            throw new IllegalArgumentException("a lease lasts at least a millisecond, not " + lease);
+            throw new IllegalArgumentException("The lease must be at least 1 ms, not " + lease + ".");
         }
         return lease.toNanos() / 1000;
     }
 
     private static long delayMicros(Duration delay) {
         if (delay.isNegative()) {
-            throw new IllegalArgumentException("a delay is not negative: " + delay);
+            throw new IllegalArgumentException("The delay must not be negative: " + delay);
         }
         return delay.toNanos() / 1000;
     }

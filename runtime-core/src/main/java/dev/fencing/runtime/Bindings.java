@@ -28,10 +28,10 @@ final class Bindings {
 
     void set(String name, @Nullable Object value) {
         if (name.equals(FencedStatement.EPOCH) || name.equals(FencedStatement.JOB)) {
-            throw new IllegalArgumentException(":" + name + " comes from the token and cannot be passed by hand");
+            throw new IllegalArgumentException(":" + name + " is bound from the token. Do not set it.");
         }
         if (!parameters.contains(name)) {
-            throw new IllegalArgumentException("the statement has no parameter :" + name + ": "
+            throw new IllegalArgumentException("The statement has no parameter :" + name + ": "
                     + statement.text().strip());
         }
         values.put(name, value);
@@ -41,8 +41,8 @@ final class Bindings {
         if (values.size() < parameters.size()) {
             Set<String> missing = new HashSet<>(parameters);
             missing.removeAll(values.keySet());
-            throw new IllegalStateException(
-                    "not set: " + missing + " of: " + statement.text().strip());
+            throw new IllegalStateException("The parameters " + missing + " are not set: "
+                    + statement.text().strip());
         }
     }
 
@@ -68,7 +68,7 @@ final class Bindings {
         if (value instanceof Long || value instanceof Integer) {
             return ((Number) value).longValue();
         }
-        throw new IllegalStateException(":seq numbers the writes of a claim and is a long or an int, not " + value);
+        throw new IllegalStateException(":seq must be a long or an int, not " + value + ".");
     }
 
     /** The rows in words, with the values that pick them. */

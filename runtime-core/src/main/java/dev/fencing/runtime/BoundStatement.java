@@ -45,7 +45,7 @@ public final class BoundStatement {
     @CheckReturnValue
     public BoundStatement expect(long rows) {
         if (rows < 1 || statement.kind() != FencedStatement.Kind.BULK) {
-            throw new IllegalArgumentException("a bulk write expects at least one row, any other write just one");
+            throw new IllegalArgumentException("expect(n) requires a bulk statement and n of at least 1.");
         }
         expected = rows;
         isExpectationSet = true;
@@ -94,7 +94,7 @@ public final class BoundStatement {
     private void requireComplete() {
         bindings.requireAll();
         if (statement.kind() == FencedStatement.Kind.BULK && !isExpectationSet) {
-            throw new IllegalStateException("say how many rows the bulk write should reach, with expect(n)");
+            throw new IllegalStateException("A bulk write needs an expected row count. Call expect(n).");
         }
     }
 }

@@ -113,7 +113,7 @@ final class Cancellation {
         try {
             cleanup.run();
         } catch (RuntimeException | Error e) {
-            LOGGER.log(Level.WARNING, "the cleanup of a cancelled execution failed", e);
+            LOGGER.log(Level.WARNING, "The cleanup of a cancelled execution failed.", e);
         }
     }
 }

@@ -72,7 +72,7 @@ public final class Claim {
     /** A claim is executed once: a second execution would write with the epoch of the first. */
     void begin() {
         if (!begun.compareAndSet(false, true)) {
-            throw new IllegalStateException(token + " has been executed before; a retry needs a new claim");
+            throw new IllegalStateException(token + " has already been executed. A retry needs a new claim.");
         }
         token.state().set(ClaimState.Step.RUNNING);
     }

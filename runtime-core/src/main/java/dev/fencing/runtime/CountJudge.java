@@ -187,9 +187,9 @@ final class CountJudge {
     }
 
     private IllegalStateException swallowed(FencedRows picked, StoredEpochs stored) {
-        return new IllegalStateException(bindings.describe(picked) + " is there at epoch " + stored.newest() + ", "
-                + token() + ", and nothing was written. Either a trigger or rule swallows the write, or the row's epoch"
-                + " is NULL, or the statement has a condition that .where(…) leaves out: name it there as well");
+        return new IllegalStateException(bindings.describe(picked) + " exists at epoch " + stored.newest() + ", but "
+                + token() + " wrote nothing. Check for a trigger or rule that discards the write, a NULL epoch, or a"
+                + " condition of the statement that is missing from .where(…).");
     }
 
     private FencingToken token() {

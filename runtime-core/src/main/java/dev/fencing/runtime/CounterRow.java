@@ -29,11 +29,12 @@ final class CounterRow {
                         connection.prepareStatement(jobs.sql("SELECT epoch FROM {counter} FOR UPDATE"));
                 ResultSet rows = statement.executeQuery()) {
             if (!rows.next()) {
-                throw new SQLException(jobs.sql("the shared counter {counter} has no row: insert one with epoch 0"));
+                throw new SQLException(jobs.sql("The shared counter {counter} has no row. Insert one with epoch 0."));
             }
             long epoch = rows.getLong(1);
             if (rows.next()) {
-                throw new SQLException(jobs.sql("the shared counter {counter} has more than one row"));
+                throw new SQLException(jobs.sql("The shared counter {counter} has more than one row."
+                        + " Keep only the one with the highest epoch."));
             }
             return epoch;
         }

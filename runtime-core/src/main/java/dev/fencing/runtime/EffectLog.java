@@ -80,9 +80,9 @@ public final class EffectLog {
             Jdbc.bind(query, job, step);
             try (ResultSet found = query.executeQuery()) {
                 if (found.next() && !(isSame(job, found.getString(1)) && isSame(step, found.getString(2)))) {
-                    throw new IllegalStateException(table + " takes step '" + step + "' of job " + job + " for '"
-                            + found.getString(2) + "' of " + found.getString(1)
-                            + ": give both columns a collation that tells all texts apart");
+                    throw new IllegalStateException(
+                            table + " treats step '" + step + "' of job " + job + " as equal to '" + found.getString(2)
+                                    + "' of " + found.getString(1) + ". Give both columns a binary, no-pad collation.");
                 }
             }
         }

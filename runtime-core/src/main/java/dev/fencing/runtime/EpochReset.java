@@ -71,7 +71,7 @@ public final class EpochReset {
     public EpochReset rows(FencedRows added) {
         for (String name : added.lockingRead().names()) {
             if (!name.equals(FencedStatement.JOB)) {
-                throw new IllegalArgumentException("a reset knows no parameter but :job: " + added);
+                throw new IllegalArgumentException("The only parameter allowed in a reset is :job: " + added);
             }
         }
         List<FencedRows> all = new ArrayList<>(rows);
@@ -89,12 +89,12 @@ public final class EpochReset {
     public long run(JobId job) throws SQLException {
         JobTable jobs = arbiter.jobs();
         if (jobs.sharedCounter().isPresent()) {
-            throw new IllegalArgumentException("the jobs of " + jobs + " share a counter: use runShared()");
+            throw new IllegalArgumentException("The jobs in " + jobs + " share a counter. Use runShared().");
         }
         Object id = arbiter.dialect().bindable(job.value());
         return Jdbc.inOwnTransaction(arbiter.dataSource(), connection -> {
             long counter = newest(connection, NamedSql.parse(jobs.sql(LOCK_JOB).replace("?", ":job")), Optional.of(id))
-                    .orElseThrow(() -> new IllegalArgumentException("no job " + job + " in " + jobs));
+                    .orElseThrow(() -> new IllegalArgumentException("There is no job " + job + " in " + jobs + "."));
             long target = after(Math.max(counter, newestStored(connection, Optional.of(id))));
             Jdbc.update(connection, jobs.sql(MOVE_JOBS + " WHERE {id} = ?"), target, id);
             moveRows(connection, Optional.of(id), target);
@@ -112,7 +112,7 @@ public final class EpochReset {
     public long runShared() throws SQLException {
         JobTable jobs = arbiter.jobs();
         if (jobs.sharedCounter().isEmpty()) {
-            throw new IllegalArgumentException("the jobs of " + jobs + " count for themselves: use run(job)");
+            throw new IllegalArgumentException("The jobs in " + jobs + " have per-job counters. Use run(job).");
         }
         return Jdbc.inOwnTransaction(arbiter.dataSource(), connection -> {
             long counter = arbiter.dialect().moveSharedCounter(connection, jobs, 1);
@@ -152,15 +152,15 @@ public final class EpochReset {
     static SQLException isNeeded(JobTable jobs, SQLException why) {
         String counter = jobs.sharedCounter().orElse("of " + jobs);
         return new SQLException(
-                "the shared counter " + counter + " has fallen behind the epochs of " + jobs
-                        + ": reset it, see EpochReset; a sequence must have CACHE 1",
+                "The shared counter " + counter + " has fallen behind the epochs of " + jobs
+                        + ". Reset it with EpochReset. A sequence must have CACHE 1.",
                 why);
     }
 
     private long after(long epoch) {
         if (epoch > Long.MAX_VALUE - gap) {
             throw new IllegalStateException(
-                    "a stored epoch is " + epoch + ", and no number is newer by " + gap + ": correct that row first");
+                    "Adding " + gap + " to the stored epoch " + epoch + " would overflow. Correct that row first.");
         }
         return epoch + gap;
     }
@@ -207,8 +207,8 @@ public final class EpochReset {
             Optional<?> value = name.equals(FencedStatement.EPOCH) ? epoch : job;
             statement.setObject(
                     index++,
-                    value.orElseThrow(
-                            () -> new IllegalArgumentException("rows picked by :job belong to one job: use run(job)")));
+                    value.orElseThrow(() ->
+                            new IllegalArgumentException("Rows selected by :job belong to one job. Use run(job).")));
         }
     }
 }

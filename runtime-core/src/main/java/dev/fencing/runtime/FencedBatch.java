@@ -22,7 +22,7 @@ public final class FencedBatch {
 
     FencedBatch(FencedStatement statement, FencingToken token, Gate gate) {
         if (statement.kind() == FencedStatement.Kind.BULK || statement.kind() == FencedStatement.Kind.ASSERTION) {
-            throw new IllegalArgumentException("a batch has one row in each run: " + statement);
+            throw new IllegalArgumentException("Only single-row writes can be batched: " + statement);
         }
         this.statement = statement;
         this.token = token;

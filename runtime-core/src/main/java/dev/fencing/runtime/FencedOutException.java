@@ -24,15 +24,15 @@ public final class FencedOutException extends ExecutionCancelledException {
         return new FencedOutException(
                 token,
                 storedEpoch,
-                "fenced out: " + row + " stands at epoch " + storedEpoch + ", " + token + ": " + why);
+                "fenced out: " + row + " is at epoch " + storedEpoch + " and rejected " + token + ": " + why);
     }
 
     /** Where each job counts for itself, equal epochs can be those of two jobs. */
     private static String byEqual(FencingToken token) {
-        String once = "this very claim has written it, and the statement allows one write per claim";
+        String once = "this claim has already written it, and the statement allows one write per claim";
         return token.counter() instanceof EpochCounter.Shared
                 ? once
-                : once + "; or another job has, and rows that several jobs write need a shared counter";
+                : once + ". If several jobs write this row, use a shared counter";
     }
 
     static FencedOutException by(Acknowledgement refusal) {
@@ -47,15 +47,15 @@ public final class FencedOutException extends ExecutionCancelledException {
 
     private static FencedOutException bySuccessor(FencingToken token, long currentEpoch) {
         return new FencedOutException(
-                token, currentEpoch, "superseded: " + token + ", and epoch " + currentEpoch + " has claimed it since");
+                token, currentEpoch, "superseded: " + token + " was taken over by epoch " + currentEpoch);
     }
 
     private static FencedOutException notHeld(FencingToken token, String status) {
-        return new FencedOutException(token, -1, "no longer held: " + token + ", and its status is '" + status + "'");
+        return new FencedOutException(token, -1, "no longer held: " + token + " now has the status '" + status + "'");
     }
 
     private static FencedOutException jobGone(FencingToken token) {
-        return new FencedOutException(token, -1, "no longer held: " + token + ", and its row is gone");
+        return new FencedOutException(token, -1, "no longer held: " + token + " was deleted");
     }
 
     /** The epoch that stood in the way; empty if the job was given back or removed without a newer claim. */

@@ -98,7 +98,7 @@ public final class FencedRows {
         NamedSql parsed = NamedSql.parse(sqlCondition);
         if (sqlCondition.isBlank() || parsed.uses(FencedStatement.EPOCH)) {
             throw new IllegalArgumentException(
-                    "the condition names the rows, without the epoch predicate: " + sqlCondition);
+                    "The condition must select the rows without using :epoch: " + sqlCondition);
         }
         boolean showsOneJob = writers instanceof Writers.Unsaid && parsed.uses(FencedStatement.JOB);
         Writers jobs = showsOneJob ? new Writers.OneJob() : writers;
@@ -129,19 +129,20 @@ public final class FencedRows {
             return;
         }
         if (writers instanceof Writers.Sharing sharing) {
-            throw new IllegalArgumentException("rows of " + table + " are written in the order of shared counter "
-                    + sharing.counterName() + ", and " + token
-                    + " has no place in it. Build the JobTable of its job or named lease with .sharedCounter(\""
-                    + sharing.counterName() + "\").");
+            throw new IllegalArgumentException(
+                    "The rows of " + table + " use shared counter " + sharing.counterName() + ", but " + token
+                            + " does not. Build the JobTable of its job or named lease with .sharedCounter(\""
+                            + sharing.counterName() + "\").");
         }
-        throw new IllegalArgumentException("several jobs may write " + this + ", and their epochs have no order unless"
-                + " they share a counter: name it with .sharedCounter(…), or say .ofOneJob() if each of these rows is"
-                + " written by one job alone. Refused: " + token);
+        throw new IllegalArgumentException("Cannot bind " + token + ": several jobs may write " + this
+                + ". Declare their counter with .sharedCounter(…), or call .ofOneJob() if only one job"
+                + " writes each row.");
     }
 
     void requireCondition() {
         if (condition.isEmpty()) {
-            throw new IllegalArgumentException("say which rows of " + table + " are written: .where(\"id = :id\")");
+            throw new IllegalArgumentException(
+                    "No rows of " + table + " are selected. Add a condition such as .where(\"id = :id\").");
         }
     }
 

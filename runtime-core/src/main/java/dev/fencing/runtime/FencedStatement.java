@@ -57,7 +57,7 @@ public final class FencedStatement {
         this.rows = rows;
         rows.forEach(FencedRows::requireCondition);
         if (kind != Kind.ASSERTION && !this.sql.uses(EPOCH)) {
-            throw new IllegalArgumentException("the statement does not use :epoch, so nothing fences it: " + sql);
+            throw new IllegalArgumentException("The statement does not use :epoch. Add the epoch predicate: " + sql);
         }
         Set<String> names = new LinkedHashSet<>(this.sql.names());
         for (FencedRows picked : rows) {

@@ -20,8 +20,8 @@ public final class FencingToken {
 
     FencingToken(EpochCounter counter, JobId jobId, long epoch) {
         if (epoch < 1) {
-            throw new IllegalArgumentException("a claim of job " + jobId + " gave epoch " + epoch
-                    + "; claims count from 1: was the epoch column set by hand?");
+            throw new IllegalArgumentException("The claim of job " + jobId + " returned epoch " + epoch
+                    + ", but epochs start at 1. Check for manual changes to the epoch column.");
         }
         this.counter = Objects.requireNonNull(counter);
         this.jobId = Objects.requireNonNull(jobId);
@@ -50,8 +50,8 @@ public final class FencingToken {
      */
     public boolean isNewerThan(FencingToken other) {
         if (!counter.equals(other.counter)) {
-            throw new IllegalArgumentException("epochs of different counters have no order: " + this + " and " + other
-                    + "; rows that several jobs write need a shared counter");
+            throw new IllegalArgumentException("Epochs of different counters cannot be compared: " + this + " and "
+                    + other + ". Use a shared counter for rows that several jobs write.");
         }
         return epoch > other.epoch;
     }

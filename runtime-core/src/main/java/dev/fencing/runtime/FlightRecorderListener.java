@@ -103,7 +103,7 @@ final class FlightRecorderListener implements FencingListener {
 
     @Name("dev.fencing.LostClaim")
     @Label("Lost Claim")
-    @Description("The job table refused a holder")
+    @Description("The job table rejected a stale claim")
     @Category("Fencing")
     static final class LostClaimEvent extends Event {
         @Label("Job")
@@ -118,7 +118,7 @@ final class FlightRecorderListener implements FencingListener {
 
     @Name("dev.fencing.FencedOut")
     @Label("Fenced Out")
-    @Description("A fenced table refused a write")
+    @Description("A fenced table rejected a write")
     @Category("Fencing")
     static final class FencedOutEvent extends Event {
         @Label("Job")
@@ -136,7 +136,7 @@ final class FlightRecorderListener implements FencingListener {
 
     @Name("dev.fencing.Cancellation")
     @Label("Cancelled Execution")
-    @Description("An execution was ended before its time")
+    @Description("An execution was cancelled")
     @Category("Fencing")
     static final class CancellationEvent extends Event {
         @Label("Job")
@@ -151,7 +151,7 @@ final class FlightRecorderListener implements FencingListener {
 
     @Name("dev.fencing.Pause")
     @Label("Pause")
-    @Description("Renewals came later than they should have")
+    @Description("A pause delayed lease renewals")
     @Category("Fencing")
     @StackTrace(false)
     static final class PauseEvent extends Event {

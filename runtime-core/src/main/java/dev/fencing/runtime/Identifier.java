@@ -22,7 +22,7 @@ final class Identifier {
     /** A column. */
     static String column(String name) {
         if (!NAME.matcher(name).matches()) {
-            throw new IllegalArgumentException("not a plain SQL identifier: \"" + name + "\"");
+            throw new IllegalArgumentException("Not a plain SQL identifier: \"" + name + "\"");
         }
         return name;
     }
@@ -31,7 +31,7 @@ final class Identifier {
     static String status(String value) {
         if (!STATUS.matcher(value).matches()) {
             throw new IllegalArgumentException(
-                    "a status has letters, digits, hyphens and underscores: \"" + value + "\"");
+                    "A status must have 1 to 63 letters, digits, hyphens or underscores: \"" + value + "\"");
         }
         return value;
     }

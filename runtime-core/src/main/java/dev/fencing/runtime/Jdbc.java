@@ -150,8 +150,8 @@ final class Jdbc {
     /** What is to hold until the end of a transaction, or may have to be rolled back, needs one. */
     static void requireTransaction(Connection connection) throws SQLException {
         if (connection.getAutoCommit()) {
-            throw new IllegalStateException("the connection commits each statement by itself, and this has to hold, or"
-                    + " to be taken back, with a transaction: call setAutoCommit(false), or open one, first");
+            throw new IllegalStateException("This call needs a transaction, but the connection is in auto-commit mode."
+                    + " Call setAutoCommit(false) or begin a transaction first.");
         }
     }
 

@@ -16,8 +16,8 @@ public record JobId(Object value) {
         value = wholeAsLong(value);
         boolean isText = value instanceof String text && !text.isEmpty();
         if (!isText && !(value instanceof Long) && !(value instanceof UUID)) {
-            throw new IllegalArgumentException(
-                    "a job id is a long, a UUID or a non-empty string, not " + value + " of " + value.getClass());
+            throw new IllegalArgumentException("A job id must be a long, a UUID or a non-empty string, not " + value
+                    + " of " + value.getClass() + ".");
         }
     }
 

@@ -114,8 +114,8 @@ final class JobStatements {
     }
 
     private IllegalStateException unchanged(FencingToken token) {
-        return new IllegalStateException(token + " stands, and the database would not change its row in " + jobs
-                + ": does a trigger swallow updates?");
+        return new IllegalStateException(token + " is still held, but its row in " + jobs
+                + " was not updated. Check for a trigger that discards updates.");
     }
 
     /** Ends a job as done, unless it was ended so under this claim before. */

@@ -194,7 +194,7 @@ public final class JobTable {
             this.done = Identifier.status(done);
             this.failed = Identifier.status(failed);
             if (Stream.of(pending, claimed, done, failed).distinct().count() < 4) {
-                throw new IllegalArgumentException("the four statuses must differ");
+                throw new IllegalArgumentException("The four statuses must differ.");
             }
             return this;
         }

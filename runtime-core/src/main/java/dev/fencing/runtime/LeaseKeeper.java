@@ -86,7 +86,7 @@ public final class LeaseKeeper implements AutoCloseable {
         running.incrementAndGet();
         try {
             if (isClosed) {
-                throw new IllegalStateException("the keeper is closed");
+                throw new IllegalStateException("The LeaseKeeper is closed.");
             }
             claim.begin();
             return execute(claim, handler);

@@ -64,7 +64,7 @@ final class Listeners {
             try {
                 event.accept(listener);
             } catch (RuntimeException e) {
-                LOGGER.log(Level.WARNING, "a fencing listener failed", e);
+                LOGGER.log(Level.WARNING, "A fencing listener failed.", e);
             }
         }
     }

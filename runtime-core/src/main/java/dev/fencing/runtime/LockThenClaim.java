@@ -114,7 +114,8 @@ final class LockThenClaim {
             epoch++;
             if (row.epoch() >= epoch) {
                 throw EpochReset.isNeeded(
-                        jobs, new SQLException("job " + row.job() + " drew " + epoch + " after " + row.epoch()));
+                        jobs,
+                        new SQLException("job " + row.job() + " received epoch " + epoch + " after " + row.epoch()));
             }
             Object job = dialect.bindable(row.job().value());
             long rows =
@@ -127,8 +128,8 @@ final class LockThenClaim {
 
     private static void requireAll(long locked, long marked) throws SQLException {
         if (locked != marked) {
-            throw new SQLException(
-                    "claimed " + marked + " of " + locked + " locked jobs: does a trigger swallow updates?");
+            throw new SQLException("Only " + marked + " of " + locked
+                    + " locked jobs were claimed. Check for a trigger that discards updates.");
         }
     }
 

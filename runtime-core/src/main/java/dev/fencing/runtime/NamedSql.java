@@ -68,14 +68,13 @@ record NamedSql(String text, List<String> names) {
             for (int i = at + 1; i < sql.length(); i++) {
                 char c = sql.charAt(i);
                 if (c == '\\' && i + 1 < sql.length() && sql.charAt(i + 1) == quote) {
-                    throw refused("a backslash before a quote ends the string in one database and not in another:"
-                            + " pass the value as a parameter");
+                    throw refused("A backslash before a quote is not portable (pass the value as a parameter)");
                 }
                 if (c == quote) {
                     return i + 1;
                 }
             }
-            throw refused("a " + quote + " is never closed");
+            throw refused("Unterminated " + quote);
         }
 
         private int endOf(String terminator, int skip) {
@@ -103,7 +102,7 @@ record NamedSql(String text, List<String> names) {
 
         private void placeholder() {
             if (!looksAt("??")) {
-                throw refused("a bare ? has no name: write :name (and ?? for an operator that has a ? in it)");
+                throw refused("Positional ? is not supported (write :name, or ?? in an operator)");
             }
             copyThrough(at + 2);
         }

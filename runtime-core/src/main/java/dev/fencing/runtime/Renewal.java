@@ -99,7 +99,7 @@ final class Renewal {
             Exception failure = lastFailure;
             cancellation.cancel(
                     failure == null
-                            ? new LeaseLapsedException(token, "no renewal came back in time")
+                            ? new LeaseLapsedException(token, "no renewal completed in time")
                             : new LeaseLapsedException(token, "renewal failed: " + failure.getMessage(), failure));
         }
     }
@@ -159,7 +159,7 @@ final class Renewal {
         } catch (ExecutionException e) {
             throw e.getCause() instanceof SQLException cause ? cause : new SQLException(e.getCause());
         } catch (TimeoutException e) {
-            throw new SQLTimeoutException("no answer within the lease", e);
+            throw new SQLTimeoutException("no response before the lease expired", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new SQLException("interrupted", e);

@@ -32,8 +32,8 @@ public sealed interface StartupFinding {
     record ChangedRowsCounted() implements StartupFinding {
         @Override
         public String message() {
-            return "the driver counts changed rows, not found ones, so a write that changes nothing counts 0 and costs a"
-                    + " locking read: switch off useAffectedRows";
+            return "the driver counts changed rows instead of matched rows, so a write that changes nothing"
+                    + " costs a locking read: switch off useAffectedRows";
         }
     }
 
@@ -50,7 +50,7 @@ public sealed interface StartupFinding {
     record SwallowingTrigger(String table, String name) implements StartupFinding {
         @Override
         public String message() {
-            return name + " on " + table + " may swallow writes, which then count 0 although their epoch is valid";
+            return name + " on " + table + " may discard writes, which then report 0 rows despite a valid epoch";
         }
     }
 
@@ -58,8 +58,9 @@ public sealed interface StartupFinding {
     record MergingKeys(String table, String column, String collation) implements StartupFinding {
         @Override
         public String message() {
-            return table + "." + column + " is compared by " + collation + ", under which keys that differ in case, in"
-                    + " accents or in trailing spaces can be one job: give it a collation that tells all of them apart";
+            return table + "." + column + " has the collation " + collation
+                    + ", which may ignore case, accents or trailing spaces in job keys: use a binary, no-pad"
+                    + " collation";
         }
     }
 
@@ -79,9 +80,9 @@ public sealed interface StartupFinding {
     record ForgetfulCommits(String setting, String value) implements StartupFinding {
         @Override
         public String message() {
-            return setting + " is " + value + ", so a crash of the server takes back claims that were handed out, and"
-                    + " their epochs are handed out again: let commits wait for the log, at the least where claims are"
-                    + " made";
+            return setting + " is " + value
+                    + ", so a server crash can lose claims and reissue their epochs: make commits durable, at"
+                    + " least for claims";
         }
     }
 

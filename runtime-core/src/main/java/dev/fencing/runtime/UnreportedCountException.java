@@ -15,8 +15,8 @@ public final class UnreportedCountException extends SQLException {
     private static final long serialVersionUID = 1L;
 
     UnreportedCountException(int index) {
-        super("the driver did not report how many rows statement " + index
-                + " of the batch wrote (count -2): switch off"
-                + " its batch rewriting (reWriteBatchedInserts, useBulkStmts, rewriteBatchedStatements)");
+        super("The driver reported no update count (-2) for statement " + index
+                + " of the batch. Switch off batch rewriting (reWriteBatchedInserts, useBulkStmts,"
+                + " rewriteBatchedStatements).");
     }
 }

@@ -6,6 +6,6 @@ public final class UnsupportedDatabaseException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     UnsupportedDatabaseException(String product) {
-        super("no dialect for database \"" + product + "\"; there is one for PostgreSQL, MariaDB, MySQL and H2");
+        super("The database \"" + product + "\" is not supported. Use PostgreSQL, MariaDB, MySQL or H2.");
     }
 }

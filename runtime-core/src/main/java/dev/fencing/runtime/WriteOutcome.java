@@ -70,11 +70,11 @@ public sealed interface WriteOutcome {
             throw FencedOutException.byRow(out.token(), out.row(), out.storedEpoch());
         });
         if (this instanceof Partial partial) {
-            throw new IncompleteWriteException("wrote " + partial.affected() + " of " + partial.expected() + " rows of "
-                    + partial.row() + " as " + partial.token() + "; roll back");
+            throw new IncompleteWriteException(partial.token() + " wrote " + partial.affected() + " of "
+                    + partial.expected() + " rows of " + partial.row() + ". Roll back the transaction.");
         }
         if (this instanceof MissingRow missing) {
-            throw new IncompleteWriteException("no row to write: " + missing.row() + ", as " + missing.token());
+            throw new IncompleteWriteException(missing.token() + " found no row to write: " + missing.row());
         }
     }
 }

@@ -59,7 +59,7 @@ class AcknowledgementTest {
                     assertThat(e.token()).isEqualTo(stale);
                     assertThat(e.storedEpoch()).hasValue(2);
                 })
-                .hasMessage("superseded: job 7 at epoch 1 of jobs, and epoch 2 has claimed it since");
+                .hasMessage("superseded: job 7 at epoch 1 of jobs was taken over by epoch 2");
         assertThat(arbiter.complete(current).isAccepted()).isTrue();
     }
 
@@ -99,7 +99,7 @@ class AcknowledgementTest {
         assertThat(arbiter.renew(released, MINUTE)).isEqualTo(new Acknowledgement.NotHeld(released, "pending"));
         assertThat(arbiter.renew(rescued, MINUTE)).isEqualTo(new Acknowledgement.NotHeld(rescued, "pending"));
         assertThatThrownBy(() -> arbiter.renew(rescued, MINUTE).orThrow())
-                .hasMessageContaining("no longer held: job 2 at epoch 1 of jobs, and its status is 'pending'");
+                .hasMessageContaining("no longer held: job 2 at epoch 1 of jobs now has the status 'pending'");
         assertThat(service.claim(2).token().epoch()).isEqualTo(2);
     }
 
@@ -209,7 +209,7 @@ class AcknowledgementTest {
 
         assertThatThrownBy(() -> service.arbiter().completeAndClaimNext(stale, "w", MINUTE))
                 .isInstanceOf(FencedOutException.class)
-                .hasMessage("superseded: job 1 at epoch 1 of jobs, and epoch 2 has claimed it since");
+                .hasMessage("superseded: job 1 at epoch 1 of jobs was taken over by epoch 2");
 
         assertThat(service.text("SELECT status FROM jobs WHERE id = 2")).isEqualTo("pending");
     }

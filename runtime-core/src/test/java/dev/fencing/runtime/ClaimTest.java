@@ -256,8 +256,7 @@ class ClaimTest {
     void aClaimAsksForSomething(TestDatabase database) throws Exception {
         Arbiter arbiter = JobService.on(database).arbiter();
         assertThatThrownBy(() -> arbiter.claimDue(0, "w", MINUTE)).isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> arbiter.claimDue(1, "w", Duration.ZERO))
-                .hasMessageContaining("at least a millisecond");
+        assertThatThrownBy(() -> arbiter.claimDue(1, "w", Duration.ZERO)).hasMessageContaining("at least 1 ms");
     }
 
     /** A worker asks again if the database gave up, as MariaDB does with a claim, seldom: then nothing was claimed. */

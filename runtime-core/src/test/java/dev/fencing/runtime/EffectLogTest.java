@@ -64,7 +64,7 @@ class EffectLogTest {
             connection.setAutoCommit(true);
             assertThatThrownBy(() -> effects.record(connection, token, "ship"))
                     .isInstanceOf(IllegalStateException.class)
-                    .hasMessageContaining("commits each statement by itself");
+                    .hasMessageContaining("is in auto-commit mode");
             assertThatThrownBy(() -> service.arbiter().confirm(connection, token))
                     .isInstanceOf(IllegalStateException.class);
         }
@@ -116,7 +116,7 @@ class EffectLogTest {
         if (database.isMariaDb()) {
             assertThatThrownBy(() -> service.inTransaction(connection -> effects.record(connection, token, "mail-A")))
                     .isInstanceOf(IllegalStateException.class)
-                    .hasMessageContaining("takes step 'mail-A' of job 7 for 'mail-a' of 7");
+                    .hasMessageContaining("treats step 'mail-A' of job 7 as equal to 'mail-a' of 7");
             service.execute("ALTER TABLE fencing_effect MODIFY step VARCHAR(100)" + " CHARACTER SET utf8mb4 COLLATE "
                     + database.exactCollation());
         }

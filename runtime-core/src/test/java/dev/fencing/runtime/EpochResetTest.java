@@ -90,7 +90,7 @@ class EpochResetTest {
         assertThatThrownBy(() -> EpochReset.of(service.arbiter()).run(JobId.of(8)))
                 .hasMessage("no job 8 in jobs");
         assertThatThrownBy(() -> EpochReset.of(service.arbiter()).rows(JobService.STOCK))
-                .hasMessageContaining("no parameter but :job");
+                .hasMessageContaining("only parameter allowed in a reset is :job");
     }
 
     @ParameterizedTest
@@ -103,7 +103,7 @@ class EpochResetTest {
 
         assertThatThrownBy(() -> EpochReset.of(service.arbiter()).rows(ROW_A).run(JobId.of(7)))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("no number is newer");
+                .hasMessageContaining("would overflow");
         assertThat(service.number("SELECT lease_epoch FROM jobs")).isZero();
     }
 

@@ -94,7 +94,7 @@ class ExecutionTest {
             assertThat(service.arbiter().retryLater(second.token(), MINUTE).isAccepted())
                     .isTrue();
             assertThatThrownBy(() -> keeper.run(second, execution -> "again"))
-                    .hasMessageContaining("has been executed before; a retry needs a new claim");
+                    .hasMessageContaining("has already been executed. A retry needs a new claim");
         }
         assertThat(service.text("SELECT status FROM jobs WHERE id = 1")).isEqualTo("done");
         assertThat(service.text("SELECT status FROM jobs WHERE id = 2")).isEqualTo("pending");
@@ -163,7 +163,7 @@ class ExecutionTest {
                 throw new IllegalStateException("sleep was broken off");
             }));
         }
-        assertThat(thrown).isInstanceOf(FencedOutException.class).hasMessageContaining("epoch 2 has claimed it since");
+        assertThat(thrown).isInstanceOf(FencedOutException.class).hasMessageContaining("was taken over by epoch 2");
         assertThat(thrown.getSuppressed()).hasSize(1);
         assertThat(met.get(0)).isInstanceOf(InterruptedException.class);
         assertThat(met.get(1)).isSameAs(thrown);
@@ -215,7 +215,7 @@ class ExecutionTest {
                         return "went on";
                     }))
                     .isInstanceOf(FencedOutException.class)
-                    .hasMessageContaining("epoch 2 has claimed it since");
+                    .hasMessageContaining("was taken over by epoch 2");
         }
         assertThat(arbiter.complete(successor).isAccepted()).isTrue();
     }

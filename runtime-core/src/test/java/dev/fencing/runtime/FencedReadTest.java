@@ -64,7 +64,7 @@ class FencedReadTest {
                             execution -> catchThrowable(
                                     () -> STAMP.bind(execution).set("sku", "A").one(service.dataSource, QUANTITY))))
                     .isInstanceOf(FencedOutException.class)
-                    .hasMessageContaining("[sku=A] stands at epoch 2");
+                    .hasMessageContaining("[sku=A] is at epoch 2");
         }
         service.set(current, 11).orThrow();
         assertThat(service.quantity()).isEqualTo(11);

@@ -39,7 +39,7 @@ class FencedWriteTest {
                 .isInstanceOfSatisfying(
                         FencedOutException.class,
                         e -> assertThat(e.storedEpoch()).hasValue(2))
-                .hasMessage("fenced out: inventory where sku = :sku [sku=A] stands at epoch 2,"
+                .hasMessage("fenced out: inventory where sku = :sku [sku=A] is at epoch 2 and rejected"
                         + " job 7 at epoch 1 of jobs: a newer claim has written it");
         assertThat(service.number("SELECT quantity FROM inventory")).isEqualTo(5);
     }
@@ -83,7 +83,7 @@ class FencedWriteTest {
         assertThat(service.setOnce(token, 1).isApplied()).isTrue();
         WriteOutcome again = service.setOnce(token, 2);
         assertThat(again).isEqualTo(new WriteOutcome.FencedOut(token, "inventory where sku = :sku [sku=A]", 1));
-        assertThatThrownBy(again::orThrow).hasMessageContaining("this very claim has written it");
+        assertThatThrownBy(again::orThrow).hasMessageContaining("this claim has already written it");
         assertThat(service.set(token, 3).isApplied()).isTrue();
         assertThat(service.set(token, 4).isApplied()).isTrue();
         assertThat(service.number("SELECT quantity FROM inventory")).isEqualTo(4);
@@ -188,7 +188,7 @@ class FencedWriteTest {
                         stale, "inventory where sku <> :except [except=]", 2, 3, OptionalLong.of(2)));
         assertThatThrownBy(partial::orThrow)
                 .isInstanceOf(FencedOutException.class)
-                .hasMessageContaining("stands at epoch 2");
+                .hasMessageContaining("is at epoch 2");
         assertThat(service.numbers("SELECT quantity FROM inventory ORDER BY sku"))
                 .containsExactly(5L, 10L, 10L);
 
@@ -222,7 +222,7 @@ class FencedWriteTest {
             connection.setAutoCommit(true);
             assertThatThrownBy(() -> all.bind(token).expect(2).execute(connection))
                     .isInstanceOf(IllegalStateException.class)
-                    .hasMessageContaining("commits each statement by itself");
+                    .hasMessageContaining("is in auto-commit mode");
             assertThatThrownBy(() -> stands.bind(token).set("sku", "A").execute(connection))
                     .isInstanceOf(IllegalStateException.class);
             assertThatThrownBy(() -> JobService.SET
@@ -284,7 +284,7 @@ class FencedWriteTest {
         FencingToken token = service.claim(7).token();
         assertThatThrownBy(() -> service.set(token, 5))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("a trigger or rule swallows the write");
+                .hasMessageContaining("a trigger or rule that discards the write");
     }
 
     @ParameterizedTest
@@ -309,7 +309,7 @@ class FencedWriteTest {
                             .execute(service.dataSource)
                             .orThrow())
                     .isInstanceOf(IllegalStateException.class)
-                    .hasMessageContaining("a condition that .where(…) leaves out");
+                    .hasMessageContaining("a condition of the statement that is missing from .where(…)");
             assertThat(named.bind(token).set("n", 11).set("sku", "A").execute(service.dataSource))
                     .isInstanceOf(WriteOutcome.MissingRow.class);
             service.set(token, 10).orThrow();
@@ -327,13 +327,13 @@ class FencedWriteTest {
         assertThatThrownBy(() -> FencedStatement.update(
                         "UPDATE inventory SET quantity = 1, writer_epoch = ? WHERE sku = :sku AND writer_epoch < :epoch",
                         JobService.STOCK))
-                .hasMessageContaining("a bare ? has no name");
+                .hasMessageContaining("Positional ? is not supported");
         assertThatThrownBy(() -> JobService.SET.bind(token).set("epoch", 99))
-                .hasMessageContaining(":epoch comes from the token");
+                .hasMessageContaining(":epoch is bound from the token");
         assertThatThrownBy(() -> JobService.SET.bind(token).set("sky", "A")).hasMessageContaining("no parameter :sky");
         assertThatThrownBy(() -> JobService.SET.bind(token).set("sku", "A").execute(service.dataSource))
-                .hasMessageContaining("not set: [quantity]");
+                .hasMessageContaining("[quantity] are not set");
         assertThatThrownBy(() -> FencedStatement.update("UPDATE t SET e = :epoch", FencedRows.of("t")))
-                .hasMessageContaining("say which rows of t are written");
+                .hasMessageContaining("No rows of t are selected");
     }
 }

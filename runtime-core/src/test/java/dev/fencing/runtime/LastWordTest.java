@@ -187,7 +187,7 @@ class LastWordTest {
                         return "went on";
                     }))
                     .isInstanceOf(FencedOutException.class)
-                    .hasMessageContaining("epoch 2 has claimed it since");
+                    .hasMessageContaining("was taken over by epoch 2");
         }
         assertThat(service.number("SELECT quantity FROM inventory")).isEqualTo(10);
     }

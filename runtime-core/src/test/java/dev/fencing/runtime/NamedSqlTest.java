@@ -37,8 +37,8 @@ class NamedSqlTest {
     @Test
     void whatDatabasesReadDifferentlyIsRefused() {
         assertThatThrownBy(() -> NamedSql.parse("SELECT 'it\\' :x'"))
-                .hasMessageContaining("a backslash before a quote");
-        assertThatThrownBy(() -> NamedSql.parse("SELECT ?")).hasMessageContaining("a bare ? has no name");
-        assertThatThrownBy(() -> NamedSql.parse("SELECT 'open")).hasMessageContaining("never closed");
+                .hasMessageContaining("A backslash before a quote");
+        assertThatThrownBy(() -> NamedSql.parse("SELECT ?")).hasMessageContaining("Positional ? is not supported");
+        assertThatThrownBy(() -> NamedSql.parse("SELECT 'open")).hasMessageContaining("Unterminated '");
     }
 }

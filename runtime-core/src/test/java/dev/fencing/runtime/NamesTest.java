@@ -60,6 +60,6 @@ class NamesTest {
     @Test
     void theConditionOfRowsLeavesTheEpochToTheStatement() {
         assertThatThrownBy(() -> FencedRows.of("t").where("id = :id AND e < :epoch"))
-                .hasMessageContaining("without the epoch predicate");
+                .hasMessageContaining("without using :epoch");
     }
 }

@@ -121,11 +121,10 @@ class SharedCounterTest {
                 JobService.STOCK.sharedCounter("job_epoch"));
 
         assertThatThrownBy(() -> one.isNewerThan(two))
-                .hasMessageContaining("epochs of different counters have no order");
+                .hasMessageContaining("Epochs of different counters cannot be compared");
         assertThatThrownBy(() -> shared.bind(one))
-                .hasMessageContaining(
-                        "in the order of shared counter job_epoch, and job 1 at epoch 1 of jobs has no place in it");
-        assertThatThrownBy(() -> shared.batch(one)).hasMessageContaining("has no place in it");
+                .hasMessageContaining("use shared counter job_epoch, but job 1 at epoch 1 of jobs does not");
+        assertThatThrownBy(() -> shared.batch(one)).hasMessageContaining("does not. Build the JobTable");
     }
 
     @ParameterizedTest
@@ -144,15 +143,16 @@ class SharedCounterTest {
         for (FencingToken token : List.of(perJob, shared)) {
             assertThatThrownBy(() -> setAll(rows).bind(token))
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageStartingWith("several jobs may write inventory where quantity > 0, and their epochs")
-                    .hasMessageEndingWith("Refused: " + token);
+                    .hasMessageStartingWith(
+                            "Cannot bind " + token + ": several jobs may write inventory where quantity > 0.")
+                    .hasMessageContaining(".ofOneJob()");
             assertThat(setAll(rows.ofOneJob()).bind(token)).isNotNull();
             assertThat(setAll(FencedRows.of("inventory").where("job_id = :job")).bind(token))
                     .isNotNull();
         }
         assertThat(setAll(rows.sharedCounter("job_epoch")).bind(shared)).isNotNull();
         assertThatThrownBy(() -> setAll(rows.sharedCounter("other_epoch")).bind(shared))
-                .hasMessageContaining("has no place in it");
+                .hasMessageContaining("does not. Build the JobTable");
     }
 
     private static FencedStatement setAll(FencedRows rows) {

@@ -107,7 +107,7 @@ public final class XmlFile {
                 }
             }
         }
-        return tree.root().orElseThrow(() -> new SyntaxException("It has no element", 0));
+        return tree.root().orElseThrow(() -> new SyntaxException("It has no root element", 0));
     }
 
     /**
