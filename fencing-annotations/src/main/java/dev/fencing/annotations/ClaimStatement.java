@@ -7,8 +7,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a method that obtains work from a {@link ClaimTable}. Once a module has such a method, no other method of the
- * module may claim, even with the right statement: claims in one place can be read and reviewed together.
+ * Marks a method that claims work from a {@link ClaimTable}. Once a module has such a method, claims in methods without
+ * this annotation are reported, even if their SQL is correct. This keeps all claims easy to review.
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)

@@ -8,10 +8,10 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Declares a table of jobs that serialises claims: whoever claims a row gets the next epoch of that row.
+ * Declares a job or lock table that serialises claims. Each claim of a row gets that row's next epoch.
  *
- * <p>A statement that claims must advance the epoch and be conditional on the status or the lease; every other update
- * or delete of a claimed row (renew, complete, fail, release) must name the epoch of the claim that it belongs to:
+ * <p>A claim must increment the epoch and test the status or the lease. Every other update or delete of a claimed row
+ * (renew, complete, fail, release) must compare the claim's epoch:
  *
  * <pre>{@code
  * UPDATE jobs SET status = 'claimed', lease_epoch = lease_epoch + 1, lease_expires_at = now() + interval '30 s'
@@ -20,8 +20,7 @@ import java.lang.annotation.Target;
  * UPDATE jobs SET status = 'done' WHERE id = ? AND lease_epoch = ?
  * }</pre>
  *
- * <p>It may stand on any class, record, interface or package that the build compiles, and holds for the whole module
- * and for every module that depends on it.
+ * <p>Put it on any class, record, interface or package. It applies to the whole module and to every dependent module.
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)
@@ -37,10 +36,7 @@ public @interface ClaimTable {
      */
     String value() default "";
 
-    /**
-     * The column that counts the claims of a row: an integer of 64 bits, {@code NOT NULL}, {@code 0} before the first
-     * claim. Every claim raises it, and it never falls.
-     */
+    /** The epoch column, {@code BIGINT NOT NULL DEFAULT 0}. Every claim increases it, and it never decreases. */
     String epochColumn() default "lease_epoch";
 
     /** The column that says whether a row is held, or {@code "-"} if a row is held while its lease runs. */
@@ -52,16 +48,16 @@ public @interface ClaimTable {
      */
     String[] claimedStatuses() default {"claimed"};
 
-    /** The column that says when a claim lapses, by the clock of the database, or {@code "-"} if it never does. */
+    /** The column with the lease's expiry time by the database's clock, or {@code "-"} if claims never expire. */
     String leaseColumn() default "lease_expires_at";
 
-    /** Holds several {@link ClaimTable} declarations on the same element. The compiler makes it. */
+    /** The container for repeated {@link ClaimTable} annotations. */
     @Documented
     @Retention(RetentionPolicy.CLASS)
     @Target({ElementType.TYPE, ElementType.PACKAGE})
     @interface Tables {
 
-        /** The declarations, in the order in which they stand in the source. */
+        /** The declarations, in source order. */
         ClaimTable[] value();
     }
 }

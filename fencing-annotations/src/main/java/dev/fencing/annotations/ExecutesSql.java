@@ -7,10 +7,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a parameter whose text is run as SQL by the method or by what it calls.
+ * Marks a parameter that the method executes as SQL, directly or indirectly.
  *
- * <p>The text is then checked where the method is called, and the method's own use of the parameter is not a text about
- * which nothing is known.
+ * <p>The SQL is then checked at each call site, and the method itself is not reported as {@code UnverifiableSql}.
  *
  * <pre>{@code
  * int update(@ExecutesSql String sql, Object... arguments) {

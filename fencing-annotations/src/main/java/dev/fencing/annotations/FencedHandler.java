@@ -7,9 +7,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a job handler. Effects in it that no database can fence (a message, a mail, a call to another service) are
- * reported by the rule {@code UnmediatedEffect}, once that rule is switched on, unless they carry a deduplication key
- * or a conditional precondition.
+ * Marks a job handler. If the rule {@code UnmediatedEffect} is enabled, it reports external side effects in the handler
+ * (a message, an email, an HTTP request) that have no idempotency key or precondition.
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)

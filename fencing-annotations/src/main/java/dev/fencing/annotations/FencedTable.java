@@ -8,10 +8,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Declares that the rows of a table are protected: only an execution whose epoch is newer than the one stored in the
- * row may write it.
+ * Declares that a table must reject writes from workers that have lost their claim.
  *
- * <p>With the default {@link #fence()}, every write to the table must carry the epoch predicate and store the epoch:
+ * <p>With the default {@link #fence()}, every write must have the epoch predicate and store the epoch:
  *
  * <pre>{@code
  * @FencedTable("inventory")
@@ -26,10 +25,9 @@ import java.lang.annotation.Target;
  * }
  * }</pre>
  *
- * <p>The annotation may stand on any class, record, interface or package that the build compiles; a table is best
- * declared once, beside the code that owns it. The declaration holds for the whole module and for every module that
- * depends on it. The placement says nothing about who may write the table: {@link #repository()} and
- * {@link FencedWrite} do.
+ * <p>Declare each table once, on any class, record, interface or package. The declaration applies to the whole module
+ * and to every dependent module. Use {@link #repository()} and {@link FencedWrite} to say which code may write the
+ * table.
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)
@@ -38,12 +36,11 @@ import java.lang.annotation.Target;
 public @interface FencedTable {
 
     /**
-     * The name of the table, with or without its schema: {@code inventory} is meant in every schema,
-     * {@code app.inventory} only in {@code app} and where the name stands without a schema. The checks ignore case and
-     * quotes; guards keep the case of a quoted name.
+     * The table name, optionally with a schema. {@code inventory} matches every schema; {@code app.inventory} matches
+     * {@code app} and unqualified names. The checks ignore case and quotes; guards keep the case of a quoted name.
      *
-     * <p>Left empty on an entity class, the name is that of JPA's {@code @Table}, else that of {@code @Entity}, else
-     * the class name in snake case.
+     * <p>If empty on an entity class, it defaults to the name in JPA's {@code @Table}, then that in {@code @Entity},
+     * then the class name in snake case.
      */
     String value() default "";
 
@@ -53,34 +50,28 @@ public @interface FencedTable {
      */
     Fence fence() default Fence.EPOCH;
 
-    /**
-     * The column that stores the epoch of the execution that wrote the row last: an integer of 64 bits, {@code NOT
-     * NULL}, {@code 0} for a row that no execution has written yet.
-     */
+    /** The column that stores the last writer's epoch, {@code BIGINT NOT NULL DEFAULT 0}. */
     String epochColumn() default "writer_epoch";
 
     /**
-     * The column that orders the writes of one execution to one row, if there is one: writes are then compared by the
-     * pair of epoch and sequence, {@code (writer_epoch, writer_seq) < (:epoch, :seq)}. Empty: there is none.
+     * An optional column that orders one execution's writes to a row. The predicate is then {@code (writer_epoch,
+     * writer_seq) < (:epoch, :seq)}.
      */
     String sequenceColumn() default "";
 
     /** Whether one execution writes a row once or may write it several times. */
     EpochComparison comparison() default EpochComparison.STRICT;
 
-    /**
-     * The only class whose {@link FencedWrite} methods may write the table. {@code void.class}, the default, stands for
-     * any class.
-     */
+    /** The only class whose {@link FencedWrite} methods may write the table. By default, any class may. */
     Class<?> repository() default void.class;
 
-    /** Holds several {@link FencedTable} declarations on the same element. The compiler makes it. */
+    /** The container for repeated {@link FencedTable} annotations. */
     @Documented
     @Retention(RetentionPolicy.CLASS)
     @Target({ElementType.TYPE, ElementType.PACKAGE})
     @interface Tables {
 
-        /** The declarations, in the order in which they stand in the source. */
+        /** The declarations, in source order. */
         FencedTable[] value();
     }
 }

@@ -7,17 +7,18 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a repository method that may write fenced tables. Each write in it must carry the epoch predicate and store the
- * epoch that its {@link FencingEpoch} parameter brings.
+ * Marks a method that may write fenced tables. Each write must compare and store the claim's epoch, passed as a
+ * {@link FencingEpoch} or {@code FencingToken} parameter. Writes to a {@link Fence#TRANSACTION} table must instead run
+ * in a fenced transaction or check the claim.
  *
- * <p>On a method of an interface it counts for the methods that implement it. The method's result tells the caller
- * whether the write was fenced out, and may not be dropped.
+ * <p>On an interface method, it also applies to the implementations. If the return value shows whether the write was
+ * fenced out, callers must check it.
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)
 @Target(ElementType.METHOD)
 public @interface FencedWrite {
 
-    /** The fenced tables that the method may write, named as in {@link FencedTable#value()}. Empty: all of them. */
+    /** The tables that the method may write, named as in {@link FencedTable#value()}. Empty means all. */
     String[] value() default {};
 }

@@ -7,15 +7,13 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks the parameter that carries the epoch of the current claim: a {@code long} or {@code Long} that came out of the
- * claim statement unchanged.
+ * Marks a {@code long} or {@code Long} parameter that holds the epoch returned by the claim, unchanged.
  *
- * <p>No other value may take its place in a fenced write: an epoch read again at write time, computed, or drawn from a
- * clock is newer than the claim it should stand for, and fences nobody. A parameter of the runtime's
- * {@code FencingToken} type is recognised without this annotation.
+ * <p>An epoch that is computed, taken from a clock or read again at write time lets a stale worker pass the fence. A
+ * {@code FencingToken} parameter needs no annotation.
  *
- * <p>On a parameter of a constructor that keeps it in a field, or on a component of a record, it marks an object that
- * is made with the epoch and binds it later.
+ * <p>On a record component, or a constructor parameter that is stored in a field, it lets the object hold the epoch and
+ * bind it later.
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)

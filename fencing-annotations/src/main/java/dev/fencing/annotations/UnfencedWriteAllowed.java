@@ -7,12 +7,10 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Allows writes to fenced tables that go round the fence on purpose: in this method, in this class, or with the SQL
- * text in this field.
+ * Allows deliberate unfenced writes in a method, constructor or class, or with the SQL in a field.
  *
- * <p>Every allowance is listed with its reason in the report. One without a reason, past its date, or with a table that
- * is not declared is an error ({@code InvalidAllowance}); one that allows nothing is a warning
- * ({@code UnusedAllowance}).
+ * <p>The report lists every allowance with its reason. One that has no reason, has expired or names an undeclared table
+ * is an error ({@code InvalidAllowance}). One that suppresses nothing is a warning ({@code UnusedAllowance}).
  *
  * <pre>{@code
  * @UnfencedWriteAllowed(
@@ -29,9 +27,9 @@ public @interface UnfencedWriteAllowed {
     /** The fenced tables that may be written, named as in {@link FencedTable#value()}. */
     String[] tables();
 
-    /** Why it is safe, in words that a reviewer can judge. It may not be blank. */
+    /** Why the write is safe. Must not be blank. */
     String reason();
 
-    /** The last day on which the allowance holds, as an ISO date such as {@code 2027-03-31}. Empty: it does not end. */
+    /** The last day on which the allowance applies, such as {@code 2027-03-31}. Empty means no expiry. */
     String until() default "";
 }

@@ -21,7 +21,7 @@ public interface Outside extends ClasspathLookup {
     @Override
     Optional<TypeDeclaration> mapped(String type);
 
-    /** Nothing is known. */
+    /** Returns a lookup that finds no classes. */
     static Outside unknown() {
         return new Outside() {
             @Override

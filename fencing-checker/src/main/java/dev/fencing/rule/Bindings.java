@@ -1,18 +1,18 @@
 package dev.fencing.rule;
 
-/** What is bound to the parameters of a text. */
+/** The origins of the values bound to a statement's parameters. */
 @FunctionalInterface
 public interface Bindings {
 
     /**
-     * What is bound to one parameter.
+     * Returns the origin of one parameter's value.
      *
      * @param name the parameter's name, empty for {@code ?}
-     * @param ordinal how many parameters stand before it in the text
+     * @param ordinal its zero-based position among the parameters
      */
     Source boundTo(String name, int ordinal);
 
-    /** Nothing is known: every parameter may be the token. */
+    /** Returns bindings in which any parameter may be the token. */
     static Bindings unknown() {
         return (name, ordinal) -> new Source.Unknown();
     }
@@ -23,10 +23,10 @@ public interface Bindings {
         /** The claim: the method's {@code @FencingEpoch} parameter or a {@code FencingToken}. */
         record Claim() implements Source {}
 
-        /** Something else; {@code what} names it as the user wrote it: {@code System.nanoTime()}. */
+        /** Another value. {@code what} is its source text, such as {@code System.nanoTime()}. */
         record Other(String what) implements Source {}
 
-        /** Nobody can say. */
+        /** The origin cannot be determined. */
         record Unknown() implements Source {}
     }
 }

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** What a check found: all that is wrong, and every write to a declared table, right or wrong. */
+/** The findings of a check, and every write to a declared table with its status. */
 public record CheckResult(List<Finding> findings, List<WriteSite> sites) {
 
     public CheckResult {

@@ -6,11 +6,11 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * A change of a text: what stands between two places gives way to other text.
+ * A text replacement.
  *
- * @param start where it begins, in UTF-16 units from 0
- * @param end where it ends, exclusive; {@code start} if nothing is taken away
- * @param text what stands there afterwards
+ * @param start the start offset, in UTF-16 units from 0
+ * @param end the end offset, exclusive; equal to {@code start} for an insertion
+ * @param text the replacement
  */
 public record Edit(int start, int end, String text) {
 
@@ -29,7 +29,7 @@ public record Edit(int start, int end, String text) {
         return List.copyOf(sorted);
     }
 
-    /** The text as it is after all of the edits, none of which overlaps another. */
+    /** Applies edits, which must not overlap, and returns the result. */
     public static String apply(String text, List<Edit> edits) {
         StringBuilder edited = new StringBuilder();
         int at = 0;

@@ -20,9 +20,9 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Checks SQL text against the declared tables: where it stands goes in, findings and the map of all writes come out.
+ * Checks SQL against the declared tables, and returns the findings and all write sites.
  *
- * <p>It reads no file and knows no build tool. Immutable; one checker may be used by several threads.
+ * <p>It reads no files and depends on no build tool. Immutable and thread-safe.
  */
 public final class FenceChecker {
 
@@ -38,15 +38,15 @@ public final class FenceChecker {
     /** Present only for the duration of {@link #acrossStatements}. */
     private final Optional<EpochRestarts> restarts;
 
-    /** A checker for these tables, on the current day. */
+    /** Creates a checker that uses the current date to expire allowances. */
     public FenceChecker(Declarations declarations) {
         this(declarations, LocalDate.now(ZoneId.systemDefault()));
     }
 
     /**
-     * A checker for these tables.
+     * Creates a checker for these tables.
      *
-     * @param today the day that the ends of allowances are compared with
+     * @param today the date used to expire allowances
      */
     public FenceChecker(Declarations declarations, LocalDate today) {
         this(new Guards(declarations), today, Schema.unknown(), Optional.empty());
@@ -83,31 +83,30 @@ public final class FenceChecker {
     }
 
     /**
-     * The same checker, which also knows a schema: the views, synonyms, partitions and former names through which a
-     * declared table is written, and the columns of tables.
+     * Returns a copy that resolves views, synonyms, partitions, former table names and column lists with this schema.
      *
-     * @param schema as {@link #schemaAfter} gives it
+     * @param schema the result of {@link #schemaAfter}
      */
     public FenceChecker knowing(Schema schema) {
         return new FenceChecker(guards, today, schema, restarts);
     }
 
-    /** A script that is run by hand: it has no order and no history, every write in it counts. */
+    /** Checks a standalone script. It has no migration history, so every write is checked. */
     public CheckResult script(SqlSource source) {
         return always(source, new Place.Script(), Bindings.unknown(), true);
     }
 
-    /** The same for what a shell script passes to a client, whose variables are no parameters. */
+    /** Checks SQL that a shell script passes to a database client. Shell variables are not bind parameters. */
     public CheckResult command(SqlSource source) {
         return always(source, new Place.Command(), Bindings.unknown(), true);
     }
 
     /**
-     * A sequence of migrations, in the order in which they run; repeatable ones last.
+     * Checks migrations, given in execution order with repeatable ones last.
      *
-     * <p>A table is protected from the end of the migration that gives it its epoch column. What lives on (routines,
-     * triggers, rules, cascades, nullable epoch columns) is judged by the state at the end. What takes a migration back
-     * is a script that runs where the migration has just run: its writes count if the table is protected by then.
+     * <p>A table is protected from the end of the migration that adds its epoch column. Routines, triggers, rules,
+     * cascades and nullability are checked in their final state. An undo script is checked as if it ran directly after
+     * its migration.
      */
     public CheckResult history(List<Migration> migrations) {
         return acrossStatements(checker -> checker.inOrder(migrations));
@@ -149,7 +148,7 @@ public final class FenceChecker {
         return tables;
     }
 
-    /** The schema that a sequence of migrations leaves, for {@link #knowing}. */
+    /** Returns the schema after these migrations, for {@link #knowing}. */
     public Schema schemaAfter(List<Migration> migrations) {
         SchemaFold fold = SchemaFold.from(known);
         for (Unit unit : HistoryReader.read(migrations, names())) {
@@ -162,12 +161,12 @@ public final class FenceChecker {
         return fold.schema();
     }
 
-    /** SQL in Java. Comments in it allow nothing: Java has an annotation for that. */
+    /** Checks SQL from Java source. Allowance comments are ignored, because Java uses an annotation. */
     public CheckResult java(SqlSource source, JavaPlace place) {
         return java(source, place, Notation.SQL);
     }
 
-    /** The same for text in another notation. */
+    /** Checks SQL from Java source in the given notation. */
     public CheckResult java(SqlSource source, JavaPlace place, Notation notation) {
         if (guards.all().isEmpty()) {
             return CheckResult.empty();
@@ -179,10 +178,10 @@ public final class FenceChecker {
     }
 
     /**
-     * A statement of a mapper file.
+     * Checks a statement from a mapper file.
      *
-     * @param method the method of the mapper's interface that runs it, where the interface is among the sources; where
-     *     it is not, the rules for statements apply alone, with an INSERT held to what is asked of one in Java
+     * @param method the mapper method, if its source is available. Without it only the SQL is checked, and an INSERT
+     *     must still store the epoch.
      */
     public CheckResult mapper(SqlSource source, Optional<JavaPlace> method, Notation notation) {
         Place place =

@@ -7,17 +7,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * One thing that is wrong, and what would put it right.
+ * A rule violation and its suggested fix.
  *
- * @param path the file, as its {@link dev.fencing.sql.SqlSource} names it
- * @param start where it stands in the file, in UTF-16 units from 0
- * @param end where it ends, exclusive; at least {@code start}
- * @param table the table concerned, as declared
- * @param message which table, what is missing and why it matters, in one or two sentences
- * @param remedy the text that would fix it: the statement as it should be, or what to write instead
- * @param edits the changes of the file that make the statement the one that {@code remedy} shows; empty if it shows
- *     none, or if the statement does not stand in the file letter for letter
- * @param statement identifies the SQL that the finding is about, for baselines; {@link #equals} ignores it
+ * @param path the path of its {@link dev.fencing.sql.SqlSource}
+ * @param start the start offset in the file, in UTF-16 units from 0
+ * @param end the end offset, exclusive; at least {@code start}
+ * @param table the table, as declared
+ * @param message a description of the problem
+ * @param remedy the corrected statement, or instructions
+ * @param edits the edits that produce the corrected statement; empty if there is none, or if the statement does not
+ *     appear verbatim in the file
+ * @param statement identifies the SQL for baselines; {@link #equals} ignores it
  */
 public record Finding(
         Rule rule,
@@ -34,7 +34,7 @@ public record Finding(
         edits = List.copyOf(edits);
     }
 
-    /** A finding that is not about a SQL statement. */
+    /** Creates a finding that is not about a SQL statement. */
     public Finding(
             Rule rule,
             String path,
@@ -47,7 +47,7 @@ public record Finding(
         this(rule, path, start, end, table, message, remedy, edits, Optional.empty());
     }
 
-    /** A finding whose remedy is advice. */
+    /** Creates a finding without edits. */
     public Finding(
             Rule rule,
             String path,
@@ -59,19 +59,17 @@ public record Finding(
         this(rule, path, start, end, table, message, remedy, List.of());
     }
 
-    /** The same, reported elsewhere in the same file. */
+    /** Returns a copy with another range in the same file. */
     public Finding at(int newStart, int newEnd) {
         return new Finding(rule, path, newStart, newEnd, table, message, remedy, edits, statement);
     }
 
-    /** The same by another rule. */
+    /** Returns a copy with another rule. */
     public Finding as(Rule other) {
         return new Finding(other, path, start, end, table, message, remedy, edits, statement);
     }
 
-    /**
-     * The same of a table that is declared by another name than the statement calls it by, as a query calls entities.
-     */
+    /** Returns a copy that uses the declared table name, for a query that names an entity. */
     public Finding of(String declared) {
         String named = table.orElse(declared);
         return new Finding(
@@ -86,7 +84,7 @@ public record Finding(
                 statement);
     }
 
-    /** The same with another word in the place of one, wherever it speaks: for a column that is an attribute. */
+    /** Returns a copy with a word replaced in the message, fix and edits, such as a column by its attribute. */
     public Finding calling(String word, String other) {
         Pattern whole = Pattern.compile("\\b" + Pattern.quote(word) + "\\b");
         String with = Matcher.quoteReplacement(other);
@@ -107,7 +105,7 @@ public record Finding(
                 statement);
     }
 
-    /** The same in other words, with advice for a remedy. */
+    /** Returns a copy with another message and fix, and no edits. */
     public Finding saying(String newMessage, String advice) {
         return new Finding(rule, path, start, end, table, newMessage, Optional.of(advice), List.of(), statement);
     }

@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Where in Java a text stands.
+ * The Java context of a SQL string.
  *
  * @param permission which tables may be written here
  * @param claims whether this is a {@code @ClaimStatement} method
- * @param moduleHasClaims whether the module has such a method, so that all claims must stand in one
- * @param run whether the text is known to be run as SQL; if not, prose that only looks like SQL is let through
- * @param bindings what is bound to the text's parameters
- * @param method the method of an interface that the text belongs to, if it is one: there is no code to be moved
+ * @param moduleHasClaims whether the module has such a method, so that all claims must be in one
+ * @param run whether the string is known to be executed; if not, prose that resembles SQL is ignored
+ * @param bindings the origins of the bound values
+ * @param method the interface method that declares the SQL, if any
  */
 public record JavaPlace(
         Permission permission,
@@ -23,7 +23,7 @@ public record JavaPlace(
         Optional<InterfaceMethod> method,
         WriteContext context) {
 
-    /** A place that is neither in a fenced transaction nor in a non-job writer. */
+    /** Creates a context outside fenced transactions and non-job writers. */
     public JavaPlace(
             Permission permission,
             boolean claims,
@@ -34,20 +34,20 @@ public record JavaPlace(
         this(permission, claims, moduleHasClaims, run, bindings, method, WriteContext.NONE);
     }
 
-    /** A place in code. */
+    /** Creates a context that has no interface method. */
     public JavaPlace(Permission permission, boolean claims, boolean moduleHasClaims, boolean run, Bindings bindings) {
         this(permission, claims, moduleHasClaims, run, bindings, Optional.empty());
     }
 
     /**
-     * A method of an interface for which a library runs the text.
+     * An interface method whose SQL a library executes.
      *
-     * @param name as a reader calls it: {@code InventoryMapper.setQuantity}
-     * @param takesEpoch whether the claim's epoch is among its parameters
+     * @param name its display name, such as {@code InventoryMapper.setQuantity}
+     * @param takesEpoch whether it takes the claim's epoch
      */
     public record InterfaceMethod(String name, boolean takesEpoch) {}
 
-    /** Which tables may be written in a place. */
+    /** The tables that the enclosing code may write. */
     public sealed interface Permission {
 
         /** None: the place is in no {@code @FencedWrite} method. */

@@ -4,11 +4,11 @@ import dev.fencing.sql.SqlSource;
 import java.util.List;
 
 /**
- * One step of a history: a Flyway file, a Liquibase changeSet.
+ * One migration: a Flyway file or a Liquibase changeSet.
  *
- * @param name as the tool shows it
- * @param texts what it runs, in order
- * @param undoing what takes it back, run only by hand: Flyway's undo migrations, Liquibase's rollbacks
+ * @param name its name in the migration tool
+ * @param texts its SQL, in order
+ * @param undoing its Flyway undo migrations or Liquibase rollbacks
  * @param timing when it can run
  */
 public record Migration(String name, List<SqlSource> texts, List<SqlSource> undoing, Timing timing) {
@@ -28,12 +28,12 @@ public record Migration(String name, List<SqlSource> texts, List<SqlSource> undo
         undoing = List.copyOf(undoing);
     }
 
-    /** A step that runs once, in order. */
+    /** Creates a migration that runs once, in order. */
     public Migration(String name, List<SqlSource> texts, List<SqlSource> undoing) {
         this(name, texts, undoing, Timing.IN_ORDER);
     }
 
-    /** A step that nothing takes back. */
+    /** Creates a migration without an undo script. */
     public Migration(String name, List<SqlSource> texts) {
         this(name, texts, List.of());
     }

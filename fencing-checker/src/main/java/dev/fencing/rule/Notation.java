@@ -1,19 +1,16 @@
 package dev.fencing.rule;
 
-/** How the program that runs a text wants it written. */
+/** The syntax in which a statement and its suggested fixes are written. */
 public enum Notation {
-    /** As a driver takes it. */
+    /** JDBC SQL. */
     SQL("?"),
-    /** As a provider takes a query of entities, which calls attributes by the names that it gives the entities. */
+    /** JPQL or HQL, which qualifies attributes with entity aliases. */
     ENTITIES(":epoch"),
-    /** As a mapper takes it, whole. */
+    /** A MyBatis statement without dynamic elements. */
     MAPPER("#{epoch}"),
-    /**
-     * As a mapper takes it, with parts that may be left out or repeated. None of the texts that it comes to could stand
-     * in its place.
-     */
+    /** A MyBatis statement with dynamic elements. No single variant can replace it. */
     DYNAMIC_MAPPER("#{epoch}"),
-    /** As iBATIS 2 takes it, read in the words of MyBatis. */
+    /** An iBATIS 2 statement, translated to MyBatis syntax. */
     SQL_MAP("#{epoch}");
 
     private final String placeholder;
@@ -22,17 +19,17 @@ public enum Notation {
         this.placeholder = placeholder;
     }
 
-    /** How a bind parameter for the epoch is usually written. */
+    /** Returns the usual bind parameter for the epoch. */
     String placeholder() {
         return placeholder;
     }
 
-    /** Whether a column is called by the name that the statement gives its table, if it gives one. */
+    /** Returns whether columns are qualified with the table's alias, if it has one. */
     boolean isQualified() {
         return this == ENTITIES;
     }
 
-    /** Whether a corrected text could stand in the place of the one that is judged. */
+    /** Returns whether a corrected statement can replace the original. */
     boolean isWhole() {
         return switch (this) {
             case SQL, ENTITIES, MAPPER -> true;

@@ -31,7 +31,7 @@ public enum Rule {
     UnlockedRead(Severity.WARNING, "A fenced write stores a value from a read that neither locked nor stamped the row"),
     BrokenGuard(Severity.WARNING, "The guards of a table in a live database are incomplete, disabled or changed");
 
-    /** What prints a page of the documentation, for those who have but the artifacts; the page's name follows. */
+    /** The command that prints a documentation page. Append the page's name. */
     public static final String EXPLAIN = "mvn fencing:explain -Dpage=";
 
     private final Severity severity;
@@ -42,7 +42,7 @@ public enum Rule {
         this.summary = summary;
     }
 
-    /** The id as users write it. */
+    /** Returns the id used in options, suppressions and reports. */
     public String id() {
         return name();
     }
@@ -51,7 +51,7 @@ public enum Rule {
         return severity;
     }
 
-    /** What is wrong, in one sentence without a full stop. */
+    /** Describes the problem in one sentence, without a full stop. */
     public String summary() {
         return summary;
     }

@@ -1,9 +1,9 @@
 package dev.fencing.rule;
 
-/** How much a finding weighs. */
+/** The severity of a finding. */
 public enum Severity {
     ERROR,
     WARNING,
-    /** Off unless switched on. */
+    /** Not reported. */
     OFF
 }

@@ -1,22 +1,22 @@
 package dev.fencing.rule;
 
 /**
- * A place that writes a declared table, for the map of all write paths.
+ * A write to a declared table, as listed in the report.
  *
  * @param table the table as declared
  * @param kind the statement kind: {@code UPDATE}, {@code DELETE}, {@code TRUNCATE}, …
  * @param path the file
- * @param start where it stands in the file, in UTF-16 units from 0
+ * @param start the offset in the file, in UTF-16 units from 0
  * @param note the reason of an allowance, the rule of a violation, otherwise empty
  */
 public record WriteSite(String table, String kind, String path, int start, Status status, String note) {
 
-    /** The same write, where an allowance lets it be. */
+    /** Returns a copy that is allowed for this reason. */
     public WriteSite allowed(String reason) {
         return new WriteSite(table, kind, path, start, Status.ALLOWED, reason);
     }
 
-    /** What the check says of a write, from right to wrong. */
+    /** The status of a write. */
     public enum Status {
         FENCED,
         ALLOWED,

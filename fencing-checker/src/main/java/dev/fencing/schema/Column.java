@@ -5,7 +5,7 @@ package dev.fencing.schema;
  *
  * @param name without quotes, in lower case
  * @param nullable whether it may be NULL
- * @param startsAtZero whether a row that says nothing of it gets 0
+ * @param startsAtZero whether its default is 0
  */
 public record Column(String name, DataType type, boolean nullable, boolean startsAtZero) {
 

@@ -7,18 +7,18 @@ import java.util.Locale;
 import java.util.OptionalDouble;
 
 /**
- * The type of a column, as far as an epoch needs to know: whether it holds whole numbers, and how large they can be.
+ * A column type and its integer range.
  *
  * @param name as written, in upper case, with its arguments
- * @param digits how many decimal digits the largest whole number has, roughly; empty if the type holds no whole numbers
- *     (or is one that nobody here knows)
+ * @param digits the approximate number of decimal digits in its largest integer; empty for a non-integer or unknown
+ *     type
  */
 public record DataType(String name, OptionalDouble digits) {
 
-    /** No type was given, or none can be told. */
+    /** A missing or unknown type. */
     public static final DataType UNKNOWN = new DataType("", OptionalDouble.empty());
 
-    /** What a {@code long} needs, and so what a token may need. */
+    /** A 64-bit integer, which holds every epoch. */
     public static final DataType BIGINT = new DataType("BIGINT", OptionalDouble.of(18.96));
 
     /**
@@ -39,7 +39,7 @@ public record DataType(String name, OptionalDouble digits) {
         return new DataType(name.toString(), digits(tokens));
     }
 
-    /** Whether every whole number of {@code old} fits in. */
+    /** Returns whether this type holds every integer of {@code old}. */
     public boolean holds(DataType old) {
         return digits.isPresent() && (old.digits.isEmpty() || digits.getAsDouble() >= old.digits.getAsDouble() - 1e-6);
     }

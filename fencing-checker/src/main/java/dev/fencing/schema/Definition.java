@@ -5,17 +5,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Something that lives in the schema and runs statements: a routine, a trigger or a rule.
+ * A stored routine, trigger or rule.
  *
- * @param parameters what stands between the parentheses, one text each, in lower case, where a name can be defined more
- *     than once with different ones; otherwise empty
- * @param on the table whose change fires it
+ * @param parameters the parameters in lower case if the name can be overloaded, otherwise empty
+ * @param on the table whose changes fire it
  * @param calls the function that a trigger calls
  */
 public record Definition(
         Kind kind, TableName name, List<String> parameters, Optional<TableName> on, Optional<TableName> calls) {
 
-    /** What it is. */
+    /** The kind of schema object. */
     public enum Kind {
         /** A function or procedure. */
         ROUTINE,

@@ -5,13 +5,13 @@ import dev.fencing.table.TableName;
 import java.util.List;
 
 /**
- * A foreign key, and what the database does to the rows that hold it when the row that it points to goes or changes.
+ * A foreign key and its referential actions.
  *
- * @param at the statement or action that makes it
- * @param name the constraint's name, in lower case; where none is given, the one that PostgreSQL would give
- * @param child the table that holds the key, whose rows are written by the actions
- * @param columns the columns of the key, in lower case
- * @param parent the table that it points to
+ * @param at the statement or clause that defines it
+ * @param name the constraint's name in lower case, or PostgreSQL's default name if it has none
+ * @param child the referencing table, which the actions write
+ * @param columns the referencing columns, in lower case
+ * @param parent the referenced table
  */
 public record ForeignKey(
         Tokens at,
@@ -22,9 +22,9 @@ public record ForeignKey(
         Action onDelete,
         Action onUpdate) {
 
-    /** What happens to the rows that hold the key. */
+    /** A referential action. */
     public enum Action {
-        /** Nothing: the statement is refused. */
+        /** {@code RESTRICT} or {@code NO ACTION}. */
         REFUSE(""),
         CASCADE("CASCADE"),
         SET_NULL("SET NULL"),
@@ -36,7 +36,7 @@ public record ForeignKey(
             this.sql = sql;
         }
 
-        /** As SQL writes it. */
+        /** Returns the action's SQL keywords. */
         public String sql() {
             return sql;
         }

@@ -5,16 +5,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A table whose rows a statement writes when it writes under some name: the table itself, the table behind a view or
- * synonym, a parent that shows a partition's rows.
+ * A table that a write affects: its direct target, the base table of a view or synonym, or a partition's parent.
  *
- * @param name the table's name now
- * @param table what is known of it, if it is known
- * @param through the view that shows it, if one stands between
+ * @param name the table's current name
+ * @param table its definition, if known
+ * @param through the view through which it is written, if any
  */
 public record Reached(TableName name, Optional<Table> table, Optional<View> through) {
 
-    /** The name under which the statement sees one of the table's columns; empty if it does not see it. */
+    /** Returns the name under which a column is exposed to the statement, or empty if it is hidden. */
     public Optional<String> shows(String column) {
         Optional<String> name = Optional.of(column);
         Optional<View> view = through;
@@ -27,11 +26,11 @@ public record Reached(TableName name, Optional<Table> table, Optional<View> thro
     }
 
     /**
-     * A view on the way.
+     * A view between the statement and the table.
      *
-     * @param from which of its tables is meant
-     * @param columns that table's columns, if they are known
-     * @param outer the view through which this one is written, if it is
+     * @param from the written table in the view's query
+     * @param columns that table's columns, if known
+     * @param outer the view through which this one is written, if any
      */
     public record View(ViewQuery query, ViewQuery.From from, Optional<List<String>> columns, Optional<View> outer) {}
 }

@@ -17,9 +17,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/**
- * What a database looks like after the statements that were read: tables, other names for them, what runs by itself.
- */
+/** The tables, views, synonyms, routines, triggers and rules defined by the analysed statements. */
 public final class Schema {
 
     final Map<Integer, Table> tables = new LinkedHashMap<>();
@@ -41,7 +39,7 @@ public final class Schema {
 
     Schema() {}
 
-    /** Nothing is known. */
+    /** Returns an empty schema. */
     public static Schema unknown() {
         return new Schema();
     }
@@ -51,7 +49,7 @@ public final class Schema {
         return Collections.unmodifiableCollection(tables.values());
     }
 
-    /** The tables that a statement may mean by a name. */
+    /** Returns the tables that a name may refer to. */
     public List<Table> tables(TableName written) {
         return tablesByName.getOrDefault(written.name(), List.of()).stream()
                 .filter(t -> t.name().matches(written))
@@ -82,7 +80,7 @@ public final class Schema {
         return found;
     }
 
-    /** The routines, triggers and rules that are there. */
+    /** Returns the routines, triggers and rules that have not been dropped. */
     public List<Definition> definitions() {
         return definitions.values().stream()
                 .flatMap(same -> same.values().stream())
@@ -122,14 +120,14 @@ public final class Schema {
     }
 
     /**
-     * The nearest table that a statement writes when it writes under this name, and that is the one sought. A
-     * partition's or child's rows are rows of its parents; a statement on a parent writes its children's rows.
+     * Returns the nearest table that matches the predicate and is affected by a write to this name. A write to a
+     * partition or child affects its parents, and the reverse.
      */
     public Optional<Reached> reached(TableName written, Predicate<Reached> sought) {
         return search(written, sought, new ArrayDeque<>());
     }
 
-    /** Whether more tables lie behind a name than {@link Limit#ALIAS_DEPTH} lets {@link #reached} visit. */
+    /** Returns whether resolving this name exceeds {@link Limit#ALIAS_DEPTH}. */
     public boolean exceedsLimit(TableName written) {
         if (tables.size() + views.size() + synonyms.size() < Limit.ALIAS_DEPTH.value()) {
             return false;

@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A table, as the statements read so far have made it. It stays the same table when it is renamed.
+ * A table, as defined by the statements analysed so far. Renaming preserves its identity.
  *
- * <p>Only the {@link SchemaFold} that made it changes it.
+ * <p>Only the {@link SchemaFold} that created it modifies it.
  */
 public final class Table {
 
@@ -50,7 +50,7 @@ public final class Table {
         return copy;
     }
 
-    /** Tells tables apart; the same changes give the same numbers. */
+    /** Returns a unique id that is deterministic for a given sequence of changes. */
     public int id() {
         return id;
     }
@@ -59,17 +59,17 @@ public final class Table {
         return name;
     }
 
-    /** All names that it has borne, in order. */
+    /** Returns its former and current names, in order. */
     public Collection<TableName> names() {
         return Collections.unmodifiableSet(names);
     }
 
-    /** The numbers of all tables that it has been a part of, in order. */
+    /** Returns the ids of its former and current parent tables, in order. */
     public Collection<Integer> everParents() {
         return Collections.unmodifiableSet(everParents);
     }
 
-    /** Whether a statement that was read created it; otherwise it was there before. */
+    /** Returns whether an analysed statement created the table. */
     public boolean created() {
         return created;
     }

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a view shows, as far as one can write through it.
+ * The parts of a view's query that determine writes through it.
  *
- * @param names the view's own column names, if it lists them
- * @param items what is selected, in order
- * @param from the tables that it reads; empty if no row can be written through it (groups, DISTINCT, UNION, a limit)
+ * @param names the view's explicit column names, if any
+ * @param items the select list
+ * @param from the tables that it reads; empty if it is not updatable (grouping, DISTINCT, UNION, a limit)
  */
 public record ViewQuery(Optional<List<String>> names, List<Item> items, List<From> from) {
 
@@ -22,7 +22,7 @@ public record ViewQuery(Optional<List<String>> names, List<Item> items, List<Fro
     /**
      * A table that the query reads.
      *
-     * @param alias the name that the query calls the table by, in lower case
+     * @param alias its alias, in lower case
      */
     public record From(TableName table, String alias) {}
 

@@ -3,10 +3,9 @@ package dev.fencing.sql;
 import java.util.Optional;
 
 /**
- * What one database's SQL does differently, as far as finding statements and writes needs to know.
+ * The syntax and behaviour of one database, as needed to find statements and writes.
  *
- * <p>One dialect is one class; nothing else asks which database it is. An answer that is not overridden is that of
- * standard SQL.
+ * <p>Each dialect is one class. The defaults describe standard SQL.
  */
 public interface Dialect {
 
@@ -17,7 +16,7 @@ public interface Dialect {
 
     // ---- comments
 
-    /** Whether a block comment may hold another one, so that each needs an end of its own. */
+    /** Whether block comments nest. */
     default boolean nestsComments() {
         return false;
     }
@@ -39,12 +38,12 @@ public interface Dialect {
 
     // ---- strings and names
 
-    /** Whether a backslash takes the meaning from the next character of every string. */
+    /** Whether a backslash is an escape character in every string. */
     default boolean backslashEscapes() {
         return false;
     }
 
-    /** Whether it does so in {@code E'…'}. */
+    /** Whether a backslash is an escape character in {@code E'…'}. */
     default boolean escapeStrings() {
         return false;
     }
@@ -54,12 +53,12 @@ public interface Dialect {
         return false;
     }
 
-    /** Whether a string may stand where a name is wanted. */
+    /** Whether a string literal may be used as an identifier. */
     default boolean stringsMayBeNames() {
         return false;
     }
 
-    /** Which strings a dollar may begin. */
+    /** The supported forms of dollar quoting. */
     default DollarQuotes dollarQuotes() {
         return DollarQuotes.NONE;
     }
@@ -69,7 +68,7 @@ public interface Dialect {
         return false;
     }
 
-    /** Whether names may stand between backticks. */
+    /** Whether backticks quote identifiers. */
     default boolean backtickNames() {
         return false;
     }
@@ -79,7 +78,7 @@ public interface Dialect {
         return Brackets.SUBSCRIPT;
     }
 
-    /** Whether {@code #} may stand in a name; {@link #hashBeginsName()} says whether it may begin one. */
+    /** Whether identifiers may contain {@code #}; see also {@link #hashBeginsName()}. */
     default boolean hashInNames() {
         return false;
     }
@@ -106,7 +105,7 @@ public interface Dialect {
 
     // ---- statements
 
-    /** Which commands of its usual client may stand between the statements of a script. */
+    /** The client commands that scripts may contain. */
     default ClientCommands clientCommands() {
         return ClientCommands.NONE;
     }
@@ -116,7 +115,7 @@ public interface Dialect {
         return Bodies.IN_STRINGS;
     }
 
-    /** Whether two statements may stand side by side without a semicolon. */
+    /** Whether semicolons between statements are optional. */
     default boolean semicolonsAreOptional() {
         return false;
     }
@@ -126,7 +125,7 @@ public interface Dialect {
         return false;
     }
 
-    /** Whether the database runs one writing statement after the other, and knows no locks on rows. */
+    /** Whether the database serialises all writes instead of locking rows. */
     default boolean writesTakeTurns() {
         return false;
     }
@@ -146,12 +145,12 @@ public interface Dialect {
         return false;
     }
 
-    /** Whether {@code c} in it never means a table of that name. */
+    /** Whether a CTE hides a table of the same name as a write target. */
     default boolean queriesHideTables() {
         return updatesThroughQueries();
     }
 
-    /** Whether the condition of a MERGE's branch stands behind it ({@code UPDATE SET … WHERE}) and not in front. */
+    /** Whether a MERGE branch has its condition after the action, as in {@code UPDATE SET … WHERE}. */
     default boolean mergeConditionsStandBehind() {
         return false;
     }
@@ -161,7 +160,7 @@ public interface Dialect {
         return false;
     }
 
-    /** How the body of a routine is advised to call a parameter of that name. */
+    /** Returns the spelling of a routine parameter in suggested fixes. */
     default String parameter(String name) {
         return "p_" + name;
     }
@@ -171,19 +170,19 @@ public interface Dialect {
         return Optional.empty();
     }
 
-    /** What a claim sets the epoch to, so that whoever claims can learn it. */
+    /** Returns an expression that increments the epoch so that the claimant can read the result. */
     default String nextEpoch(String column) {
         return column + " + 1";
     }
 
     // ---- schema
 
-    /** Whether a column that is given a type anew loses its NOT NULL unless that is said again. */
+    /** Whether changing a column's type drops NOT NULL unless it is repeated. */
     default boolean redefiningForgetsNotNull() {
         return false;
     }
 
-    /** Which strings a dollar begins. */
+    /** The forms of dollar quoting. */
     enum DollarQuotes {
         NONE,
         /** {@code $$…$$} only. */
@@ -196,7 +195,7 @@ public interface Dialect {
     enum Brackets {
         SUBSCRIPT,
         NAME,
-        /** A name where no value stands before it, otherwise a subscript. */
+        /** A subscript after a value, otherwise a quoted identifier. */
         EITHER
     }
 
@@ -213,7 +212,7 @@ public interface Dialect {
         SQLCMD,
         /** Commands that begin with a dot. */
         SQLITE,
-        /** All of the above as far as they cannot be mistaken. */
+        /** Any of the above that is unambiguous. */
         ANY
     }
 
@@ -229,7 +228,7 @@ public interface Dialect {
         BATCH,
         /** Only in triggers, between {@code BEGIN} and {@code END}. */
         TRIGGERS,
-        /** Whatever the words at the start of the statement suggest. */
+        /** Detected from the start of the statement. */
         ANY
     }
 }

@@ -1,8 +1,8 @@
 package dev.fencing.sql;
 
 /**
- * SQL text, the file that it stands in and the dialect that it is written in.
+ * SQL text with its file and dialect.
  *
- * @param path the file as reports name it, relative to the project, with forward slashes
+ * @param path the file as shown in reports, relative to the project, with forward slashes
  */
 public record SqlSource(String path, SqlText text, Dialect dialect) {}

@@ -8,14 +8,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * SQL text as it will be run, and where each of its characters stands in the file that it was read from.
+ * SQL text with a mapping from each character to its source position.
  *
- * <p>Text that is only known at run time is a <em>hole</em>: one character {@link #HOLE}. Offsets into the text and
- * offsets into the source file are both counted in UTF-16 units from 0. Immutable.
+ * <p>A part computed at run time is a <em>hole</em>, represented by one {@link #HOLE} character. All offsets are in
+ * UTF-16 units from 0. Immutable.
  */
 public final class SqlText {
 
-    /** Stands for text that is only known at run time. The same character in real input is replaced by U+FFFD. */
+    /** Represents text computed at run time. This character in the input is replaced by U+FFFD. */
     public static final char HOLE = '\uE000';
 
     private final Chars text;
@@ -30,12 +30,12 @@ public final class SqlText {
         this.linear = linear;
     }
 
-    /** A whole file: each character stands where it is. */
+    /** Wraps a whole file, so text offsets equal source offsets. */
     public static SqlText of(String text) {
         return of(Chars.of(text));
     }
 
-    /** The same for text that may be too large to copy. */
+    /** Wraps a whole file without copying it. */
     public static SqlText of(Chars text) {
         int hole = text.indexOf(HOLE);
         if (hole < 0 && !text.isEmpty()) {
@@ -83,7 +83,7 @@ public final class SqlText {
         return linear[segment] ? sources[segment] + (offset - starts[segment]) : sources[segment];
     }
 
-    /** Whether the characters from {@code from} up to {@code to} stand in the source as they do here, side by side. */
+    /** Returns whether the range appears unchanged and contiguous in the source. */
     public boolean isVerbatim(int from, int to) {
         for (int at = from; at < to; at++) {
             int found = Arrays.binarySearch(starts, at);
@@ -95,7 +95,7 @@ public final class SqlText {
         return true;
     }
 
-    /** The part from {@code from} up to {@code to}, with the same places in the source. */
+    /** Returns a range of the text, keeping its source positions. */
     public SqlText slice(int from, int to) {
         Builder slice = new Builder();
         int at = from;
@@ -110,12 +110,12 @@ public final class SqlText {
         return slice.build();
     }
 
-    /** The same text with another in the place of each match, which all of it stands at. */
+    /** Replaces each match. The replacement maps to the source position of the match. */
     public SqlText replace(Pattern wanted, String replacement) {
         return replace(wanted, match -> Optional.of(replacement));
     }
 
-    /** The same, where a match without a replacement stays as it is. */
+    /** Replaces each match for which the function returns a value. */
     public SqlText replace(Pattern wanted, Function<MatchResult, Optional<String>> replacement) {
         Matcher match = wanted.matcher(text);
         Builder replaced = new Builder();
@@ -130,7 +130,7 @@ public final class SqlText {
         return at == 0 ? this : replaced.append(slice(at, text.length())).build();
     }
 
-    /** The same text, which was read from the text of {@code outer}, with its places in the source of that. */
+    /** Maps text that was extracted from {@code outer} to the source positions of {@code outer}. */
     public SqlText within(SqlText outer) {
         Builder placed = new Builder();
         for (int i = 0; i < starts.length; i++) {
@@ -149,7 +149,7 @@ public final class SqlText {
         return text.toString();
     }
 
-    /** Puts text together from pieces that stand in different places. */
+    /** Builds text from pieces with different source positions. */
     public static final class Builder {
 
         private final Chars.Builder text = new Chars.Builder();
@@ -160,29 +160,27 @@ public final class SqlText {
 
         private Builder() {}
 
-        /** Text that stands in the source letter for letter, from {@code source} on. */
+        /** Appends text that appears verbatim at the offset {@code source}. */
         public Builder append(String piece, int source) {
             return add(piece.replace(HOLE, '\uFFFD'), source, true);
         }
 
-        /**
-         * Text that came from elsewhere (an escape, a constant of another class): all of it stands at {@code source}.
-         */
+        /** Appends derived text, such as an escape or a constant. Every character maps to {@code source}. */
         public Builder appendAt(String piece, int source) {
             return add(piece.replace(HOLE, '\uFFFD'), source, false);
         }
 
-        /** The same for text in which {@link #HOLE} stands for what is only known at run time. */
+        /** As {@link #appendAt}, but keeps {@link #HOLE} characters as holes. */
         public Builder appendWithHoles(String piece, int source) {
             return add(piece, source, false);
         }
 
-        /** Text that is only known at run time. */
+        /** Appends a hole. */
         public Builder hole(int source) {
             return add(String.valueOf(HOLE), source, false);
         }
 
-        /** Other SQL text, with its own places. */
+        /** Appends SQL text, keeping its source positions. */
         public Builder append(SqlText other) {
             for (int i = 0; i < other.starts.length; i++) {
                 int end = i + 1 < other.starts.length ? other.starts[i + 1] : other.text.length();

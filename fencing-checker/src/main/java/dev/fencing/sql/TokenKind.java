@@ -1,6 +1,6 @@
 package dev.fencing.sql;
 
-/** What a {@link Token} is. Comments and white space are no tokens. */
+/** The type of a {@link Token}. Comments and white space produce no tokens. */
 public enum TokenKind {
     /** A keyword or an unquoted name. */
     WORD,
@@ -18,6 +18,6 @@ public enum TokenKind {
     HOLE,
     /** An operator or a punctuation mark; operators of several characters are one token. */
     SYMBOL,
-    /** The rest of a text whose string, quoted name or comment never ends. Always the last token. */
+    /** The rest of the text after an unterminated string, quoted name or comment. Always the last token. */
     UNTERMINATED
 }

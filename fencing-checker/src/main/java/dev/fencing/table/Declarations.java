@@ -10,8 +10,7 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * All declared tables: from annotations, from the index of other modules' jars, and from options. Immutable; a table is
- * found by its name in the same time however many are declared.
+ * All tables declared by annotations, options and other modules' indexes. Immutable, with constant-time lookup by name.
  */
 public final class Declarations {
 
@@ -56,10 +55,10 @@ public final class Declarations {
     }
 
     /**
-     * These and others.
+     * Returns the union with other declarations.
      *
-     * @throws DeclarationException if both declare a table, and not alike, or if one table is declared as fenced and as
-     *     a claim table
+     * @throws DeclarationException if two declarations of a table conflict, or it is both a fenced table and a claim
+     *     table
      */
     public Declarations and(Declarations other) {
         Map<TableName, Spelling> merged = new HashMap<>(spellings);
@@ -76,7 +75,7 @@ public final class Declarations {
         return both;
     }
 
-    /** Those of these whose table the others do not declare. */
+    /** Returns the declarations of the tables that {@code others} does not declare. */
     public Declarations without(Declarations others) {
         Set<TableName> known = new HashSet<>();
         others.fenced.forEach(table -> known.add(table.name()));
@@ -87,14 +86,14 @@ public final class Declarations {
                 spellings);
     }
 
-    /** The fenced table that a statement writing {@code written} writes. */
+    /** Returns the fenced table that this name refers to, if any. */
     public Optional<FencedTable> fenced(TableName written) {
         return fencedByName.getOrDefault(written.name(), List.of()).stream()
                 .filter(t -> t.name().matches(written))
                 .findFirst();
     }
 
-    /** The claim table that a statement writing {@code written} writes. */
+    /** Returns the claim table that this name refers to, if any. */
     public Optional<ClaimTable> claim(TableName written) {
         return claimsByName.getOrDefault(written.name(), List.of()).stream()
                 .filter(t -> t.name().matches(written))

@@ -6,15 +6,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a mapping file says of a class whose objects are rows.
+ * An entity defined in an ORM mapping file.
  *
- * @param type the qualified name of the class
- * @param name as queries call it
- * @param tables those that a change of an object may write; empty if the file leaves that to the class
- * @param attributes the attributes that columns are mapped to, by the columns in lower case
- * @param readOnly whether no change of an object is written
- * @param update the statement by which the provider writes one, if the file says it
- * @param relations those that hand on to others what is done to an object
+ * @param type the qualified class name
+ * @param name the entity name in queries
+ * @param tables the tables that it maps; empty if the class determines them
+ * @param attributes the attribute names, by lower-case column name
+ * @param readOnly whether the entity is immutable
+ * @param update its custom UPDATE statement, if any
+ * @param relations its cascading associations
  */
 public record MappedClass(
         String type,
@@ -31,7 +31,7 @@ public record MappedClass(
         relations = List.copyOf(relations);
     }
 
-    /** A class whose objects are written as the provider does it by itself. */
+    /** Creates a mapping that uses the provider's generated SQL. */
     public MappedClass(String type, String name, List<TableName> tables, Map<String, String> attributes) {
         this(type, name, tables, attributes, false, Optional.empty(), List.of());
     }

@@ -4,12 +4,12 @@ import dev.fencing.sql.SqlText;
 import java.util.Optional;
 
 /**
- * A relation in a mapping file that hands on to other objects what is done to the one that holds it.
+ * A cascading association in an ORM mapping file.
  *
- * @param attribute what the class calls it
- * @param target the qualified name of the others' class, if the file says it
+ * @param attribute the attribute name
+ * @param target the qualified name of the target class, if given
  * @param path the file
- * @param start where it stands there
- * @param comments those in front of it, as SQL: they may allow it
+ * @param start its offset in the file
+ * @param comments the preceding comments, converted to SQL comments, which may contain an allowance
  */
 public record MappedRelation(String attribute, Optional<String> target, String path, int start, SqlText comments) {}

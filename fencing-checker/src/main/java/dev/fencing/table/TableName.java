@@ -24,7 +24,7 @@ public record TableName(Optional<String> schema, String name) {
         return new TableName(Optional.of(schema), name);
     }
 
-    /** A name as it is written, with or without schema and quotes; empty if it is none. */
+    /** Parses a name with optional schema and quotes. Returns empty if it is invalid. */
     public static Optional<TableName> parse(String written) {
         return QuotedNames.table(written.strip());
     }

@@ -1,42 +1,41 @@
 package dev.fencing.runtime;
 
-/** The job table's answer to the holder of a claim who renews, completes, fails or releases it. */
+/** The result of renewing, completing, failing or releasing a claim. */
 @CheckReturnValue
 public sealed interface Acknowledgement {
 
-    /** The claim stood, and the job is as the holder says. */
+    /** The claim was current, and the operation succeeded. */
     record Accepted(FencingToken token) implements Acknowledgement {}
 
     /**
-     * Another claim has come since; nothing was changed.
+     * The job has been claimed again. Nothing was changed.
      *
      * @param currentEpoch the epoch of the newest claim
      */
     record Superseded(FencingToken token, long currentEpoch) implements Acknowledgement {}
 
     /**
-     * Nobody has claimed the job since, but it is not held either: it was completed, failed, released or rescued
-     * already. Nothing was changed.
+     * The job was already completed, failed, released or rescued, and has not been claimed since. Nothing was changed.
      *
      * @param status the job's status
      */
     record NotHeld(FencingToken token, String status) implements Acknowledgement {}
 
-    /** The job's row is gone. */
+    /** The job's row does not exist. */
     record MissingJob(FencingToken token) implements Acknowledgement {}
 
-    /** The token that was presented. */
+    /** Returns the token that was presented. */
     FencingToken token();
 
-    /** Whether the claim stood. */
+    /** Returns whether the claim was current. */
     default boolean isAccepted() {
         return this instanceof Accepted;
     }
 
     /**
-     * Does nothing if the claim stood.
+     * Throws unless the claim was current.
      *
-     * @throws FencedOutException if it did not, saying why
+     * @throws FencedOutException if the claim was lost
      */
     default void orThrow() {
         if (!isAccepted()) {

@@ -14,7 +14,7 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands out the claims on a job table, one holder at a time, each with a newer epoch than the last.
+ * Issues claims on a job table. A job has one holder at a time, and each claim has a greater epoch than the last.
  *
  * <pre>{@code
  * Arbiter arbiter = Arbiter.of(dataSource, JobTable.of("jobs"));
@@ -24,20 +24,17 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>Only a claim moves the epoch: no renewal, no retry, no rescue does, and nothing moves it back. Time is the
- * database's own when the statement runs; the worker's clock decides nothing.
+ * <p>Renewals, retries and rescues do not change the epoch, and it never decreases. Leases use the database's statement
+ * time, not the worker's clock.
  *
- * <p>Claims, and what is said without a {@link Connection}, use a connection of their own, so that they neither wait
- * for the caller's transaction nor vanish with it: give it a plain {@link DataSource}, not one bound to a framework's
- * transactions. Methods with a {@link Connection} take part in the caller's transaction and leave its end to the
- * caller.
+ * <p>Methods that take a {@link Connection} join the caller's transaction and do not commit it. The others use their
+ * own connection and commit independently, so pass a plain {@link DataSource}, not a transaction-aware proxy.
  *
  * <p>While a {@link FencedTransaction} of a claim is open, ending that claim on any other connection throws
  * {@link IllegalStateException}.
  *
- * <p>Every method throws {@link java.sql.SQLTransactionRollbackException} where the database gave up on a deadlock, a
- * serialization failure or a lock: nobody knows who is newer then; retry in a fresh transaction. Safe for use by
- * several threads.
+ * <p>A deadlock, serialization failure or lock timeout throws {@link java.sql.SQLTransactionRollbackException}. It does
+ * not mean that the claim was lost: retry in a new transaction. Thread-safe.
  */
 @CheckReturnValue
 public final class Arbiter {
@@ -73,10 +70,10 @@ public final class Arbiter {
     }
 
     /**
-     * The arbiter of a job table.
+     * Creates an arbiter for a job table.
      *
-     * @throws SQLException if the database cannot be asked what it is
-     * @throws UnsupportedDatabaseException if it is none that is known here
+     * @throws SQLException if the database's metadata cannot be read
+     * @throws UnsupportedDatabaseException if the database is not supported
      */
     public static Arbiter of(DataSource dataSource, JobTable jobs) throws SQLException {
         Objects.requireNonNull(jobs);
@@ -91,7 +88,7 @@ public final class Arbiter {
                         new QueueFront()));
     }
 
-    /** The same arbiter, telling this listener as well. */
+    /** Returns a copy that also notifies this listener. */
     public Arbiter withListener(FencingListener added) {
         return new Arbiter(dataSource, epochs, dialect, Listeners.both(listener, added), filter, new QueueFront());
     }
@@ -115,17 +112,17 @@ public final class Arbiter {
                 : new Arbiter(dataSource, epochs, dialect, listener, source.filter, source.front);
     }
 
-    /** The table that serialises the claims. */
+    /** Returns the job table. */
     public JobTable jobs() {
         return jobs;
     }
 
     /**
-     * Claims one job, if it is pending and due, or its lease has run out.
+     * Claims one job if it is pending and due, or if its lease has expired.
      *
-     * @param worker who claims, for people to read
-     * @param lease for how long; at least a millisecond
-     * @return the claim, or empty if the job is held, ended, not due yet or not there
+     * @param worker recorded for diagnosis only
+     * @param lease the duration of the lease; at least a millisecond
+     * @return the claim, or empty if the job is held, finished, not yet due or missing
      */
     public Optional<Claim> claim(JobId job, String worker, Duration lease) throws SQLException {
         List<Claim> claims = claim(ClaimRequest.ofJob(job, worker, micros(lease)), lease);
@@ -133,13 +130,13 @@ public final class Arbiter {
     }
 
     /**
-     * Claims the next jobs that are due, in one round trip where the database can: first those whose lease has run out,
-     * then pending ones, longest due first. Jobs that others are claiming right now are skipped.
+     * Claims the next due jobs, in one round trip if the database supports it. Jobs with expired leases come first,
+     * then pending jobs by due time. Jobs that other workers are claiming are skipped.
      *
-     * @param limit how many at most; at least 1
-     * @param worker who claims, for people to read
-     * @param lease for how long; at least a millisecond
-     * @return the claims, in no particular order; fewer than the limit if no more were due
+     * @param limit the maximum number of jobs; at least 1
+     * @param worker recorded for diagnosis only
+     * @param lease the duration of the lease; at least a millisecond
+     * @return the claims, in no particular order
      */
     public List<Claim> claimDue(int limit, String worker, Duration lease) throws SQLException {
         if (limit < 1) {
@@ -167,15 +164,14 @@ public final class Arbiter {
     }
 
     /**
-     * Ends a job as done and claims the next one that is due, in one transaction, and in one round trip where the
-     * database can: a worker that runs one job after the other waits for the disk once for each, and not twice. May be
-     * called again if nobody knows whether it was committed; a job that is done stays so.
+     * Completes a job and claims the next due one in a single transaction, which saves a commit per job. It takes one
+     * round trip if the database supports it. Safe to retry if the outcome of the commit is unknown.
      *
-     * @param done the claim whose job is done
-     * @param worker who claims, for people to read
-     * @param lease for how long; at least a millisecond
+     * @param done the token of the job to complete
+     * @param worker recorded for diagnosis only
+     * @param lease the duration of the lease; at least a millisecond
      * @return the next claim, or empty if no job is due
-     * @throws FencedOutException if the claim did not stand, saying why; nothing was claimed then
+     * @throws FencedOutException if the claim was lost; no job is claimed in that case
      */
     public Optional<Claim> completeAndClaimNext(FencingToken done, String worker, Duration lease) throws SQLException {
         epochs.requireOwn(done);
@@ -211,9 +207,8 @@ public final class Arbiter {
     }
 
     /**
-     * Extends the lease, counted from now by the database's clock. It takes nothing back: if the job was completed,
-     * released, rescued or claimed by another, it stays so. A lease that has run out while nobody took the job can
-     * still be renewed.
+     * Extends the lease from the database's current time. It never reacquires a job that was completed, released,
+     * rescued or claimed again. An expired lease can be renewed until one of those happens.
      */
     public Acknowledgement renew(FencingToken token, Duration lease) throws SQLException {
         long micros = micros(lease);
@@ -228,17 +223,17 @@ public final class Arbiter {
         return answer;
     }
 
-    /** Ends the job as done. */
+    /** Marks the job as done. */
     public Acknowledgement complete(FencingToken token) throws SQLException {
         return acknowledger.send(JobStatements.COMPLETE, token);
     }
 
-    /** Ends the job as done, together with what else the caller's transaction does. */
+    /** Marks the job as done, in the caller's transaction. */
     public Acknowledgement complete(Connection connection, FencingToken token) throws SQLException {
         return acknowledger.send(connection, JobStatements.COMPLETE, token);
     }
 
-    /** Ends many jobs as done, as one batch in one transaction; the answers are in the order of the tokens. */
+    /** Marks several jobs as done, as one batch in one transaction. The results are in token order. */
     public List<Acknowledgement> completeAll(List<FencingToken> tokens) throws SQLException {
         if (tokens.size() < 2) {
             return tokens.isEmpty() ? List.of() : List.of(complete(tokens.get(0)));
@@ -246,55 +241,55 @@ public final class Arbiter {
         return acknowledger.completeAll(tokens);
     }
 
-    /** Ends the job as failed, for good. */
+    /** Marks the job as permanently failed. */
     public Acknowledgement fail(FencingToken token) throws SQLException {
         return acknowledger.send(JobStatements.FAIL, token);
     }
 
-    /** Ends the job as failed, for good, together with what else the caller's transaction does. */
+    /** Marks the job as permanently failed, in the caller's transaction. */
     public Acknowledgement fail(Connection connection, FencingToken token) throws SQLException {
         return acknowledger.send(connection, JobStatements.FAIL, token);
     }
 
     /**
-     * Gives the job back to be tried again, by a new claim with a new epoch.
+     * Releases the job for a later retry under a new claim.
      *
-     * @param delay how long from now, by the database's clock, until it is due again; not negative
+     * @param delay the time until the job is due, by the database's clock; not negative
      */
     public Acknowledgement retryLater(FencingToken token, Duration delay) throws SQLException {
         return acknowledger.send(JobStatements.RETRY_LATER, token, delayMicros(delay));
     }
 
-    /** As {@link #retryLater(FencingToken, Duration)}, together with what else the caller's transaction does. */
+    /** As {@link #retryLater(FencingToken, Duration)}, in the caller's transaction. */
     public Acknowledgement retryLater(Connection connection, FencingToken token, Duration delay) throws SQLException {
         return acknowledger.send(connection, JobStatements.RETRY_LATER, token, delayMicros(delay));
     }
 
-    /** Gives the job back as it was; it is due at once. */
+    /** Releases the job, which can be claimed again immediately. */
     public Acknowledgement release(FencingToken token) throws SQLException {
         return acknowledger.send(JobStatements.RELEASE, token);
     }
 
-    /** As {@link #release(FencingToken)}, together with what else the caller's transaction does. */
+    /** As {@link #release(FencingToken)}, in the caller's transaction. */
     public Acknowledgement release(Connection connection, FencingToken token) throws SQLException {
         return acknowledger.send(connection, JobStatements.RELEASE, token);
     }
 
     /**
-     * Makes every job pending again whose lease has run out by the database's clock. Claims find such jobs without it;
-     * this is for those who look at the table.
+     * Sets every job with an expired lease back to pending. This is optional, since claims also take such jobs, but
+     * keeps the status column accurate for monitoring.
      *
-     * @return how many
+     * @return the number of jobs changed
      */
     public long rescue() throws SQLException {
         return Jdbc.inOwnStatement(dataSource, statements::rescue);
     }
 
     /**
-     * Asks whether a claim stands, and keeps it standing until the caller's transaction ends: what the transaction
-     * inserts meanwhile is fenced by the arbiter. Call it last in the transaction, since the lock holds up renewals.
+     * Checks that the claim is current and locks it until the caller's transaction ends, which fences that
+     * transaction's inserts. Call it last in the transaction, because the lock delays renewals.
      *
-     * @throws IllegalStateException if the connection commits by itself, so that there is no transaction
+     * @throws IllegalStateException if the connection is in auto-commit mode
      */
     public Acknowledgement confirm(Connection connection, FencingToken token) throws SQLException {
         Jdbc.requireTransaction(connection);
@@ -327,10 +322,10 @@ public final class Arbiter {
     }
 
     /**
-     * Inserts a pending job in the caller's transaction, for tables that need no more than the columns of
+     * Inserts a pending job in the caller's transaction. The table must need no columns beyond those of
      * {@link JobTable}.
      *
-     * @param delay how long from now, by the database's clock, until it is due; not negative
+     * @param delay the time until the job is due, by the database's clock; not negative
      */
     public void enqueue(Connection connection, JobId job, Duration delay) throws SQLException {
         try {

@@ -6,7 +6,7 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fenced statement with its token and values, to be run once. Not safe for use by several threads.
+ * A fenced statement with its token and parameter values, for one execution. Not thread-safe.
  *
  * @see FencedStatement
  */
@@ -28,8 +28,9 @@ public final class BoundStatement {
      * Sets a named parameter.
      *
      * @param name the name without its colon
-     * @param value what {@link PreparedStatement#setObject(int, Object)} takes, or an {@link java.time.Instant}
-     * @throws IllegalArgumentException if the statement has no such parameter, or it comes from the token
+     * @param value any value that {@link PreparedStatement#setObject(int, Object)} accepts, or an
+     *     {@link java.time.Instant}
+     * @throws IllegalArgumentException if the parameter does not exist or is bound from the token
      */
     @CheckReturnValue
     public BoundStatement set(String name, @Nullable Object value) {
@@ -38,7 +39,7 @@ public final class BoundStatement {
     }
 
     /**
-     * Says how many rows a bulk write should reach; any other number is {@link WriteOutcome.Partial}.
+     * Sets the expected update count of a bulk write. Any other count is {@link WriteOutcome.Partial}.
      *
      * @param rows at least 1
      */
@@ -53,14 +54,14 @@ public final class BoundStatement {
     }
 
     /**
-     * Runs the statement in the caller's transaction: one round trip, and one more only if it wrote nothing.
+     * Executes the statement in the caller's transaction. If it writes nothing, a locking read determines why.
      *
-     * @throws java.sql.SQLTransactionRollbackException if the database gave up on a deadlock, a serialization failure
-     *     or a lock: not fenced out, but unknown; retry in a fresh transaction
-     * @throws FencedOutException if the statement was bound to an execution and was refused
-     * @throws ExecutionCancelledException if it was bound to an execution that is over
-     * @throws IllegalStateException if a parameter is not set, or the row was there to be written and was not, or a
-     *     bulk write or an assertion is to run on a connection that commits by itself
+     * @throws java.sql.SQLTransactionRollbackException after a deadlock, serialization failure or lock timeout; retry
+     *     in a new transaction
+     * @throws FencedOutException if the statement is bound to an execution and was rejected
+     * @throws ExecutionCancelledException if it is bound to a cancelled execution
+     * @throws IllegalStateException if a parameter is not set, a matching row with an acceptable epoch was not written,
+     *     or a bulk write or assertion is run in auto-commit mode
      */
     @CheckReturnValue
     public WriteOutcome execute(Connection connection) throws SQLException {

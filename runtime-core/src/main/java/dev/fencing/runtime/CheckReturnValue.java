@@ -7,10 +7,10 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Says that a result must be looked at: a dropped outcome is a fenced-out write that nobody noticed.
+ * Marks a result that callers must check, because ignoring it could hide a fenced-out write.
  *
- * <p>Error Prone's check {@code CheckReturnValue} knows this annotation by its simple name and stops the build where a
- * result so marked is dropped. It brings no dependency.
+ * <p>Error Prone's {@code CheckReturnValue} check recognises this annotation by its simple name, so no dependency is
+ * needed.
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)

@@ -5,10 +5,10 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * A job in hand: the token to write with, and how long until somebody else may take the job.
+ * A worker's hold on a job: a fencing token and a lease.
  *
- * <p>What is left of the lease is counted on this process's monotonic clock from before the claim was sent, so it ends
- * no later than the database's own. It decides one thing only: when to stop early.
+ * <p>The remaining lease is measured on the local monotonic clock from before the claim was sent, so it ends no later
+ * than in the database. It is used only to stop early.
  */
 @CheckReturnValue
 public final class Claim {
@@ -32,22 +32,22 @@ public final class Claim {
         this.deadline = deadline;
     }
 
-    /** What every write under this claim carries. */
+    /** Returns the token for writes under this claim. */
     public FencingToken token() {
         return token;
     }
 
-    /** The job that was claimed. */
+    /** Returns the id of the claimed job. */
     public JobId jobId() {
         return token.jobId();
     }
 
-    /** For how long the job was claimed. */
+    /** Returns the duration of the lease. */
     public Duration lease() {
         return lease;
     }
 
-    /** What is left of the lease as claimed, renewals not counted; negative once it has run out. */
+    /** Returns the time left on the original lease, ignoring renewals. Negative after it expires. */
     public Duration remaining() {
         return deadline.remaining();
     }

@@ -6,17 +6,17 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 
 /**
- * Remembers which steps of a job have taken effect, so that an execution which comes after one that got half-way
- * repeats none of them. The other half of fencing, and no substitute: it stops repeats, not stale writers.
+ * Makes the steps of a job idempotent, so that a retry skips those that an earlier execution committed. It complements
+ * fencing and does not replace it.
  *
- * <p>The key (job, step) stays the same from claim to claim, and is recorded in the transaction of the effect itself.
+ * <p>The key (job, step) is the same under every claim, and is recorded in the transaction of the effect.
  *
  * <pre>{@code
  * effects.once(connection, execution, "successor", () -> arbiter.enqueue(connection, JobId.of(next), Duration.ZERO));
  * }</pre>
  *
- * <p>The table has the columns {@code job_id}, {@code step} (its primary key) and {@code epoch}, and stands in the
- * database of the job table.
+ * <p>The table is in the job table's database. Its columns are {@code job_id} and {@code step}, which form the primary
+ * key, and {@code epoch}.
  */
 public final class EffectLog {
 
@@ -31,21 +31,22 @@ public final class EffectLog {
     }
 
     /**
-     * The log in a table of that name.
+     * Creates a log that uses the named table.
      *
-     * @throws IllegalArgumentException if the name is not a plain identifier, with or without its schema
+     * @throws IllegalArgumentException if the name is not a plain identifier, optionally with a schema
      */
     public static EffectLog of(Arbiter arbiter, String table) {
         return new EffectLog(arbiter, Identifier.table(table));
     }
 
     /**
-     * Records a step, in the caller's transaction. Makes sure first that the claim stands, until the transaction ends.
+     * Checks and locks the claim, then records a step in the caller's transaction.
      *
      * @param step the step's name, the same in every execution of the job
-     * @return whether it is recorded now; false if an earlier execution, or this one, did so before
-     * @throws FencedOutException if the claim does not stand
-     * @throws IllegalStateException if the connection commits by itself: the step would be recorded without its effect
+     * @return false if the step was already recorded
+     * @throws FencedOutException if the claim was lost
+     * @throws IllegalStateException if the connection is in auto-commit mode, which could commit the step without its
+     *     effect
      */
     @CheckReturnValue
     public boolean record(Connection connection, FencingToken token, String step) throws SQLException {
@@ -53,7 +54,7 @@ public final class EffectLog {
         return insert(connection, token, step);
     }
 
-    /** As {@link #record(Connection, FencingToken, String)}; a claim that does not stand cancels the execution. */
+    /** As {@link #record(Connection, FencingToken, String)}. A lost claim cancels the execution. */
     @CheckReturnValue
     public boolean record(Connection connection, Execution execution, String step) throws SQLException {
         execution.confirm(connection);
@@ -94,12 +95,11 @@ public final class EffectLog {
     }
 
     /**
-     * Does something once per job and step, in the caller's transaction: an insert, say, or enqueueing the job that
-     * comes next.
+     * Runs an effect, such as an insert or enqueueing another job, once per job and step, in the caller's transaction.
      *
      * @param step the step's name, the same in every execution of the job
-     * @throws FencedOutException if the claim does not stand
-     * @throws IllegalStateException if the connection commits by itself
+     * @throws FencedOutException if the claim was lost
+     * @throws IllegalStateException if the connection is in auto-commit mode
      */
     public void once(Connection connection, FencingToken token, String step, Effect effect) throws SQLException {
         if (record(connection, token, step)) {
@@ -108,9 +108,7 @@ public final class EffectLog {
         }
     }
 
-    /**
-     * As {@link #once(Connection, FencingToken, String, Effect)}; a claim that does not stand cancels the execution.
-     */
+    /** As {@link #once(Connection, FencingToken, String, Effect)}. A lost claim cancels the execution. */
     public void once(Connection connection, Execution execution, String step, Effect effect) throws SQLException {
         if (record(connection, execution, step)) {
             effect.run();
@@ -118,7 +116,7 @@ public final class EffectLog {
         }
     }
 
-    /** What is to happen once. */
+    /** The action to run once. */
     @FunctionalInterface
     public interface Effect {
 

@@ -1,11 +1,10 @@
 package dev.fencing.runtime;
 
 /**
- * What an epoch was drawn from. Epochs are ordered within one counter and mean nothing next to those of another.
+ * The counter that issued an epoch. Only epochs from the same counter can be compared.
  *
- * <p>A {@link PerJob} counter orders the claims of one job: enough for rows that this job alone writes. Rows that
- * several jobs write need a {@link Shared} counter, so that every claim which may touch a row draws from the same
- * order; {@code docs/shared-counter.md} shows what happens otherwise.
+ * <p>A {@link PerJob} counter is enough for rows that only one job writes. Rows that several jobs write need a
+ * {@link Shared} counter; {@code docs/shared-counter.md} explains why.
  */
 public sealed interface EpochCounter {
 
@@ -36,6 +35,6 @@ public sealed interface EpochCounter {
         }
     }
 
-    /** Where the counter stands: the address without options, the database and the schema, as JDBC tells them. */
+    /** Identifies the counter's database by its JDBC URL without options, its catalog and its schema. */
     String database();
 }

@@ -46,7 +46,7 @@ public final class EpochReset {
         this.gap = gap;
     }
 
-    /** A reset of this arbiter's counter. */
+    /** Creates a reset for this arbiter's counters. */
     public static EpochReset of(Arbiter arbiter) {
         return new EpochReset(arbiter, List.of(), DEFAULT_GAP);
     }
@@ -64,7 +64,7 @@ public final class EpochReset {
     }
 
     /**
-     * The same reset, moving these rows as well; without a condition, all rows of the table.
+     * Returns a copy that also resets these rows, or the whole table if they have no condition.
      *
      * @throws IllegalArgumentException if the condition has a parameter other than {@code :job}
      */
@@ -82,8 +82,8 @@ public final class EpochReset {
     /**
      * Resets the counter of one job.
      *
-     * @return the epoch at which both sides now stand; the next claim gets a newer one
-     * @throws IllegalArgumentException if the jobs share a counter, or the job is not there
+     * @return the new epoch of the counter and the rows; the next claim gets a greater one
+     * @throws IllegalArgumentException if the jobs share a counter, or the job does not exist
      * @throws IllegalStateException if a stored epoch is too large to add the gap
      */
     public long run(JobId job) throws SQLException {
@@ -105,8 +105,8 @@ public final class EpochReset {
     /**
      * Resets a shared counter. No job can be claimed meanwhile.
      *
-     * @return the epoch at which both sides now stand; the next claim gets a newer one
-     * @throws IllegalArgumentException if each job counts for itself
+     * @return the new epoch of the counter and the rows; the next claim gets a greater one
+     * @throws IllegalArgumentException if the jobs have per-job counters
      * @throws IllegalStateException if a stored epoch is too large to add the gap
      */
     public long runShared() throws SQLException {

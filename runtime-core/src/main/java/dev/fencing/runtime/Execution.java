@@ -8,14 +8,14 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of a job under one claim, from {@link LeaseKeeper#run}.
+ * One run of a job under one claim, started by {@link LeaseKeeper#run}.
  *
- * <p>It ends early in one way, whatever the cause: a fenced-out write, a refused renewal, a lease that lapsed while the
- * database could not be asked. Then its cleanup runs, the handler's thread is interrupted, and every later call throws
- * the same {@link ExecutionCancelledException}; the job is neither completed nor given back, nor written under this
- * epoch again.
+ * <p>It is cancelled when a write is fenced out, a renewal is rejected, or the lease expires while the database is
+ * unreachable. The {@link #onCancel} callbacks then run, the handler's thread is interrupted, and every later call
+ * throws the same {@link ExecutionCancelledException}. A cancelled execution does not complete or release its job, and
+ * runs no more statements.
  *
- * <p>Statements join it by {@link FencedStatement#bind(Execution)}. Safe for use by several threads.
+ * <p>Attach statements with {@link FencedStatement#bind(Execution)}. Thread-safe.
  */
 public final class Execution {
 
@@ -31,19 +31,19 @@ public final class Execution {
         this.cancellation = cancellation;
     }
 
-    /** What every write of this execution carries. */
+    /** Returns the token for this execution's writes. */
     public FencingToken token() {
         return claim.token();
     }
 
-    /** What is left of the lease, renewals counted, on this process's monotonic clock. */
+    /** Returns the time left on the lease, including renewals, by the local monotonic clock. */
     public Duration remaining() {
         return renewal.deadline().remaining();
     }
 
     /**
-     * Whether the execution is over before its time; once true it stays so. If the lease has lapsed on the local clock,
-     * because the process stood still, the database is asked first, by a renewal.
+     * Returns whether the execution was cancelled, which is permanent. If the lease has expired by the local clock, as
+     * after a process pause, this first attempts a renewal.
      */
     public boolean isCancelled() {
         renewal.verifyIfLapsed();
@@ -51,7 +51,7 @@ public final class Execution {
     }
 
     /**
-     * Why the execution is over, if it is.
+     * Returns the reason for the cancellation, if any.
      *
      * @see #isCancelled()
      */
@@ -60,7 +60,7 @@ public final class Execution {
     }
 
     /**
-     * Returns if the execution may go on; to be called between the steps of a long handler.
+     * Throws if the execution was cancelled. Call it between the steps of a long handler.
      *
      * @throws ExecutionCancelledException if {@link #isCancelled()}
      */
@@ -70,9 +70,9 @@ public final class Execution {
     }
 
     /**
-     * Adds something to be done when the execution is cancelled, before its thread is interrupted: to break off a call
-     * that ignores interrupts, such as {@link java.sql.Statement#cancel}. It runs on a thread of its own, at once if
-     * the execution is cancelled already; the interrupt waits a second for it at most.
+     * Registers a callback that runs on cancellation, before the handler is interrupted. Use it to abort calls that
+     * ignore interrupts, for example with {@link java.sql.Statement#cancel}. It runs on a separate thread, immediately
+     * if the execution is already cancelled. The interrupt waits at most a second for it.
      */
     public void onCancel(Runnable cleanup) {
         cancellation.onCancel(cleanup);
@@ -142,11 +142,11 @@ public final class Execution {
     }
 
     /**
-     * Makes sure that the claim stands, and that it stands until the caller's transaction ends; what the transaction
-     * inserts meanwhile is fenced by the arbiter. Call it last in the transaction: the lease cannot be renewed from
-     * outside while the row is locked. If this transaction has already held up a renewal, the lease is renewed in it.
+     * Checks that the claim is current and locks it until the caller's transaction ends, which fences that
+     * transaction's inserts. Call it last, because the lock blocks background renewals. If this transaction has already
+     * delayed a renewal, the lease is renewed in it.
      *
-     * @throws FencedOutException if the claim does not stand
+     * @throws FencedOutException if the claim was lost
      */
     public void confirm(Connection connection) throws SQLException {
         throwIfCancelled();
@@ -154,10 +154,10 @@ public final class Execution {
     }
 
     /**
-     * Ends the job as done, in the caller's transaction. Renewal stops. May be called again in a fresh transaction, if
-     * this one was rolled back.
+     * Marks the job as done in the caller's transaction, and stops renewals. After a rollback, call it again in a new
+     * transaction.
      *
-     * @throws FencedOutException if the claim does not stand
+     * @throws FencedOutException if the claim was lost
      */
     public void complete(Connection connection) throws SQLException {
         throwIfCancelled();
@@ -165,9 +165,9 @@ public final class Execution {
     }
 
     /**
-     * Ends the job as done, in a transaction of its own.
+     * Marks the job as done, in its own transaction.
      *
-     * @throws FencedOutException if the claim does not stand
+     * @throws FencedOutException if the claim was lost
      */
     public void complete() throws SQLException {
         throwIfCancelled();
@@ -175,11 +175,10 @@ public final class Execution {
     }
 
     /**
-     * Ends the job as done and claims the next one that is due, in one transaction of its own, for whoever runs one job
-     * after the other; see {@link Arbiter#completeAndClaimNext}.
+     * Completes the job and claims the next due one in a single transaction; see {@link Arbiter#completeAndClaimNext}.
      *
-     * @return the next claim, to be run once this execution is over; empty if no job is due
-     * @throws FencedOutException if the claim does not stand
+     * @return the claim to run after this execution, or empty if no job is due
+     * @throws FencedOutException if the claim was lost
      */
     public Optional<Claim> completeAndClaimNext(String worker, Duration lease) throws SQLException {
         throwIfCancelled();
@@ -194,9 +193,9 @@ public final class Execution {
     }
 
     /**
-     * Ends the job as failed, for good, in the caller's transaction.
+     * Marks the job as permanently failed, in the caller's transaction.
      *
-     * @throws FencedOutException if the claim does not stand
+     * @throws FencedOutException if the claim was lost
      */
     public void fail(Connection connection) throws SQLException {
         throwIfCancelled();
@@ -204,9 +203,9 @@ public final class Execution {
     }
 
     /**
-     * Ends the job as failed, for good, in a transaction of its own.
+     * Marks the job as permanently failed, in its own transaction.
      *
-     * @throws FencedOutException if the claim does not stand
+     * @throws FencedOutException if the claim was lost
      */
     public void fail() throws SQLException {
         throwIfCancelled();
@@ -214,10 +213,10 @@ public final class Execution {
     }
 
     /**
-     * Gives the job back, in the caller's transaction, to be tried again by a new claim.
+     * Releases the job for a later retry, in the caller's transaction.
      *
-     * @param delay how long from now, by the database's clock, until it is due again
-     * @throws FencedOutException if the claim does not stand
+     * @param delay the time until the job is due, by the database's clock; not negative
+     * @throws FencedOutException if the claim was lost
      */
     public void retryLater(Connection connection, Duration delay) throws SQLException {
         throwIfCancelled();
@@ -225,10 +224,10 @@ public final class Execution {
     }
 
     /**
-     * Gives the job back, in a transaction of its own, to be tried again by a new claim.
+     * Releases the job for a later retry, in its own transaction.
      *
-     * @param delay how long from now, by the database's clock, until it is due again
-     * @throws FencedOutException if the claim does not stand
+     * @param delay the time until the job is due, by the database's clock; not negative
+     * @throws FencedOutException if the claim was lost
      */
     public void retryLater(Duration delay) throws SQLException {
         throwIfCancelled();
@@ -236,9 +235,9 @@ public final class Execution {
     }
 
     /**
-     * Gives the job back as it was, in the caller's transaction; it is due at once.
+     * Releases the job in the caller's transaction. It is due again immediately.
      *
-     * @throws FencedOutException if the claim does not stand
+     * @throws FencedOutException if the claim was lost
      */
     public void release(Connection connection) throws SQLException {
         throwIfCancelled();
@@ -246,9 +245,9 @@ public final class Execution {
     }
 
     /**
-     * Gives the job back as it was, in a transaction of its own; it is due at once.
+     * Releases the job in its own transaction. It is due again immediately.
      *
-     * @throws FencedOutException if the claim does not stand
+     * @throws FencedOutException if the claim was lost
      */
     public void release() throws SQLException {
         throwIfCancelled();

@@ -1,8 +1,8 @@
 package dev.fencing.runtime;
 
 /**
- * Why an execution was ended before its time. Once thrown, the same exception meets every later call of that execution;
- * the only right answer to it is to stop.
+ * Thrown when an execution is cancelled. Every later call on the execution throws the same exception, so the handler
+ * must stop.
  */
 public abstract sealed class ExecutionCancelledException extends RuntimeException
         permits FencedOutException, LeaseLapsedException {
@@ -19,7 +19,7 @@ public abstract sealed class ExecutionCancelledException extends RuntimeExceptio
         this.token = token;
     }
 
-    /** The claim that was lost. */
+    /** Returns the token of the cancelled claim. */
     public final FencingToken token() {
         return token;
     }

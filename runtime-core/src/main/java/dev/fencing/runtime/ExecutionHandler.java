@@ -3,16 +3,16 @@ package dev.fencing.runtime;
 /**
  * The work of one job.
  *
- * @param <R> what it gives back
+ * @param <R> the result type
  */
 @FunctionalInterface
 public interface ExecutionHandler<R> {
 
     /**
-     * Does the work. When the execution is cancelled the thread is interrupted; whatever is thrown then, the caller of
-     * {@link LeaseKeeper#run} sees the reason of the cancellation.
+     * Does the work. On cancellation the thread is interrupted, and {@link LeaseKeeper#run} throws the reason for the
+     * cancellation regardless of what this method throws.
      *
-     * @throws Exception if the work failed; the claim is left to the caller, who may give the job back
+     * @throws Exception if the work failed; the job stays claimed, and the caller may release it
      */
     R handle(Execution execution) throws Exception;
 }

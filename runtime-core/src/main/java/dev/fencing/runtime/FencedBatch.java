@@ -9,10 +9,7 @@ import java.util.Map;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Many runs of one fenced statement, sent as one batch, each with an outcome of its own. Not safe for use by several
- * threads.
- */
+/** A JDBC batch of one fenced statement, with an outcome for each entry. Not thread-safe. */
 public final class FencedBatch {
 
     private final FencedStatement statement;
@@ -30,11 +27,11 @@ public final class FencedBatch {
     }
 
     /**
-     * Adds a run.
+     * Adds an entry.
      *
-     * @param parameters every named parameter of the statement and its value, without {@code epoch} and {@code job}
-     * @throws IllegalArgumentException if there is no such parameter, or it comes from the token
-     * @throws IllegalStateException if one is missing
+     * @param parameters the values of all named parameters except {@code epoch} and {@code job}
+     * @throws IllegalArgumentException if a parameter does not exist or is bound from the token
+     * @throws IllegalStateException if a parameter is missing
      */
     public FencedBatch add(Map<String, ? extends @Nullable Object> parameters) {
         Bindings run = new Bindings(statement, token);
@@ -45,14 +42,13 @@ public final class FencedBatch {
     }
 
     /**
-     * Sends the batch in the caller's transaction. Runs that wrote nothing cost one locking read each.
+     * Executes the batch in the caller's transaction. Each entry that writes nothing costs a locking read.
      *
-     * @return the outcomes, in the order in which the runs were added
-     * @throws UnreportedCountException if the driver does not say what each run wrote: roll back
+     * @return the outcomes, in the order of the entries
+     * @throws UnreportedCountException if the driver reports no update counts; roll back
      * @throws java.sql.SQLTransactionRollbackException as {@link BoundStatement#execute(Connection)}
-     * @throws ExecutionCancelledException as {@link BoundStatement#execute(Connection)}, at the first that was refused
-     * @throws IllegalStateException if the connection commits by itself: the runs before one that was refused would
-     *     stay
+     * @throws ExecutionCancelledException as {@link BoundStatement#execute(Connection)}, for the first rejected entry
+     * @throws IllegalStateException if the connection is in auto-commit mode, which could commit part of the batch
      */
     @CheckReturnValue
     public List<WriteOutcome> execute(Connection connection) throws SQLException {
@@ -71,7 +67,7 @@ public final class FencedBatch {
         return outcomes;
     }
 
-    /** As {@link #execute(Connection)}, in a transaction of its own, rolled back unless every run was applied. */
+    /** As {@link #execute(Connection)}, in its own transaction, which commits only if every entry is applied. */
     @CheckReturnValue
     public List<WriteOutcome> execute(DataSource dataSource) throws SQLException {
         return Jdbc.inOwnTransaction(

@@ -3,10 +3,10 @@ package dev.fencing.runtime;
 import java.util.OptionalLong;
 
 /**
- * The claim is over: a newer one has written the row or holds the job, or the job was given back.
+ * Thrown when a claim is lost: a newer claim has written the row or taken the job, or the job is no longer held.
  *
- * <p>Not to be retried: the same epoch is refused again, for ever. A deadlock or serialization failure is never
- * reported this way, see {@link FencedStatement}.
+ * <p>Do not retry, because the same epoch is always rejected. A deadlock or serialization failure throws
+ * {@link java.sql.SQLTransactionRollbackException} instead.
  */
 public final class FencedOutException extends ExecutionCancelledException {
 
@@ -58,7 +58,7 @@ public final class FencedOutException extends ExecutionCancelledException {
         return new FencedOutException(token, -1, "no longer held: " + token + " was deleted");
     }
 
-    /** The epoch that stood in the way; empty if the job was given back or removed without a newer claim. */
+    /** Returns the conflicting epoch, or empty if the job ended or was deleted without a newer claim. */
     public OptionalLong storedEpoch() {
         return storedEpoch < 0 ? OptionalLong.empty() : OptionalLong.of(storedEpoch);
     }

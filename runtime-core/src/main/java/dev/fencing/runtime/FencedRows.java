@@ -3,15 +3,15 @@ package dev.fencing.runtime;
 import java.util.Optional;
 
 /**
- * The rows that a statement writes, named so that a count of 0 can be explained: the table, its epoch column, how
- * epochs are compared, and a condition that picks the rows.
+ * Describes the rows that a statement writes: the table, its epoch column, the comparison and a condition. The runtime
+ * reads these rows to explain an update count of 0.
  *
  * <pre>{@code
  * FencedRows.of("inventory").where("sku = :sku")
  * }</pre>
  *
- * <p>The condition is the WHERE clause of the statement without its epoch predicate: all of it, or a row that the rest
- * of it excludes is taken for one that the database would not let be written. Immutable.
+ * <p>The condition must be the statement's whole WHERE clause without the epoch predicate. Otherwise a row that the
+ * statement excludes looks like a write that the database discarded. Immutable.
  */
 @CheckReturnValue
 public final class FencedRows {
@@ -39,10 +39,9 @@ public final class FencedRows {
     }
 
     /**
-     * Rows of a table whose epoch column is {@code writer_epoch}, with strict comparison: each row is written once per
-     * claim.
+     * Describes a table with the epoch column {@code writer_epoch} and strict comparison: one write per row and claim.
      *
-     * @throws IllegalArgumentException if the name is not a plain identifier, with or without its schema
+     * @throws IllegalArgumentException if the name is not a plain identifier, optionally with a schema
      */
     public static FencedRows of(String table) {
         return new FencedRows(Identifier.table(table), "writer_epoch", "", false, "", new Writers.Unsaid());
@@ -53,27 +52,27 @@ public final class FencedRows {
         return of(jobs.name()).epochColumn(jobs.epochColumn()).reentrant().where(jobs.idColumn() + " = :job");
     }
 
-    /** The same rows, with the epoch in this column. */
+    /** Returns a copy with this epoch column. */
     public FencedRows epochColumn(String name) {
         return new FencedRows(table, Identifier.column(name), sequenceColumn, reentrant, condition, writers);
     }
 
-    /** The same rows, written as often as one claim likes: {@code writer_epoch <= :epoch}. */
+    /** Returns a copy that allows repeated writes by one claim: {@code writer_epoch <= :epoch}. */
     public FencedRows reentrant() {
         return new FencedRows(table, epochColumn, sequenceColumn, true, condition, writers);
     }
 
     /**
-     * The same rows, written in the order of (epoch, sequence number): {@code (writer_epoch, writer_seq) < (:epoch,
-     * :seq)}. The statement's parameter {@code :seq} numbers the writes of one claim; a number that a repeated run
-     * gives again is refused, so a write is not applied twice.
+     * Returns a copy that orders writes by epoch and sequence number: {@code (writer_epoch, writer_seq) < (:epoch,
+     * :seq)}. The parameter {@code :seq} numbers the writes of one claim. A repeated number is rejected, so a retried
+     * write is not applied twice.
      */
     public FencedRows sequenceColumn(String name) {
         return new FencedRows(table, epochColumn, Identifier.column(name), reentrant, condition, writers);
     }
 
     /**
-     * The same rows, written by jobs that share this counter; a token of any other is refused.
+     * Returns a copy that accepts only tokens from this shared counter.
      *
      * @see JobTable.Builder#sharedCounter
      */
@@ -82,8 +81,8 @@ public final class FencedRows {
     }
 
     /**
-     * The same rows, each of which one job alone writes, so that the job's own counter is enough. Rows that the
-     * condition picks by {@code :job} are so without being told.
+     * Returns a copy which declares that only one job writes each row, so that per-job counters are enough. A condition
+     * that uses {@code :job} implies this.
      */
     public FencedRows ofOneJob() {
         return writtenBy(new Writers.OneJob());
@@ -93,7 +92,7 @@ public final class FencedRows {
         return new FencedRows(table, epochColumn, sequenceColumn, reentrant, condition, jobs);
     }
 
-    /** The rows that this SQL condition picks; it may use the statement's named parameters, and not {@code :epoch}. */
+    /** Returns a copy with this SQL condition, which may use the statement's parameters except {@code :epoch}. */
     public FencedRows where(String sqlCondition) {
         NamedSql parsed = NamedSql.parse(sqlCondition);
         if (sqlCondition.isBlank() || parsed.uses(FencedStatement.EPOCH)) {
@@ -105,7 +104,7 @@ public final class FencedRows {
         return new FencedRows(table, epochColumn, sequenceColumn, reentrant, sqlCondition, jobs);
     }
 
-    /** The table's name. */
+    /** Returns the table name. */
     public String table() {
         return table;
     }
@@ -192,7 +191,7 @@ public final class FencedRows {
                 + behind + (condition.isEmpty() ? "" : " AND (" + condition + "\n)"));
     }
 
-    /** The rows in words. */
+    /** Describes the table and condition, for messages. */
     @Override
     public String toString() {
         return condition.isEmpty() ? table : table + " where " + condition;

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A statement that writes fenced rows, with the predicate in it, ready to be bound to a token and run.
+ * A SQL write with an epoch predicate, to be bound to a token and executed.
  *
  * <pre>{@code
  * private static final FencedStatement RESERVE = FencedStatement.update(
@@ -19,11 +19,10 @@ import java.util.Set;
  * RESERVE.bind(token).set("n", 1).set("sku", sku).execute(connection).orThrow();
  * }</pre>
  *
- * <p>{@code :epoch} is the token's epoch and {@code :job} its job; neither can be passed by hand, and a statement that
- * does not use {@code :epoch} is refused. The statement runs as it stands; it is the build-time checks that prove its
- * predicate.
+ * <p>{@code :epoch} and {@code :job} are bound from the token and cannot be overridden. The statement must use
+ * {@code :epoch}. Its SQL is not rewritten: the build-time checks verify the predicate.
  *
- * <p>Immutable; meant for a constant.
+ * <p>Immutable; store it in a constant.
  */
 @CheckReturnValue
 public final class FencedStatement {
@@ -70,70 +69,70 @@ public final class FencedStatement {
         this.parameters = Set.copyOf(names);
     }
 
-    /** An UPDATE of one row. */
+    /** Creates an UPDATE of one row. */
     public static FencedStatement update(String sql, FencedRows row) {
         return new FencedStatement(Kind.ONE_ROW, sql, List.of(row));
     }
 
-    /** A DELETE of one row. */
+    /** Creates a DELETE of one row. */
     public static FencedStatement delete(String sql, FencedRows row) {
         return new FencedStatement(Kind.ONE_ROW, sql, List.of(row));
     }
 
-    /** An UPDATE or DELETE of several rows; say how many with {@link BoundStatement#expect}. */
+    /** Creates an UPDATE or DELETE of several rows. Set their number with {@link BoundStatement#expect}. */
     public static FencedStatement bulk(String sql, FencedRows rows) {
         return new FencedStatement(Kind.BULK, sql, List.of(rows));
     }
 
     /**
-     * An upsert of one row ({@code ON CONFLICT}, {@code ON DUPLICATE KEY}, {@code MERGE}). A stale worker's upsert can
-     * insert a row that is not there: where that matters, use {@link #upsert(String, FencedRows, JobTable)}.
+     * Creates an upsert of one row ({@code ON CONFLICT}, {@code ON DUPLICATE KEY}, {@code MERGE}). A stale worker can
+     * still insert a missing row. To prevent that, use {@link #upsert(String, FencedRows, JobTable)}.
      */
     public static FencedStatement upsert(String sql, FencedRows row) {
         return new FencedStatement(Kind.UPSERT, sql, List.of(row));
     }
 
     /**
-     * An upsert of one row whose insert is let through by the arbiter, in the same database: its source is
-     * {@code SELECT … WHERE EXISTS (SELECT 1 FROM jobs WHERE id = :job AND lease_epoch = :epoch FOR SHARE)}.
+     * Creates an upsert of one row that also checks the claim, in the job table's database. Its source is {@code SELECT
+     * … WHERE EXISTS (SELECT 1 FROM jobs WHERE id = :job AND lease_epoch = :epoch FOR SHARE)}.
      */
     public static FencedStatement upsert(String sql, FencedRows row, JobTable arbiter) {
         return new FencedStatement(Kind.UPSERT, sql, List.of(row, FencedRows.ofArbiter(arbiter)));
     }
 
     /**
-     * An INSERT that is let through by the arbiter, in the same database, for a row that does not exist cannot refuse a
-     * stale worker: {@code INSERT … SELECT … WHERE EXISTS (SELECT 1 FROM jobs WHERE id = :job AND lease_epoch = :epoch
-     * FOR SHARE)}. On MariaDB and MySQL the lock is written {@code LOCK IN SHARE MODE}, on H2 {@code FOR UPDATE}.
+     * Creates an INSERT that checks the claim, in the job table's database, since a new row has no epoch to compare:
+     * {@code INSERT … SELECT … WHERE EXISTS (SELECT 1 FROM jobs WHERE id = :job AND lease_epoch = :epoch FOR SHARE)}.
+     * The lock is {@code LOCK IN SHARE MODE} on MariaDB and MySQL, and {@code FOR UPDATE} on H2.
      */
     public static FencedStatement insert(String sql, JobTable arbiter) {
         return new FencedStatement(Kind.INSERT, sql, List.of(FencedRows.ofArbiter(arbiter)));
     }
 
     /**
-     * No write at all: asks whether the rows still stand at no newer epoch than the token's, and locks them, so that a
-     * long execution can stop early. It goes by the rows alone and knows no newer claim that has not written yet.
+     * Creates a check that locks the rows and verifies that none has a newer epoch, so that a long execution can stop
+     * early. It writes nothing, and cannot detect a newer claim that has not yet written these rows.
      */
     public static FencedStatement assertion(FencedRows rows) {
         return new FencedStatement(Kind.ASSERTION, "", List.of(rows.reentrant()));
     }
 
-    /** This statement under a claim. */
+    /** Binds the statement to a claim. */
     public BoundStatement bind(FencingToken token) {
         requireOrderOf(token);
         return new BoundStatement(this, token, Gate.OPEN);
     }
 
     /**
-     * This statement as part of an execution: it is not run once the execution is cancelled, and being fenced out
-     * cancels the execution and throws its {@link FencedOutException}.
+     * Binds the statement to an execution. It does not run after a cancellation. If it is fenced out, it cancels the
+     * execution and throws {@link FencedOutException}.
      */
     public BoundStatement bind(Execution execution) {
         requireOrderOf(execution.token());
         return new BoundStatement(this, execution.token(), execution.gate());
     }
 
-    /** Many runs of this statement under one claim, sent as one batch. */
+    /** Starts a batch of this statement under one claim. */
     public FencedBatch batch(FencingToken token) {
         requireOrderOf(token);
         return new FencedBatch(this, token, Gate.OPEN);

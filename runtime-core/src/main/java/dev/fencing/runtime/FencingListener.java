@@ -3,8 +3,8 @@ package dev.fencing.runtime;
 import java.time.Duration;
 
 /**
- * Told what happens to claims and writes, for metrics and logs. Calls come from whatever thread saw the event and
- * should return at once; what a listener throws is logged, and changes nothing.
+ * Receives events about claims and writes, for metrics and logging. Methods may be called on any thread and should
+ * return quickly. Their exceptions are logged and ignored.
  */
 public interface FencingListener {
 
@@ -14,19 +14,19 @@ public interface FencingListener {
     /** A lease was extended. */
     default void renewed(FencingToken token) {}
 
-    /** The job table refused a holder: a claim was lost. */
+    /** The job table rejected an operation because the claim was lost. */
     default void refused(Acknowledgement answer) {}
 
-    /** A fenced table refused a write. */
+    /** A fenced table rejected a write. */
     default void fencedOut(WriteOutcome.FencedOut outcome) {}
 
-    /** An execution was ended before its time. */
+    /** An execution was cancelled. */
     default void cancelled(ExecutionCancelledException reason) {}
 
     /**
-     * The process stood still: its renewals came later than they should have.
+     * A process pause delayed a renewal.
      *
-     * @param pause how long, on the monotonic clock
+     * @param pause the length of the pause, by the monotonic clock
      */
     default void paused(Duration pause) {}
 }

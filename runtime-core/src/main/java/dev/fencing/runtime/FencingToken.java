@@ -3,11 +3,10 @@ package dev.fencing.runtime;
 import java.util.Objects;
 
 /**
- * The proof of a claim: which job, and which claim of it. Every write to a fenced table carries its epoch, and the
- * table refuses an epoch that is not newer than the row's.
+ * Identifies a claim by its job and epoch. A fenced write compares this epoch with the row's.
  *
- * <p>A token comes from a claim and from nowhere else; it stays the same through renewals, and is never made up. It
- * says who is <em>newer</em>, not who is alive: holding one is no evidence that the claim still stands.
+ * <p>Only a claim creates a token, and renewals do not change it. Tokens order claims: having one does not prove that
+ * its claim is still current.
  *
  * <p>Its job, epoch and counter never change. Thread-safe.
  */
@@ -28,25 +27,25 @@ public final class FencingToken {
         this.epoch = epoch;
     }
 
-    /** The job that was claimed. */
+    /** Returns the id of the claimed job. */
     public JobId jobId() {
         return jobId;
     }
 
-    /** The claim's place in the order of its {@link #counter()}; at least 1. */
+    /** Returns the epoch, which is at least 1. */
     public long epoch() {
         return epoch;
     }
 
-    /** What the epoch was drawn from. */
+    /** Returns the counter that issued the epoch. */
     public EpochCounter counter() {
         return counter;
     }
 
     /**
-     * Whether this token's claim came after the other's.
+     * Returns whether this token's claim came after the other's.
      *
-     * @throws IllegalArgumentException if the two were drawn from different counters: their numbers have no order
+     * @throws IllegalArgumentException if the tokens are from different counters
      */
     public boolean isNewerThan(FencingToken other) {
         if (!counter.equals(other.counter)) {
@@ -73,7 +72,7 @@ public final class FencingToken {
         return Objects.hash(counter, jobId, epoch);
     }
 
-    /** For logs: the job, the epoch, and the table or counter that the epoch was drawn from. */
+    /** Describes the job, epoch and counter, for logs. */
     @Override
     public String toString() {
         String drawnFrom = counter instanceof EpochCounter.PerJob own ? own.table() : counter.toString();

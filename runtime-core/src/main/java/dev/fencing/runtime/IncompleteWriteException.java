@@ -1,9 +1,6 @@
 package dev.fencing.runtime;
 
-/**
- * A fenced write reached fewer rows, or more, than it should have, and was not fenced out. The transaction should be
- * rolled back.
- */
+/** Thrown when a write was not fenced out but changed an unexpected number of rows. Roll back the transaction. */
 public final class IncompleteWriteException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -11,7 +11,7 @@ import java.util.UUID;
  */
 public record JobId(Object value) {
 
-    /** Takes what drivers give for a key column; a whole number of any type becomes a {@link Long}. */
+    /** Accepts a key as a JDBC driver returns it. Any integer type is converted to {@link Long}. */
     public JobId {
         value = wholeAsLong(value);
         boolean isText = value instanceof String text && !text.isEmpty();
@@ -31,22 +31,22 @@ public record JobId(Object value) {
         return fits || isShorter ? (Object) ((Number) value).longValue() : value;
     }
 
-    /** The job with this numeric key. */
+    /** Returns the id for a numeric key. */
     public static JobId of(long value) {
         return new JobId(value);
     }
 
-    /** The job with this textual key. */
+    /** Returns the id for a text key. */
     public static JobId of(String value) {
         return new JobId(value);
     }
 
-    /** The job with this UUID as its key. */
+    /** Returns the id for a UUID key. */
     public static JobId of(UUID value) {
         return new JobId(value);
     }
 
-    /** The bare key, as a person would write it. */
+    /** Returns the key as a string. */
     @Override
     public String toString() {
         return value.toString();

@@ -6,10 +6,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The table that serialises the claims: one row per job, its epoch in it. Names only; {@code docs/job-tables.md} has
- * the table and its two indexes for each database.
+ * The table, column and status names of a job table, which has one row per job. See {@code docs/job-tables.md} for the
+ * DDL.
  *
- * <p>A job is <em>pending</em> from its {@code run_at} on, <em>claimed</em> until its lease expires, and ends as
+ * <p>A <em>pending</em> job is due at its {@code run_at}. It is then <em>claimed</em> under a lease, and ends as
  * <em>done</em> or <em>failed</em>. Immutable.
  */
 @CheckReturnValue
@@ -22,26 +22,27 @@ public final class JobTable {
     }
 
     /**
-     * The table of that name with columns {@code id}, {@code status}, {@code lease_epoch}, {@code lease_expires_at},
-     * {@code run_at} and {@code worker}, and statuses {@code pending}, {@code claimed}, {@code done}, {@code failed}.
+     * Describes a table with the default columns ({@code id}, {@code status}, {@code lease_epoch},
+     * {@code lease_expires_at}, {@code run_at}, {@code worker}) and statuses ({@code pending}, {@code claimed},
+     * {@code done}, {@code failed}).
      *
-     * @throws IllegalArgumentException if the name is not a plain identifier, with or without its schema
+     * @throws IllegalArgumentException if the name is not a plain identifier, optionally with a schema
      */
     public static JobTable of(String name) {
         return newBuilder(name).build();
     }
 
-    /** Starts from {@link #of} for a table with names of its own. */
+    /** Returns a builder that starts with the defaults of {@link #of}. */
     public static Builder newBuilder(String name) {
         return new Builder(name);
     }
 
-    /** The table's name. */
+    /** Returns the table name. */
     public String name() {
         return names.table;
     }
 
-    /** The shared counter's sequence or table; empty if each job counts for itself. */
+    /** Returns the shared counter's sequence or table, or empty for per-job counters. */
     public Optional<String> sharedCounter() {
         return names.sharedCounter.isEmpty() ? Optional.empty() : Optional.of(names.sharedCounter);
     }
@@ -117,7 +118,7 @@ public final class JobTable {
         return names.table;
     }
 
-    /** Collects the names of a {@link JobTable}. Each setter throws {@link IllegalArgumentException} for a bad name. */
+    /** Builds a {@link JobTable}. Setters throw {@link IllegalArgumentException} for an invalid name. */
     public static final class Builder {
         private final String table;
         private String id = "id";
@@ -151,43 +152,43 @@ public final class JobTable {
             sharedCounter = other.sharedCounter;
         }
 
-        /** The primary key; a bigint, a UUID or text. */
+        /** Sets the primary key column: a bigint, UUID or text. */
         public Builder idColumn(String name) {
             id = Identifier.column(name);
             return this;
         }
 
-        /** The column that says where the job stands. */
+        /** Sets the status column. */
         public Builder statusColumn(String name) {
             status = Identifier.column(name);
             return this;
         }
 
-        /** The epoch of the newest claim: a bigint, not null, 0 for a job that was never claimed. */
+        /** Sets the column with the newest claim's epoch, {@code BIGINT NOT NULL DEFAULT 0}. */
         public Builder epochColumn(String name) {
             epoch = Identifier.column(name);
             return this;
         }
 
-        /** Until when the claim stands, by the database's clock; null while nobody holds the job. */
+        /** Sets the column with the lease's expiry time by the database's clock, null for an unclaimed job. */
         public Builder leaseColumn(String name) {
             lease = Identifier.column(name);
             return this;
         }
 
-        /** From when on a pending job is due, by the database's clock. */
+        /** Sets the column with the time at which a pending job is due, by the database's clock. */
         public Builder runAtColumn(String name) {
             runAt = Identifier.column(name);
             return this;
         }
 
-        /** Who claimed last: for people to read; nothing is decided by it. */
+        /** Sets the column that records the last claimant, for diagnosis only. */
         public Builder workerColumn(String name) {
             worker = Identifier.column(name);
             return this;
         }
 
-        /** The four statuses, in the order of a job's life. */
+        /** Sets the four status values, which must differ. */
         public Builder statuses(String pending, String claimed, String done, String failed) {
             this.pending = Identifier.status(pending);
             this.claimed = Identifier.status(claimed);
@@ -200,15 +201,15 @@ public final class JobTable {
         }
 
         /**
-         * Draws every epoch from one counter, for jobs that write the same rows or whose ids come back after a delete.
-         * On PostgreSQL it names a sequence, elsewhere a table of one row with a bigint column {@code epoch}.
+         * Uses one counter for all jobs, as needed if they write the same rows or ids are reused. The counter is a
+         * sequence on PostgreSQL, and elsewhere a one-row table with a bigint column {@code epoch}.
          */
         public Builder sharedCounter(String name) {
             sharedCounter = Identifier.table(name);
             return this;
         }
 
-        /** The table. */
+        /** Builds the table description. */
         public JobTable build() {
             return new JobTable(new Builder(this));
         }

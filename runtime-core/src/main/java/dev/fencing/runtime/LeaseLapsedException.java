@@ -1,8 +1,8 @@
 package dev.fencing.runtime;
 
 /**
- * The lease ran out by this process's own monotonic clock, and the database could not be asked whether the claim still
- * stands. Nothing is known of a newer claim: this is stopping early, not supersession.
+ * Thrown when the lease expired by the local monotonic clock and the database did not confirm the claim. The execution
+ * stops as a precaution: no newer claim is known.
  */
 public final class LeaseLapsedException extends ExecutionCancelledException {
 

@@ -1,19 +1,19 @@
 package dev.fencing.runtime;
 
-/** What came of claiming a message. */
+/** The result of claiming a message. */
 @CheckReturnValue
 public sealed interface MessageClaim {
 
-    /** The message is in hand. Acknowledge it to the queue only after {@link Arbiter#complete} was accepted. */
+    /** The message was claimed. Acknowledge it to the broker only after {@link Arbiter#complete} is accepted. */
     record Claimed(Claim claim) implements MessageClaim {}
 
-    /** Somebody else works on it: neither work on it nor acknowledge it. */
+    /** Another worker holds the message. Do not process or acknowledge it. */
     record Held() implements MessageClaim {}
 
     /**
-     * It has been worked on before; this is a redelivery, to be acknowledged to the queue and left at that.
+     * The message is a redelivery and was already processed. Acknowledge it to the broker.
      *
-     * @param status how it ended
+     * @param status its final status
      */
     record Ended(String status) implements MessageClaim {}
 }

@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Claims for queues that only hand out receipts. A receipt tells deliveries apart and does not order them, so the
- * message's own stable key gets a row in a table of claims, with the same discipline as a job's.
+ * Issues fencing tokens for messages from a broker. A receipt identifies a delivery but does not order deliveries, so
+ * each message gets a row in a job table, by its stable key.
  *
  * <pre>{@code
  * MessageClaims claims = MessageClaims.of(Arbiter.of(dataSource, JobTable.of("message_claims")));
@@ -16,8 +16,8 @@ import java.util.Optional;
  * }
  * }</pre>
  *
- * <p>A row stays when its message is done: it is what tells a redelivery, and keeps the epoch from starting over.
- * Delete rows only once the queue cannot deliver their messages again.
+ * <p>The row is kept after completion, to detect redeliveries and preserve the epoch. Delete it only when the broker
+ * can no longer deliver the message.
  */
 @CheckReturnValue
 public final class MessageClaims {
@@ -28,17 +28,17 @@ public final class MessageClaims {
         this.arbiter = arbiter;
     }
 
-    /** Claims that this arbiter hands out; its table needs no columns but those of {@link JobTable}. */
+    /** Uses this arbiter's table, which must need no columns beyond those of {@link JobTable}. */
     public static MessageClaims of(Arbiter arbiter) {
         return new MessageClaims(arbiter);
     }
 
     /**
-     * Claims a message, whether or not its key has been seen before.
+     * Claims a message, creating its row if necessary.
      *
-     * @param key what stays the same when the message is delivered again; not the receipt
-     * @param worker who claims, for people to read
-     * @param lease for how long; at least a millisecond
+     * @param key an id that is the same in every delivery; not the receipt
+     * @param worker recorded for diagnosis only
+     * @param lease the duration of the lease; at least a millisecond
      */
     public MessageClaim claim(String key, String worker, Duration lease) throws SQLException {
         JobId job = JobId.of(key);

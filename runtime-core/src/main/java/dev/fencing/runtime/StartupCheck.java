@@ -13,24 +13,23 @@ import java.util.Optional;
 import javax.sql.DataSource;
 
 /**
- * Looks, when an application starts, for what breaks fencing without a word: epoch columns that may be null, drivers
- * that count otherwise, triggers that drop writes, keys that a collation takes for one, counters that hand out epochs
- * out of order, commits that a crash takes back. How the driver counts is tried on a temporary table, not read off its
- * settings.
+ * Detects configuration that silently breaks fencing: nullable epoch columns, unreliable update counts, triggers that
+ * discard writes, collations that merge keys, unordered counters and non-durable commits. Run it at startup. It tests
+ * the driver's update counts on a temporary table.
  */
 public final class StartupCheck {
 
     private StartupCheck() {}
 
     /**
-     * Checks the tables and the connections that an application writes with.
+     * Checks an application's tables and connections.
      *
-     * @param writes where the application's own connections come from
+     * @param writes the data source that the application writes with
      * @param jobs the job table
-     * @param fenced the tables with an epoch column; conditions play no part
-     * @return what was found; empty if all is well
-     * @throws SQLException if the database cannot be asked, or does not allow a temporary table
-     * @throws UnsupportedDatabaseException if it is none that is known here
+     * @param fenced the tables with an epoch column; their conditions are ignored
+     * @return the problems found
+     * @throws SQLException if the database is unreachable or does not allow a temporary table
+     * @throws UnsupportedDatabaseException if the database is not supported
      */
     @CheckReturnValue
     public static List<StartupFinding> run(DataSource writes, JobTable jobs, List<FencedRows> fenced)

@@ -1,9 +1,9 @@
 package dev.fencing.runtime;
 
-/** Something about a database or a connection that breaks fencing without a word. */
+/** A problem with the database or driver that can silently break fencing. */
 public sealed interface StartupFinding {
 
-    /** A table that the statements name is not there; nothing more is said of it. */
+    /** A required table is missing. Its columns are not checked. */
     record MissingTable(String table, String reason) implements StartupFinding {
         @Override
         public String message() {
@@ -11,7 +11,7 @@ public sealed interface StartupFinding {
         }
     }
 
-    /** A column that the statements name is not in its table. */
+    /** A required column is missing. */
     record MissingColumn(String table, String column, String reason) implements StartupFinding {
         @Override
         public String message() {
@@ -28,7 +28,7 @@ public sealed interface StartupFinding {
         }
     }
 
-    /** The driver counts changed rows: a write that leaves a row as it was looks as if it had been refused. */
+    /** The driver counts changed rows instead of matched rows, so a write that changes nothing looks rejected. */
     record ChangedRowsCounted() implements StartupFinding {
         @Override
         public String message() {
@@ -37,7 +37,7 @@ public sealed interface StartupFinding {
         }
     }
 
-    /** The driver does not report the counts of a batch: nobody can tell which of its writes were fenced out. */
+    /** The driver reports no update counts for a batch, so fenced-out entries cannot be identified. */
     record UnreportedBatchCounts() implements StartupFinding {
         @Override
         public String message() {
@@ -46,7 +46,7 @@ public sealed interface StartupFinding {
         }
     }
 
-    /** A trigger or rule may drop writes: they count 0 although their epoch is valid. */
+    /** A trigger or rule may discard writes, which then report 0 rows despite a valid epoch. */
     record SwallowingTrigger(String table, String name) implements StartupFinding {
         @Override
         public String message() {
@@ -54,7 +54,7 @@ public sealed interface StartupFinding {
         }
     }
 
-    /** Keys of jobs that differ are compared as equal: one of two messages is taken for the other, and lost. */
+    /** A collation treats different job keys as equal, so a message can be lost as a duplicate. */
     record MergingKeys(String table, String column, String collation) implements StartupFinding {
         @Override
         public String message() {
@@ -64,7 +64,7 @@ public sealed interface StartupFinding {
         }
     }
 
-    /** A shared counter does not hand out epochs in the order in which they are drawn. */
+    /** A shared counter may issue epochs out of order. */
     record UnorderedCounter(String counter, String setting) implements StartupFinding {
         @Override
         public String message() {
@@ -73,10 +73,7 @@ public sealed interface StartupFinding {
         }
     }
 
-    /**
-     * The server says that a transaction is committed before its log is written. When it crashes, claims that were
-     * handed out are forgotten, and the same epochs are handed out again: two holders, and no order between them.
-     */
+    /** Commits are not durable. A crash can lose claims and reissue their epochs, giving two workers the same token. */
     record ForgetfulCommits(String setting, String value) implements StartupFinding {
         @Override
         public String message() {
@@ -86,6 +83,6 @@ public sealed interface StartupFinding {
         }
     }
 
-    /** What is wrong, and what to do, in a sentence. */
+    /** Returns a description of the problem and its fix. */
     String message();
 }

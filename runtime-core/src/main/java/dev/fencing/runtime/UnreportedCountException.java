@@ -4,11 +4,11 @@ import java.sql.SQLException;
 import java.sql.Statement;
 
 /**
- * The driver ran a batch and did not say how many rows each statement wrote ({@link Statement#SUCCESS_NO_INFO}), so
- * nobody can tell which of them were fenced out. The transaction should be rolled back.
+ * Thrown when the driver returns {@link Statement#SUCCESS_NO_INFO} for a batch, so fenced-out entries cannot be
+ * identified. Roll back the transaction.
  *
- * <p>Drivers do that when they rewrite batches: PostgreSQL's with {@code reWriteBatchedInserts=true} for inserts and
- * upserts, MariaDB's with {@code useBulkStmts=true}, MySQL's with {@code rewriteBatchedStatements=true}.
+ * <p>The cause is batch rewriting: {@code reWriteBatchedInserts=true} for inserts and upserts on PostgreSQL,
+ * {@code useBulkStmts=true} on MariaDB, or {@code rewriteBatchedStatements=true} on MySQL.
  */
 public final class UnreportedCountException extends SQLException {
 

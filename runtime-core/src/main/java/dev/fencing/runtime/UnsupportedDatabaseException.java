@@ -1,6 +1,6 @@
 package dev.fencing.runtime;
 
-/** The connection leads to a database whose statements are not known here. */
+/** Thrown for a database other than PostgreSQL, MySQL, MariaDB and H2. */
 public final class UnsupportedDatabaseException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -3,52 +3,52 @@ package dev.fencing.runtime;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** What became of a fenced write. */
+/** The result of a fenced write. */
 @CheckReturnValue
 public sealed interface WriteOutcome {
 
     /**
-     * The write was let through.
+     * The write was applied.
      *
-     * @param rows how many rows it wrote; 0 for an insert that had nothing to insert
+     * @param rows the update count; 0 for an insert whose query selected nothing
      */
     record Applied(FencingToken token, long rows) implements WriteOutcome {}
 
     /**
-     * The write was refused, and so will be every other with this token.
+     * The write was rejected. Do not retry it with this token.
      *
-     * @param row the rows that were to be written, in words
-     * @param storedEpoch the newest epoch found there: newer than the token's, or equal where one claim may write once
+     * @param row a description of the target rows
+     * @param storedEpoch the greatest epoch in those rows: newer than the token's, or equal under strict comparison
      */
     record FencedOut(FencingToken token, String row, long storedEpoch) implements WriteOutcome {}
 
     /**
-     * There was no row to write, or the statement's own conditions excluded it.
+     * The row does not exist, or another condition of the statement excluded it.
      *
-     * @param row the rows that were to be written, in words
+     * @param row a description of the target rows
      */
     record MissingRow(FencingToken token, String row) implements WriteOutcome {}
 
     /**
-     * Some rows were written, though not as many as expected. The others are fenced out or missing; either way the
-     * transaction should be rolled back.
+     * The update count differs from the expected one, as when rows are fenced out or missing. Roll back the
+     * transaction.
      *
-     * @param affected how many rows were written
-     * @param expected how many should have been
-     * @param newerEpoch the newest epoch found among the rows, if it is newer than the token's: the execution is over
+     * @param affected the update count
+     * @param expected the expected count
+     * @param newerEpoch the greatest epoch in the rows, if it is newer than the token's; the worker must then stop
      */
     record Partial(FencingToken token, String row, long affected, long expected, OptionalLong newerEpoch)
             implements WriteOutcome {}
 
-    /** The token that the write carried. */
+    /** Returns the token used for the write. */
     FencingToken token();
 
-    /** Whether the write was let through in full. */
+    /** Returns whether the whole write was applied. */
     default boolean isApplied() {
         return this instanceof Applied;
     }
 
-    /** What refused the write, or a part of it; empty if no newer claim is known to have written the rows. */
+    /** Returns the rejection if all or part of the write was fenced out. */
     default Optional<FencedOut> fencedOut() {
         if (this instanceof FencedOut out) {
             return Optional.of(out);
@@ -60,9 +60,9 @@ public sealed interface WriteOutcome {
     }
 
     /**
-     * Does nothing if the write was let through in full.
+     * Throws unless the whole write was applied.
      *
-     * @throws FencedOutException if a newer claim has written the row, or some of the rows: the execution is over
+     * @throws FencedOutException if any row was fenced out; the worker must stop
      * @throws IncompleteWriteException if rows were missing
      */
     default void orThrow() {

@@ -1,7 +1,7 @@
 /**
- * Claims work, renews and ends a claim, and writes rows so that a superseded execution cannot overwrite a newer one.
+ * Claims jobs, renews leases and fences writes, so that a stale worker cannot overwrite newer data. Requires only JDBC.
  *
- * <p>JDBC is all it needs.
+ * <p>Start with {@link dev.fencing.runtime.Arbiter} and {@link dev.fencing.runtime.LeaseKeeper}.
  */
 @NullMarked
 package dev.fencing.runtime;

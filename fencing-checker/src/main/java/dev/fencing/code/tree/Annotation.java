@@ -11,7 +11,7 @@ import java.util.Optional;
  */
 public record Annotation(Span span, String type, Map<String, Expression> values) {
 
-    /** Whether its type is called this, whatever package it is written with. */
+    /** Returns whether the annotation type has this simple name. */
     public boolean is(String simpleName) {
         return type.equals(simpleName) || type.endsWith("." + simpleName);
     }

@@ -5,19 +5,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An expression of Java. Parentheses are gone, chains of {@code +} are one {@link Concatenation}, and what has nothing
- * to say about text or about the origin of a value is an {@link Operation} with its operands.
+ * A Java expression. Parentheses are removed, and a chain of {@code +} is one {@link Concatenation}. Operators without
+ * a node of their own are an {@link Operation}.
  */
 public sealed interface Expression {
 
     Span span();
 
-    /** What the compiler knows of it; nothing if no compiler has looked. */
+    /** Returns the compiler's type information, which is empty for source that was only parsed. */
     default Facts facts() {
         return Facts.NONE;
     }
 
-    /** A string, a text block or a character, with its escapes resolved and each character where it stands. */
+    /** A string, text block or character literal, with escapes resolved and source positions kept. */
     record Text(Span span, SqlText text) implements Expression {}
 
     /** A number, a boolean or {@code null}, as written. */
@@ -32,7 +32,7 @@ public sealed interface Expression {
     /** {@code target.name} */
     record Select(Span span, Expression target, String name, Facts facts) implements Expression {}
 
-    /** A call; without a receiver, one of the class itself. */
+    /** A method call. The receiver is empty for an unqualified call. */
     record Call(Span span, Optional<Expression> receiver, String name, List<Expression> arguments, Facts facts)
             implements Expression {}
 
@@ -44,24 +44,24 @@ public sealed interface Expression {
     record New(Span span, String type, List<Expression> arguments, Optional<TypeDeclaration> body, Facts facts)
             implements Expression {}
 
-    /** An array with its elements; a new array of a length that only counts has none. */
+    /** An array creation. It has no elements if only a length is given. */
     record Array(Span span, List<Expression> elements, boolean complete) implements Expression {}
 
-    /** A chain of {@code +}. Whether it makes text or a sum is seen from its parts. */
+    /** A chain of {@code +}: string concatenation or addition, depending on the operands. */
     record Concatenation(Span span, List<Expression> parts, Facts facts) implements Expression {}
 
     /** {@code condition ? whenTrue : whenFalse} */
     record Conditional(Span span, Expression condition, Expression whenTrue, Expression whenFalse)
             implements Expression {}
 
-    /** A switch that has a value. */
+    /** A switch expression. */
     record Switch(Span span, Expression selector, List<Statement.Case> cases) implements Expression {}
 
     /**
-     * A lambda; an expression as its body is a {@link Statement.Return} in {@code body} and {@code expression} is set.
+     * A lambda. An expression body is wrapped in a {@link Statement.Return}.
      *
      * @param expression whether the body is an expression
-     * @param givesNothing whether what it is passed to takes no result of it, where that is known
+     * @param givesNothing whether the functional interface returns {@code void}, if known
      */
     record Lambda(
             Span span, List<Parameter> parameters, Statement body, boolean expression, Optional<Boolean> givesNothing)
@@ -85,7 +85,7 @@ public sealed interface Expression {
     record Cast(Span span, String type, Expression value) implements Expression {}
 
     /**
-     * Any other operator, with what it is applied to; {@code ++} behind its operand is {@code x++}, and the type behind
+     * Any other operator and its operands. Postfix increment is {@code x++}, and the right operand of
      * {@code instanceof} is a {@link TypePattern}.
      */
     record Operation(Span span, String operator, List<Expression> operands) implements Expression {}
@@ -93,7 +93,7 @@ public sealed interface Expression {
     /** An annotation as the value of another. */
     record Annotated(Span span, Annotation annotation) implements Expression {}
 
-    /** Nested more deeply than any code that a person wrote, and not read. */
+    /** An expression that exceeds the nesting limit and was not converted. */
     record TooDeep(Span span) implements Expression {}
 
     /**

@@ -3,11 +3,11 @@ package dev.fencing.code.tree;
 import java.util.Optional;
 
 /**
- * What the compiler knows of an expression beyond what is written. All of it is empty where no compiler has looked.
+ * The compiler's information about an expression. All components are empty for source that was only parsed.
  *
  * @param type the qualified name of its type, without type arguments
  * @param owner the qualified name of the class that declares the field or method
- * @param constant its value, if it is a constant text
+ * @param constant its value, if it is a string constant
  */
 public record Facts(Optional<String> type, Optional<String> owner, Optional<String> constant) {
 

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A field, or a constant of an enum: then its initializer is the {@link Expression.New} of it.
+ * A field or enum constant. An enum constant's initializer is an {@link Expression.New}.
  *
  * @param type as written, without type arguments
  * @param arguments its type arguments, as written
@@ -19,7 +19,7 @@ public record Field(
         Optional<Expression> initializer,
         List<Annotation> annotations) {
 
-    /** Who may use it. */
+    /** The access level. */
     public enum Visibility {
         PRIVATE,
         PACKAGE,

@@ -24,7 +24,7 @@ public record SourceFile(
      */
     public record Import(String name, boolean isStatic, boolean onDemand) {}
 
-    /** What is written at a place. */
+    /** Returns the source text of a range. */
     public String written(Span span) {
         int end = Math.min(span.end(), text.length());
         return text.substring(Math.min(span.start(), end), end);

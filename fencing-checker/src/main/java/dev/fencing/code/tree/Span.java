@@ -1,7 +1,7 @@
 package dev.fencing.code.tree;
 
 /**
- * A stretch of a source file, in UTF-16 units from 0.
+ * A range of a source file, in UTF-16 units from 0.
  *
  * @param end exclusive; at least {@code start}
  */

@@ -3,7 +3,7 @@ package dev.fencing.code.tree;
 import java.util.List;
 import java.util.Optional;
 
-/** A statement of Java. */
+/** A Java statement. */
 public sealed interface Statement {
 
     Span span();
@@ -22,7 +22,7 @@ public sealed interface Statement {
             List<Annotation> annotations)
             implements Statement {}
 
-    /** An expression whose value nobody takes. */
+    /** An expression statement. */
     record Run(Span span, Expression expression) implements Statement {}
 
     record Return(Span span, Optional<Expression> value) implements Statement {}
@@ -47,9 +47,9 @@ public sealed interface Statement {
     /**
      * A loop of any kind.
      *
-     * @param before what runs once
-     * @param over what an enhanced {@code for} runs over; its variable is the one {@link Local} in {@code before}
-     * @param conditionFirst whether the condition is looked at before the first round
+     * @param before the initializers
+     * @param over the iterable of an enhanced {@code for}, whose variable is the only {@link Local} in {@code before}
+     * @param conditionFirst whether the condition is tested before the first iteration
      */
     record Loop(
             Span span,
@@ -64,7 +64,7 @@ public sealed interface Statement {
     record Try(Span span, List<Statement> resources, Block body, List<Catch> catches, Optional<Block> last)
             implements Statement {}
 
-    /** A switch that has no value. */
+    /** A switch statement. */
     record Choose(Span span, Expression selector, List<Case> cases) implements Statement {}
 
     /** A class declared inside a method. */
@@ -76,8 +76,8 @@ public sealed interface Statement {
     /**
      * A case of a switch.
      *
-     * @param arrow {@code case … ->}: nothing falls through
-     * @param body its statements; an expression behind an arrow is a {@link Yield}
+     * @param arrow whether it is {@code case … ->}, which does not fall through
+     * @param body its statements; an expression after an arrow is a {@link Yield}
      */
     record Case(List<Expression> labels, boolean arrow, List<Statement> body) {}
 }

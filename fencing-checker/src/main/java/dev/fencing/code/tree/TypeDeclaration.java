@@ -24,7 +24,7 @@ public record TypeDeclaration(
         List<Statement.Block> initializers,
         List<TypeDeclaration> types) {
 
-    /** What is declared. */
+    /** The kind of type. */
     public enum Kind {
         CLASS,
         INTERFACE,

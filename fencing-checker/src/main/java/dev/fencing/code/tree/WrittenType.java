@@ -5,7 +5,7 @@ import java.util.List;
 /** A type as it is written: {@code JpaRepository<InventoryItem, String>}. */
 public record WrittenType(String name, List<String> arguments) {
 
-    /** The argument that says nothing. */
+    /** An unknown type argument. */
     public static final String ANY = "?";
 
     public WrittenType {

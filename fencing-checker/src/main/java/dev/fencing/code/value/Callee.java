@@ -6,16 +6,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a caller has to know of a method.
+ * The signature and annotations of a called method.
  *
- * @param owner the qualified name of the class that declares it
- * @param fencedTables the tables that it may write if it is a {@code @FencedWrite} method; an empty list for all
+ * @param owner the qualified name of the declaring class
+ * @param fencedTables the tables of its {@code @FencedWrite}, if present; an empty list means all
  * @param claims whether it is a {@code @ClaimStatement} method
- * @param result the type of its result, without type arguments; {@code void} for none
- * @param epochs which of its parameters, from 0, carry the epoch
- * @param takesToken whether one of its parameters is the runtime's token
- * @param texts which of its parameters, from 0, are run as SQL
- * @param signals whether it declares that it throws the fenced-out exception
+ * @param result the return type, without type arguments
+ * @param epochs the zero-based indexes of its epoch parameters
+ * @param takesToken whether it takes the runtime's token
+ * @param texts the zero-based indexes of the parameters that it executes as SQL
+ * @param signals whether it declares {@code FencedOutException}
  */
 public record Callee(
         String owner,
@@ -30,7 +30,7 @@ public record Callee(
         boolean signals,
         List<String> parameterTypes) {
 
-    /** The types of a number of rows, or of whether there were any. */
+    /** The types that can hold an update count or a success flag. */
     public static final Set<String> COUNTS = Set.of(
             "int",
             "long",
@@ -87,15 +87,12 @@ public record Callee(
         return result.equals("void");
     }
 
-    /** Whether its result holds the epoch that it claims, as far as its type tells. */
+    /** Returns whether it is a claim whose return type can hold the epoch. */
     public boolean givesEpoch() {
         return claims && EPOCHS.contains(result);
     }
 
-    /**
-     * Whether its result says what became of a fenced write, or of an acknowledgement: that of a method that is given
-     * an epoch or a token does, as far as its signature tells.
-     */
+    /** Returns whether its signature indicates a write result or acknowledgement that callers must check. */
     public boolean answers() {
         return (isFencedWrite() && !isVoid())
                 || ((takesToken || !epochs.isEmpty()) && COUNTS.contains(result))
