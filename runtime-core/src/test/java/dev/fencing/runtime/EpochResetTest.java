@@ -88,7 +88,7 @@ class EpochResetTest {
         assertThat(service.number("SELECT lease_epoch FROM jobs")).isZero();
         assertThat(service.number("SELECT writer_epoch FROM inventory")).isZero();
         assertThatThrownBy(() -> EpochReset.of(service.arbiter()).run(JobId.of(8)))
-                .hasMessage("no job 8 in jobs");
+                .hasMessage("There is no job 8 in jobs.");
         assertThatThrownBy(() -> EpochReset.of(service.arbiter()).rows(JobService.STOCK))
                 .hasMessageContaining("only parameter allowed in a reset is :job");
     }
