@@ -1,4 +1,4 @@
--- For whoever is on call, when the shop shows less than nothing.
+-- On-call repair for negative stock.
 UPDATE inventory
    SET quantity = 0
  WHERE quantity < 0;

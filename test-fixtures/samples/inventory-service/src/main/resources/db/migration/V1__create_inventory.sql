@@ -11,5 +11,5 @@ CREATE TABLE inventory_north (
 
 INSERT INTO inventory (sku, quantity) VALUES ('A-100', 40), ('A-101', 12), ('A-102', 7);
 
--- Early on the shop sold what it did not have.
+-- Correct oversold items.
 UPDATE inventory SET quantity = 0 WHERE quantity < 0;

@@ -1,4 +1,4 @@
--- Several jobs write the same item, so that all claims draw from one counter.
+-- Several jobs write the same item, so all claims share one counter.
 CREATE SEQUENCE job_epoch;
 
 CREATE TABLE jobs (

@@ -1,4 +1,4 @@
--- What is only in the north moves over.
+-- Move the items that only the north warehouse has.
 INSERT INTO inventory (sku, quantity)
 SELECT sku, quantity
   FROM inventory_north

@@ -1,2 +1,2 @@
--- fencing:allow inventory because runs at deployment, while no worker is up
+-- fencing:allow inventory because it runs at deployment, while no worker is up
 DELETE FROM inventory WHERE sku LIKE 'SAMPLE-%';

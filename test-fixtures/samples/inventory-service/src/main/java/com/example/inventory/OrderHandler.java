@@ -3,7 +3,7 @@ package com.example.inventory;
 import dev.fencing.runtime.FencingToken;
 import java.util.Map;
 
-/** Sets aside what an order asks for. */
+/** Reserves the items of an order. */
 final class OrderHandler {
 
     private final ReservationRepository reservations;

@@ -4,7 +4,7 @@ import dev.fencing.annotations.FencedWrite;
 import dev.fencing.runtime.FencingToken;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** What is set aside for orders, on Spring's JdbcTemplate. */
+/** Stores reservations with Spring's JdbcTemplate. */
 final class ReservationRepository {
 
     private final JdbcTemplate jdbc;
@@ -13,7 +13,7 @@ final class ReservationRepository {
         this.jdbc = jdbc;
     }
 
-    /** Whether the item was set aside; if not, a newer claim has written it. */
+    /** Returns whether the item was reserved; if not, a newer claim has written it. */
     @FencedWrite("inventory")
     boolean reserve(String sku, int n, FencingToken token) {
         return jdbc.update(
@@ -26,7 +26,7 @@ final class ReservationRepository {
                 == 1;
     }
 
-    /** Whether the item was given back; if not, a newer claim has written it. */
+    /** Returns whether the item was released; if not, a newer claim has written it. */
     @FencedWrite("inventory")
     boolean release(String sku, int n, FencingToken token) {
         return jdbc.update(

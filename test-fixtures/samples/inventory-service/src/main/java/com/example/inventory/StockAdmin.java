@@ -6,7 +6,7 @@ import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 
-/** What the people of the warehouse correct by hand. */
+/** Manual stock corrections. */
 final class StockAdmin {
 
     public static void main(String[] args) throws SQLException {

@@ -9,7 +9,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 
-/** How much there is of an item, on plain JDBC. */
+/** Stores quantities with plain JDBC. */
 final class StockRepository {
 
     private static final FencedStatement SET_QUANTITY = FencedStatement.update(

@@ -6,7 +6,7 @@ import java.sql.Connection;
 import java.util.function.ToIntFunction;
 import javax.sql.DataSource;
 
-/** Takes over the count of the warehouse. Write and completion are one transaction, and both are fenced. */
+/** Imports the warehouse's count. The fenced write and the job's completion share one transaction. */
 final class StockSyncHandler {
 
     private final DataSource dataSource;

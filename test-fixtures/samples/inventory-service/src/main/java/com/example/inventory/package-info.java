@@ -1,4 +1,4 @@
-/** Keeps the stock of a shop. Jobs write it; the shop and the people of the warehouse read it. */
+/** A shop's inventory service, with deliberate fencing violations. */
 @FencedTable("inventory")
 @ClaimTable("jobs")
 package com.example.inventory;
