@@ -16,13 +16,13 @@
     <description>Finds unfenced writes in SQL text, and in Java as Error Prone checks.</description>
 
     <properties>
-        <!-- The checks use packages of javac that only an export opens, which a release does not allow. -->
+        <!-- The checks use javac's internal packages, which the release option does not allow. -->
         <maven.compiler.release/>
         <maven.compiler.source>17</maven.compiler.source>
         <maven.compiler.target>17</maven.compiler.target>
 
         <test.skip>${skipTests}</test.skip>
-        <!-- How long each of the fuzz tests goes on. -->
+        <!-- The duration of each fuzz test. -->
         <fuzz.duration>4s</fuzz.duration>
         <fuzz.skip>true</fuzz.skip>
     </properties>
@@ -94,7 +94,7 @@
                         </configuration>
                     </execution>
                     <execution>
-                        <!-- Jazzer fuzzes one test in a process, and instruments all that runs there. -->
+                        <!-- Jazzer fuzzes one test per JVM and instruments all its classes. -->
                         <id>fuzz</id>
                         <goals>
                             <goal>test</goal>
@@ -123,7 +123,7 @@
                         <configuration>
                             <rules>
                                 <bannedDependencies>
-                                    <message>Users put this on their processor path: it brings the annotations and JSqlParser alone.</message>
+                                    <message>This goes on users' processor paths, so it may depend only on the annotations and JSqlParser.</message>
                                     <excludes>
                                         <exclude>*:*:*:*:compile</exclude>
                                         <exclude>*:*:*:*:runtime</exclude>
@@ -143,7 +143,7 @@
 
     <profiles>
         <profile>
-            <!-- Fuzzing alone, and for longer: -Pfuzz -Dfuzz.duration=2h -->
+            <!-- Runs only the fuzz tests: -Pfuzz -Dfuzz.duration=2h -->
             <id>fuzz</id>
             <properties>
                 <test.skip>true</test.skip>

@@ -14,7 +14,7 @@
 
     <packaging>maven-plugin</packaging>
     <name>Fencing Maven plugin</name>
-    <description>Stops the build when a migration, mapper, script or Java source writes a fenced table unfenced.</description>
+    <description>Fails the build on unfenced writes in migrations, mappers, scripts and Java sources.</description>
 
     <prerequisites>
         <maven>3.8</maven>
@@ -37,7 +37,7 @@
             <groupId>com.contrastsecurity</groupId>
             <artifactId>java-sarif</artifactId>
         </dependency>
-        <!-- All of Jackson by name: java-sarif would bring older parts of it into a user's build. -->
+        <!-- Each Jackson module is listed to override the older versions from java-sarif. -->
         <dependency>
             <groupId>com.fasterxml.jackson.core</groupId>
             <artifactId>jackson-annotations</artifactId>
@@ -103,7 +103,7 @@
             <resource>
                 <directory>src/main/resources</directory>
             </resource>
-            <!-- What the goal explain prints, and the help on rules that SARIF and the HTML page bring along. -->
+            <!-- The pages for the explain goal, and the rule help in SARIF and HTML reports. -->
             <resource>
                 <directory>../docs</directory>
                 <targetPath>docs</targetPath>
@@ -139,7 +139,7 @@
                 </executions>
             </plugin>
             <plugin>
-                <!-- Each folder of src/it is a project that is built with this plugin, apart from the user's repository. -->
+                <!-- Each folder of src/it is a project that is built with this plugin, using a separate local repository. -->
                 <artifactId>maven-invoker-plugin</artifactId>
                 <configuration>
                     <pomIncludes>

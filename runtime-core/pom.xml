@@ -13,7 +13,7 @@
     <artifactId>fencing-runtime-core</artifactId>
 
     <name>Fencing runtime</name>
-    <description>Claims with an epoch and fenced writes, on plain JDBC.</description>
+    <description>Job claims, leases, fencing tokens and fenced writes on plain JDBC.</description>
 
     <dependencies>
         <!-- For the integration subpackages. None of these reaches a user's class path. -->

@@ -15,7 +15,7 @@
     <packaging>pom</packaging>
 
     <name>Error Prone, the default version</name>
-    <description>Error Prone with all that it needs, as the tests that start javac put it on the processor path.</description>
+    <description>Error Prone and its dependencies, for tests that start javac.</description>
 
     <properties>
         <maven.install.skip>true</maven.install.skip>

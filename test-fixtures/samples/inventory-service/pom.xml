@@ -34,7 +34,7 @@
 
     <build>
         <plugins>
-            <!-- Stops javac when code writes a fenced table unfenced. Needs .mvn/jvm.config at the root of the build. -->
+            <!-- Reports unfenced writes as compiler errors. Needs .mvn/jvm.config at the root of the build. -->
             <plugin>
                 <artifactId>maven-compiler-plugin</artifactId>
                 <version>3.16.0</version>
@@ -59,7 +59,7 @@
                 </configuration>
             </plugin>
 
-            <!-- Stops the build when a migration or a script does. -->
+            <!-- Also checks migrations and scripts. -->
             <plugin>
                 <groupId>dev.fencing</groupId>
                 <artifactId>fencing-maven-plugin</artifactId>

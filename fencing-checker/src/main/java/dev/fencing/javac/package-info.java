@@ -1,7 +1,4 @@
-/**
- * The Error Prone checks: they read SQL text and where it stands from the trees of {@code javac}, and report what the
- * rules find.
- */
+/** The Error Prone checks, which convert javac's trees and report the findings. */
 @NullMarked
 package dev.fencing.javac;
 

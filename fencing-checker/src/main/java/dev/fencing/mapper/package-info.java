@@ -1,7 +1,4 @@
-/**
- * MyBatis's dynamic SQL: the texts that a statement with {@code <if>}, {@code <where>}, {@code <foreach>} and the like
- * can come to, whether it stands in a mapper file or in an annotation.
- */
+/** Expands MyBatis dynamic SQL, from mapper files and annotations, into its variants. */
 @NullMarked
 package dev.fencing.mapper;
 

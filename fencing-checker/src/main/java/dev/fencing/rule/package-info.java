@@ -1,4 +1,4 @@
-/** The rules, the findings and the allowances: SQL text and where it stands go in, findings come out. */
+/** Applies the rules and allowances to SQL. The entry point is {@link dev.fencing.rule.FenceChecker}. */
 @NullMarked
 package dev.fencing.rule;
 

@@ -1,4 +1,4 @@
-/** Finds the schema changes in a statement, and says what the schema looks like after them. */
+/** Parses schema changes and computes the resulting schema. */
 @NullMarked
 package dev.fencing.schema;
 

@@ -1,18 +1,17 @@
 package dev.fencing.sql;
 
 /**
- * One token of SQL text.
+ * One SQL token.
  *
- * @param kind what it is
- * @param start where it begins in the text, counted from 0
- * @param end where it ends, exclusive
- * @param value what it says: a name without its quotes, the content of a string with its escapes resolved, a
- *     parameter's name without its marks ({@code epoch} for {@code :'epoch'}, {@code 2} for {@code $2}, empty for
- *     {@code ?}), otherwise the text as it stands
+ * @param kind the token type
+ * @param start the start offset in the text, from 0
+ * @param end the end offset, exclusive
+ * @param value an unquoted identifier, an unescaped string, a bare parameter name ({@code epoch} for {@code :'epoch'},
+ *     {@code 2} for {@code $2}, empty for {@code ?}), or otherwise the original text
  */
 public record Token(TokenKind kind, int start, int end, String value) {
 
-    /** Whether it is the given keyword or mark; an unquoted word matches ignoring case. */
+    /** Returns whether this is the given keyword or symbol. Unquoted words match ignoring case. */
     public boolean is(String keyword) {
         return value.length() == keyword.length()
                 && (kind == TokenKind.WORD
@@ -20,7 +19,7 @@ public record Token(TokenKind kind, int start, int end, String value) {
                         : kind == TokenKind.SYMBOL && value.equals(keyword));
     }
 
-    /** {@code Delete} rather than {@code DELETE} or {@code delete}: how a label or a sentence for people begins. */
+    /** Returns whether the word is capitalised as in prose: {@code Delete}, not {@code DELETE} or {@code delete}. */
     public boolean isCapitalised() {
         return value.length() > 1 && Character.isUpperCase(value.charAt(0)) && Character.isLowerCase(value.charAt(1));
     }

@@ -3,10 +3,7 @@ package dev.fencing.sql;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * A run of tokens and the text that they stand in: a statement, a clause or a part of one. Immutable; parts share the
- * list of the whole.
- */
+/** A sequence of tokens, such as a statement or clause, with its text. Immutable; slices share one list. */
 public final class Tokens {
 
     private final SqlText text;
@@ -59,7 +56,7 @@ public final class Tokens {
         return tokens.get(index);
     }
 
-    /** Whether the token at {@code index} exists and is the given keyword or mark. */
+    /** Returns whether the token at {@code index} exists and is the given keyword or symbol. */
     public boolean is(int index, String keyword) {
         return index >= 0 && index < tokens.size() && tokens.get(index).is(keyword);
     }
@@ -84,14 +81,14 @@ public final class Tokens {
         return new Tokens(text, tokens.subList(from, to));
     }
 
-    /** Other tokens of the same text, perhaps from several places, that say the same as these. */
+    /** Returns an equivalent sequence of other tokens from the same text, which need not be contiguous. */
     public Tokens standingFor(List<Token> others) {
         return new Tokens(text, List.copyOf(others), start, end);
     }
 
     /**
-     * What the token names, in lower case. A variable keeps its mark: {@code @epoch} and {@code epoch} are two things.
-     * A placeholder without a name is called by its place.
+     * Returns the token's name in lower case. A variable keeps its prefix, so {@code @epoch} differs from
+     * {@code epoch}. An anonymous placeholder is named by its position.
      */
     public String nameOf(Token token) {
         String name = token.value().toLowerCase(Locale.ROOT);

@@ -1,7 +1,7 @@
 /**
- * Cuts SQL text into tokens and statements, in the dialects of the databases that are supported.
+ * Splits SQL into tokens and statements, in each supported dialect.
  *
- * <p>Every function here takes time linear in the length of its text and gives an answer for any text whatever.
+ * <p>Every function accepts any input and runs in linear time.
  */
 @NullMarked
 package dev.fencing.sql;

@@ -1,8 +1,8 @@
 package dev.fencing.table;
 
 /**
- * A declaration that cannot be understood, or that contradicts another. Its message is one sentence that names the part
- * that is wrong and what may stand there; it is meant for the user as it is, without a stack trace.
+ * Thrown for an invalid or conflicting declaration. The message states the problem and the fix, and can be shown
+ * without a stack trace.
  */
 public final class DeclarationException extends RuntimeException {
 

@@ -1,9 +1,8 @@
 /**
- * Turns the text expressions of Java (constants, concatenations, builders, formats) into SQL text with holes where a
- * value is not known until run time.
+ * Evaluates Java string expressions (constants, concatenations, builders, formats) to SQL text, with holes for values
+ * computed at run time.
  *
- * <p>It knows no particular parser of Java: the reader for {@code javac} and the one for plain source files both
- * describe what they see in its terms, so that both come to the same SQL.
+ * <p>It depends on no Java parser, so both front ends produce the same SQL.
  */
 @NullMarked
 package dev.fencing.text;

@@ -188,7 +188,7 @@ final class Reading {
      */
     boolean breaksOff(int verb, int end, TableNames.Found table) {
         if (end == code.size() && end > verb && code.isKind(end - 1, TokenKind.UNTERMINATED)) {
-            unreadable(verb, end, table, "unterminated string, quoted name or comment");
+            unreadable(verb, end, table, "it has an unterminated string, quoted name or comment");
             return true;
         }
         if (!code.hasUnclosed(verb)) {
@@ -202,7 +202,7 @@ final class Reading {
             // Text that is not known may close what the text before it has opened.
             return false;
         }
-        unreadable(verb, end, table, "unclosed parenthesis");
+        unreadable(verb, end, table, "it has an unclosed parenthesis");
         return true;
     }
 }

@@ -1,4 +1,4 @@
-/** XML that holds SQL: its elements, and text that knows where each of its characters stands. */
+/** XML elements and their text, with source positions. */
 @NullMarked
 package dev.fencing.xml;
 

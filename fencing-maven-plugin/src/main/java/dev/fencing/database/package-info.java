@@ -1,4 +1,4 @@
-/** A live database, read over JDBC as the SQL that would make it, so that the checks judge it like any other SQL. */
+/** Reads a live database over JDBC and reconstructs its DDL, which is then checked like any other SQL. */
 @NullMarked
 package dev.fencing.database;
 

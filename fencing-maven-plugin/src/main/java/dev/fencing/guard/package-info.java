@@ -1,4 +1,4 @@
-/** Guards: triggers with which the database itself refuses what the checks call unfenced. */
+/** Generates guards: triggers that reject unfenced writes in the database. */
 @NullMarked
 package dev.fencing.guard;
 

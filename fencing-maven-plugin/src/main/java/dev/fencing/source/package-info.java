@@ -1,4 +1,4 @@
-/** Reads SQL text and where it stands from Java source files that nobody has compiled. */
+/** Parses Java source files without compiling them. */
 @NullMarked
 package dev.fencing.source;
 

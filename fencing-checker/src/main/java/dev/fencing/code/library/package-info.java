@@ -1,6 +1,4 @@
-/**
- * What is known of libraries: which methods run SQL, how values are bound, and who runs nothing. One library, one file.
- */
+/** Describes which library methods execute SQL and how they bind values, in one file per library. */
 @NullMarked
 package dev.fencing.code.library;
 

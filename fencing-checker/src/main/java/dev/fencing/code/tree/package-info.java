@@ -1,7 +1,4 @@
-/**
- * Java source as far as SQL in it is concerned: one small tree that the reader for {@code javac} and the reader for
- * plain source files both fill, so that everything behind it is done once.
- */
+/** The Java syntax tree that both the javac and the JavaParser front end produce, so that they share one analysis. */
 @NullMarked
 package dev.fencing.code.tree;
 

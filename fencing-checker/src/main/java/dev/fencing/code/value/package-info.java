@@ -1,7 +1,4 @@
-/**
- * What is known of the values that code works with: texts, statements under construction, what is bound to their
- * parameters, and what becomes of their outcome. It knows nothing of how code is read.
- */
+/** The abstract values of the analysis: strings, statements under construction, bindings and write results. */
 @NullMarked
 package dev.fencing.code.value;
 
