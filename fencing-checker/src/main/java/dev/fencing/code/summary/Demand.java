@@ -14,7 +14,6 @@ import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeDeclaration;
-import dev.fencing.code.types.DeclaredTypes;
 import dev.fencing.code.types.Repositories;
 import dev.fencing.table.Declarations;
 import java.util.ArrayDeque;
@@ -239,9 +238,7 @@ public final class Demand {
     }
 
     private static boolean usesFencing(SourceFile file) {
-        return file.text().contains("dev.fencing.")
-                || file.text().contains("Fenced")
-                || file.text().contains("Fencing");
+        return file.text().contains("dev.fencing.") || file.text().contains("Fenc");
     }
 
     /** Whether an initializer is more than a single word or a logger. */

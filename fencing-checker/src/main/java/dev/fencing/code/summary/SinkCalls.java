@@ -7,7 +7,6 @@ import dev.fencing.code.library.QueryDsl;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.types.DeclaredTypes;
 import dev.fencing.code.value.Callee;
 import java.util.HashMap;
 import java.util.List;
@@ -42,13 +41,8 @@ final class SinkCalls {
             return true;
         }
         Optional<String> owner = declared.owner(call);
-        // On an unknown receiver, a query builder is recognised by its first argument.
-        boolean mayBuild = !call.arguments().isEmpty()
-                && (call.receiver().isEmpty()
-                        || owner.filter(declared.callees()::isKnown).isEmpty())
-                && sinks(call.name()).stream().anyMatch(Operation.Builds.class::isInstance);
-        return mayBuild
-                || declared.callees().operations(owner, call.name()).stream().anyMatch(Operation::isSink)
+        return (sinks(call.name()).stream().anyMatch(Operation.Builds.class::isInstance) && declared.mayTakeTable(call))
+                || declared.operations(call).stream().anyMatch(Operation::isSink)
                 || (owner.isPresent()
                         && matches(owner, call.name(), call.arguments().size()));
     }

@@ -60,6 +60,11 @@ public final class QueryBuilderModel implements LibraryModel {
                         : call(call, Optional.empty(), begun.ofUnknown(call)));
     }
 
+    /** Whether a call on an unknown receiver has the name and the first argument of a builder's method. */
+    public boolean takesTable(Expression.Call call) {
+        return !begun.ofUnknown(call).isEmpty();
+    }
+
     @Override
     public Optional<Value> onNew(Expression.New made, String type, List<Operation> operations) {
         return call(LibraryModel.asCall(made), Optional.of(type), operations);

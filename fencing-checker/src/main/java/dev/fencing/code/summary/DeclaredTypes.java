@@ -1,5 +1,9 @@
-package dev.fencing.code.types;
+package dev.fencing.code.summary;
 
+import dev.fencing.code.dataflow.ExpressionEvaluator;
+import dev.fencing.code.dataflow.FieldValues;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.models.builders.QueryBuilderModel;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.state.EnclosingMember;
@@ -12,6 +16,8 @@ import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.WrittenType;
+import dev.fencing.code.types.Callees;
+import dev.fencing.code.types.ExpressionTypes;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -21,10 +27,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Resolves the receivers of a method's calls from declarations alone, without evaluating the method. */
-public final class DeclaredTypes implements TypeResolver {
+final class DeclaredTypes {
     private final MethodState body;
     private final ExpressionTypes types;
-    private final ElementTypes elementTypes;
+    private final ExpressionEvaluator evaluator;
     private final Callees callees;
     private final Map<String, WrittenType> declared = new HashMap<>();
 
@@ -34,19 +40,19 @@ public final class DeclaredTypes implements TypeResolver {
     private final IdentityHashMap<Expression, Optional<String>> owners = new IdentityHashMap<>();
     private boolean hasLocalClass;
 
-    public DeclaredTypes(ProgramIndex module, Known in, Method method) {
+    DeclaredTypes(ProgramIndex module, Known in, Method method) {
         this.body = new MethodState(
                 module, EnclosingMember.toRead(in, Optional.of(method), Set.of()), new Receiver(Optional.empty()));
-        this.types = new ExpressionTypes(body, this);
-        this.elementTypes = new ElementTypes(body, this);
-        this.callees = new Callees(body, this);
+        this.evaluator = new ExpressionEvaluator(body, new FieldValues(module));
+        this.types = evaluator.types();
+        this.callees = evaluator.callees();
         body.variables().open();
         method.parameters().forEach(each -> declare(each.name(), each.type(), each.arguments(), each.span()));
         Trees.forEach(List.of(method), this::declare, this::declare);
     }
 
     /** Whether {@link #owner} is what evaluating the method would find. It is not if a type has to be inferred. */
-    public boolean resolves(Expression.Call call) {
+    boolean resolves(Expression.Call call) {
         return !hasLocalClass
                 && (owners.containsKey(call)
                         || call.receiver().map(Trees::expressionsIn).orElse(List.of()).stream()
@@ -54,7 +60,7 @@ public final class DeclaredTypes implements TypeResolver {
     }
 
     /** Returns the type on which a call is made; nothing if the sources and the class path do not say. */
-    public Optional<String> owner(Expression.Call call) {
+    Optional<String> owner(Expression.Call call) {
         if (!owners.containsKey(call)) {
             List<Expression> parts = call.receiver().map(Trees::expressionsIn).orElse(List.of());
             // Backwards, so that receivers and arguments come before their calls.
@@ -65,6 +71,22 @@ public final class DeclaredTypes implements TypeResolver {
             }
         }
         return owners.computeIfAbsent(call, key -> receiverType(call)).or(() -> callees.ownerOfItself(call));
+    }
+
+    List<Operation> operations(Expression.Call call) {
+        return callees.operations(owner(call), call.name());
+    }
+
+    /** Whether the first argument may be a query builder's table, which identifies a builder of unknown type. */
+    boolean mayTakeTable(Expression.Call call) {
+        if (call.arguments().isEmpty()
+                || (call.receiver().isPresent()
+                        && owner(call).filter(callees::isKnown).isPresent())) {
+            return false;
+        }
+        return Trees.expressionsIn(call.arguments().get(0)).stream()
+                        .anyMatch(part -> isInferred(part) || part instanceof Expression.Call)
+                || evaluator.model(QueryBuilderModel.class).takesTable(call);
     }
 
     private Optional<String> receiverType(Expression.Call call) {
@@ -113,20 +135,5 @@ public final class DeclaredTypes implements TypeResolver {
                         body.qualified(type),
                         arguments.stream().map(body::qualified).toList(),
                         at);
-    }
-
-    @Override
-    public ExpressionTypes types() {
-        return types;
-    }
-
-    @Override
-    public ElementTypes elementTypes() {
-        return elementTypes;
-    }
-
-    @Override
-    public Callees callees() {
-        return callees;
     }
 }
