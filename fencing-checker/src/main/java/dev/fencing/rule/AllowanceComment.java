@@ -41,7 +41,7 @@ record AllowanceComment(int start, int end, boolean wholeFile, Allowance allowan
         List<AllowanceComment> found = new ArrayList<>();
         Matcher head = HEAD.matcher(text);
         int from = 0;
-        while (head.find(from)) {
+        while (find(head, text, from)) {
             from = head.end();
             int mark = mark(text, head.start());
             if (mark >= 0) {
@@ -54,6 +54,17 @@ record AllowanceComment(int start, int end, boolean wholeFile, Allowance allowan
             }
         }
         return found;
+    }
+
+    /** Like {@link Matcher#find(int)}, which is slow for a pattern that ignores case. */
+    private static boolean find(Matcher head, Chars text, int from) {
+        for (int at = from; at < text.length(); at++) {
+            char c = text.charAt(at);
+            if ((c == 'f' || c == 'F') && head.region(at, text.length()).lookingAt()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static AllowanceComment read(int start, int end, String who, String colon, String verb, String rest) {

@@ -1,0 +1,41 @@
+package dev.fencing.rule;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fencing.sql.Dialects;
+import dev.fencing.sql.SqlSource;
+import dev.fencing.sql.SqlText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Skipping the second parse of a statement gives the same steps as parsing it. */
+final class UnitTest {
+
+    @ParameterizedTest
+    @ValueSource(strings = {"postgresql", "mysql", "sqlserver", "oracle"})
+    void onAllLabelledScripts(String dialect) throws IOException {
+        try (Stream<Path> files = Files.list(Path.of("../test-fixtures/src/test/resources/cases/sql"))) {
+            List<Path> scripts = files.filter(Files::isRegularFile).toList();
+            assertThat(scripts).isNotEmpty();
+            for (Path script : scripts) {
+                Unit unit = Unit.of(
+                        new SqlSource("a.sql", SqlText.of(Files.readString(script)), Dialects.named(dialect)), 0);
+                unit.forEachStep(
+                        step -> assertThat(content(step)).as("%s", script).isEqualTo(content(unit.step(step.index()))));
+            }
+        }
+    }
+
+    private static List<Object> content(Unit.Step step) {
+        return List.of(
+                step.statement().tokens().list(),
+                step.isBound(),
+                step.changes().size(),
+                step.writes().stream().map(write -> write.at().asWritten()).toList());
+    }
+}
