@@ -2,20 +2,15 @@ package dev.fencing.rule;
 
 import dev.fencing.schema.Schema;
 import dev.fencing.sql.Limit;
-import dev.fencing.sql.SqlText;
 import dev.fencing.sql.Tokens;
 import dev.fencing.table.TableName;
 import dev.fencing.write.Target;
 import dev.fencing.write.Write;
-import java.util.HashSet;
+import java.nio.CharBuffer;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Reports SQL that exceeds a {@link Limit}: {@code UnparsableSql} if it names a protected table in one statement with a
@@ -23,38 +18,13 @@ import java.util.regex.Pattern;
  */
 final class LimitCheck {
 
-    private static final Set<String> WRITES = Set.of(
-            "insert",
-            "update",
-            "delete",
-            "merge",
-            "replace",
-            "upsert",
-            "truncate",
-            "copy",
-            "load",
-            "into",
-            "alter",
-            "drop",
-            "rename",
-            "bcp",
-            "flashback",
-            "writetext",
-            "updatetext");
-
-    /** A word, the end of a statement, a hole, or an escaped line break that would otherwise join the next word. */
-    private static final Pattern WORD =
-            Pattern.compile("\\\\[nrt]|[\\p{L}_][\\p{L}\\p{N}_]{0,255}+|[;" + SqlText.HOLE + "]");
-
     private static final String REMEDY = "Split or simplify the statement, or allow it: " + AllowanceComment.FORM;
 
     private final Guards guards;
     private final Protection protection;
 
     /** Many statements can share the same unread assignments, which are scanned once. */
-    private final IdentityHashMap<List<Tokens>, Scan> scans = new IdentityHashMap<>();
-
-    private record Scan(Set<Guard> written, boolean mayWrite) {}
+    private final IdentityHashMap<List<Tokens>, WriteMentions> scans = new IdentityHashMap<>();
 
     LimitCheck(Guards guards, Protection protection) {
         this.guards = guards;
@@ -68,17 +38,17 @@ final class LimitCheck {
      * @param isSql whether the text is known to be executed; if not, only errors are reported
      */
     List<Draft> check(Unit.Step step, Write.Unread unread, Schema now, Predicate<Guard> counts, boolean isSql) {
-        List<Scan> found = unread.parts().stream()
+        List<WriteMentions> found = unread.parts().stream()
                 .map(part -> scans.computeIfAbsent(part, p -> scan(p, now)))
                 .toList();
         List<Draft> errors = guards.all().stream()
                 .filter(counts)
-                .filter(guard -> found.stream().anyMatch(scan -> scan.written().contains(guard)))
+                .filter(guard -> found.stream().anyMatch(scan -> scan.tables().contains(guard)))
                 .map(Guard::name)
                 .distinct()
                 .map(table -> draft(step, unread, unread.limit(), List.of(table)))
                 .toList();
-        boolean mayWrite = unread.executed() || found.stream().anyMatch(Scan::mayWrite);
+        boolean mayWrite = unread.executed() || found.stream().anyMatch(WriteMentions::mayWrite);
         return errors.isEmpty() && mayWrite && isSql && guards.all().stream().anyMatch(counts)
                 ? List.of(draft(step, unread, unread.limit(), List.of()))
                 : errors;
@@ -94,29 +64,14 @@ final class LimitCheck {
                 : Optional.empty();
     }
 
-    private Scan scan(List<Tokens> parts, Schema now) {
-        Set<Guard> written = new HashSet<>();
-        boolean mayWrite = false;
-        for (Tokens part : parts) {
-            Matcher words = WORD.matcher(part.text().chars()).region(part.start(), part.end());
-            Set<Guard> named = new HashSet<>();
-            boolean verb = false;
-            while (words.find()) {
-                String word = words.group().toLowerCase(Locale.ROOT);
-                if (word.equals(";")) {
-                    named.clear();
-                    verb = false;
-                    continue;
-                }
-                verb |= WRITES.contains(word);
-                mayWrite |= verb || Relevance.EXECUTING.contains(word) || word.charAt(0) == SqlText.HOLE;
-                protection.written(TableName.of(word), now).forEach(hit -> named.add(hit.guard()));
-                if (verb) {
-                    written.addAll(named);
-                }
-            }
-        }
-        return new Scan(written, mayWrite);
+    private WriteMentions scan(List<Tokens> parts, Schema now) {
+        return WriteMentions.in(
+                parts.stream()
+                        .map(part -> CharBuffer.wrap(part.text().chars(), part.start(), part.end()))
+                        .toList(),
+                name -> protection.written(name, now).stream()
+                        .map(Protection.Hit::guard)
+                        .toList());
     }
 
     private static Draft draft(Unit.Step step, Write write, Limit limit, List<TableName> tables) {

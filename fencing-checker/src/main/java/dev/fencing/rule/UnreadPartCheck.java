@@ -20,10 +20,16 @@ import java.util.stream.Stream;
 /** Reports unread input that may write, unless an allowance covers it. */
 public final class UnreadPartCheck {
 
-    /** A write verb and its table. Every repetition is bounded, so the search is linear. */
+    /** A schema or alias before a dot, which is not a table even if it has a table's name. */
+    private static final Pattern QUALIFIER = Pattern.compile("[\\p{L}\\w]++[\"`\\]}\\\\]*+\\.");
+
+    /**
+     * The start of a SQL write within text of any syntax, up to its targets. Every repetition is bounded, so the search
+     * is linear.
+     */
     private static final Pattern WRITE = Pattern.compile(
-            "(?i)\\b(?:update(?=\\s[^;]{1,200}?\\sset\\s)|delete\\s{1,80}+from|(?:insert|merge|replace)\\s{1,80}+(?:ignore\\s)?into|truncate(?:\\s{1,80}+table)?)"
-                    + "\\s{1,80}+(?:only\\s{1,80}+)?([\\p{L}\\w$%{}.\"`\\[\\]\\\\]{1,200}+)");
+            "(?i)\\b(?:update(?=\\s(?<joined>[^;]{1,200}?)\\sset\\s)|delete\\s{1,80}+from|(?:insert|merge|replace)\\s{1,80}+(?:ignore\\s)?into|truncate(?:\\s{1,80}+table)?)"
+                    + "\\s{1,80}+(?:only\\s{1,80}+)?[\\p{L}\\w$%{}.\"`\\[\\]\\\\]{1,200}+");
 
     /** How much of a statement is needed to tell SQL from a label. */
     private static final int SAMPLE = 400;
@@ -66,8 +72,10 @@ public final class UnreadPartCheck {
         boolean mayWrite = part.kind() != UnreadPart.Kind.UNKNOWN;
         Matcher write = WRITE.matcher(part.content());
         while (write.find()) {
-            List<Guard> declared = tables.named(TableName.of(
-                    write.group(1).replaceAll("[\"`\\[\\]\\\\]", "").replaceAll("^.*\\.|}+$", "")));
+            CharSequence head = part.content().subSequence(write.start(), Math.max(write.end(), write.end("joined")));
+            Set<Guard> declared = WriteMentions.in(
+                            List.of(QUALIFIER.matcher(head).replaceAll(" ")), tables::named)
+                    .tables();
             boolean isNew = !mayWrite || declared.stream().anyMatch(table -> !named.contains(table.name()));
             if (isNew && (part.kind() != UnreadPart.Kind.UNKNOWN || isSql(part.content(), write))) {
                 mayWrite = true;
