@@ -24,10 +24,10 @@ assert !new File(basedir, 'target/fencing/index.html').exists()
 
 // Each table without guards is named, and is no place that could not be looked into.
 assert log.count('has no guards, so any session') == 2
-assert !log.contains('ould not look into')
+assert !log.contains('ould not fully read')
 
-assert log.contains('No database is named: give its JDBC address with -Dfencing.url.')
-assert log.contains('No JDBC driver takes the address that fencing.url names')
+assert log.contains('No database is configured: set its JDBC URL with -Dfencing.url.')
+assert log.contains('No JDBC driver accepts fencing.url')
 assert log.contains("Guards support postgresql, mysql, mariadb and h2, not 'oracle'")
 assert log.contains('AUDITOR with ***')
 assert !log.contains('sample-password')

@@ -13,6 +13,7 @@ assert log.contains('writes/src/main/resources/repair.sql:1:1: error: [MissingEp
 assert log.contains('writes/src/main/resources/repair.sql:3:1: error: [MissingEpochPredicate] ')
 assert places('writes/alone.sarif') == [1, 3].collect { 'writes/src/main/resources/repair.sql:' + it + ' MissingEpochPredicate' }
 assert places('writes/named.sarif').size() == 2
+assert places('named.sarif') == places('writes/named.sarif')
 assert places('tables/named.sarif') == []
 assert places('tables/target/fencing/fencing.sarif') == []
 
@@ -20,4 +21,8 @@ def baseline = new JsonSlurper().parse(new File(basedir, 'fencing-baseline.json'
 assert baseline.findings*.path == ['writes/src/main/resources/repair.sql'] * 2
 assert !new File(basedir, 'writes/fencing-baseline.json').exists()
 assert places('writes/target/fencing/fencing.sarif') == []
+
+// Pruning one module keeps the entries of the other.
+assert log.contains('and kept 2, of which this run did not fully check 2.')
+assert log.contains('Fencing, all modules: no new findings, 2 in the baseline.')
 return true

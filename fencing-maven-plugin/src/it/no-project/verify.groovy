@@ -19,7 +19,7 @@ assert places(sarif('never.sarif')) == ['db/migration/V2__zero_stock.sql:2:2 Mis
 assert log.contains('Skipped: fencing.skip is set.')
 
 // One sentence for what is wrong in the configuration.
-assert log.contains("The option fencing.migrations names 'db/migratoin', and there is no such file or folder")
+assert log.contains("The option fencing.migrations names 'db/migratoin', which does not exist")
 assert log =~ /'STRCIT' is not a comparison: write STRICT or REENTRANT/
 assert log.contains('No table is declared, so there is nothing to protect')
 
@@ -43,7 +43,7 @@ assert of('deep.yaml').every { it.endsWith(' UnparsableSql') } && of('deep.yaml'
 
 // The baseline.
 assert new JsonSlurper().parse(new File(basedir, 'fencing-baseline.json')).findings*.path == ['db/migration/V2__zero_stock.sql']
-assert sarif('baseline.sarif').runs[0].results.every { it.suppressions }
+assert sarif('baseline.sarif').runs[0].results == []
 
 // And never a stack trace.
 assert !(log =~ /(?m)^\s+at [\w.$\/]+\(/)

@@ -1,5 +1,6 @@
 package dev.fencing.javac;
 
+import com.google.errorprone.ErrorProneFlags;
 import com.google.errorprone.VisitorState;
 import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.util.SourcePositions;
@@ -15,6 +16,7 @@ import com.sun.tools.javac.tree.JCTree;
 import com.sun.tools.javac.util.Context;
 import com.sun.tools.javac.util.JCDiagnostic;
 import com.sun.tools.javac.util.Log;
+import dev.fencing.baseline.BaselineException;
 import dev.fencing.code.JavaChecker;
 import dev.fencing.code.Module;
 import dev.fencing.code.TableDeclarations;
@@ -55,6 +57,7 @@ final class Compilation {
     private final IdentityHashMap<CompilationUnitTree, List<Finding>> findings = new IdentityHashMap<>();
     private final IdentityHashMap<CompilationUnitTree, SourceFile> attributed = new IdentityHashMap<>();
     private Optional<JavaChecker> checker = Optional.empty();
+    private CompilerBaseline baseline = CompilerBaseline.none();
 
     private Compilation(Context context) {
         this.context = context;
@@ -72,7 +75,11 @@ final class Compilation {
         return made;
     }
 
-    /** All that is wrong in a file. */
+    CompilerBaseline baseline() {
+        return baseline;
+    }
+
+    /** Returns all findings in a file, including suppressed ones. */
     List<Finding> findings(CompilationUnitTree unit, VisitorState state) {
         List<Finding> known = findings.get(unit);
         if (known == null) {
@@ -137,6 +144,11 @@ final class Compilation {
                 .and(retained.declarations())
                 .and(Options.declared(state.errorProneOptions().getFlags()));
         Declarations all = dependencies.tables().and(own);
+        ErrorProneFlags flags = state.errorProneOptions().getFlags();
+        baseline = CompilerBaseline.load(
+                flags.get(Options.BASELINE),
+                flags.get(Options.ROOT),
+                units.stream().map(each -> each.getSourceFile().toUri()).toList());
         IndexFiles index = new IndexFiles(context, paths);
         index.previouslyChecked().ifPresent(before -> retained.requireCheckedFor(all, before));
         index.write(own, all);
@@ -158,7 +170,7 @@ final class Compilation {
     private <T> Optional<T> unlessItFails(CompilationUnitTree unit, Work<T> work) {
         try {
             return Optional.of(work.get());
-        } catch (DeclarationException e) {
+        } catch (DeclarationException | BaselineException e) {
             stop(String.valueOf(e.getMessage()));
         } catch (IOException | RuntimeException | StackOverflowError e) {
             stop(place(unit) + " could not be checked for writes to fenced tables, because reading it failed with "

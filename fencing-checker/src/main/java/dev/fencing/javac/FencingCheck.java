@@ -17,12 +17,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** One rule as a check of Error Prone. It asks the engine, and tells what the engine found by this rule. */
+/** The Error Prone check of one rule. All checks share one analysis, and each reports its own findings. */
 public abstract class FencingCheck extends BugChecker implements CompilationUnitTreeMatcher {
 
     private static final long serialVersionUID = 1L;
 
-    /** A parameter that is bound by its place. */
+    /** A positional parameter. */
     private static final Pattern COUNTED = Pattern.compile("\\?|[$:]\\d");
 
     private final Rule rule;
@@ -45,11 +45,14 @@ public abstract class FencingCheck extends BugChecker implements CompilationUnit
                 ? ImmutableRangeSet.of()
                 : suppressedRegions(state);
         CharSequence source = Optional.ofNullable(state.getSourceCode()).orElse("");
-        for (Finding finding : findings) {
-            if (finding.rule() == rule && !suppressed.contains(finding.start())) {
-                state.reportMatch(description(finding, source));
-            }
-        }
+        // As in the plugin, a finding under @SuppressWarnings does not use up a baseline entry.
+        List<Finding> own = findings.stream()
+                .filter(each -> each.rule() == rule && !suppressed.contains(each.start()))
+                .toList();
+        Compilation.of(state)
+                .baseline()
+                .newFindings(unit.getSourceFile().toUri(), source, own)
+                .forEach(finding -> state.reportMatch(description(finding, source)));
         return Description.NO_MATCH;
     }
 
@@ -80,7 +83,7 @@ public abstract class FencingCheck extends BugChecker implements CompilationUnit
         return end <= source.length() && source.subSequence(start, end).chars().noneMatch(c -> c == '\n' || c == '\r');
     }
 
-    /** The statement as it should be, unless that takes another value to bind: it would shift those behind it. */
+    /** Returns the suggested fix, unless it adds a positional parameter, which would shift the later ones. */
     private static Fix edited(Finding finding) {
         boolean shifts = finding.edits().stream()
                 .anyMatch(edit -> COUNTED.matcher(edit.text()).find());

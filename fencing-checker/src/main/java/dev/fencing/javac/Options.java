@@ -8,8 +8,11 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The tables that are declared by options of the compiler, {@code -XepOpt:Fencing:Tables=…}. */
+/** The compiler options that start with {@code -XepOpt:Fencing:}. */
 final class Options {
+
+    static final String BASELINE = "Fencing:Baseline";
+    static final String ROOT = "Fencing:Root";
 
     private static final String OURS = "fencing:";
     private static final String TABLES = "Fencing:Tables";
@@ -18,18 +21,17 @@ final class Options {
     private Options() {}
 
     /**
-     * What the options declare.
+     * Returns the tables that the options declare.
      *
-     * @throws DeclarationException if one of them cannot be understood, or is none of ours although it begins like one:
-     *     Error Prone itself passes over what no check asks for, and the tables in it would not be protected
+     * @throws DeclarationException if an option is malformed or misspelt; Error Prone itself ignores unknown options
      */
     static Declarations declared(ErrorProneFlags flags) {
         Set<String> unknown = new TreeSet<>(flags.getFlagsMap().keySet());
         unknown.removeIf(flag -> !flag.toLowerCase(Locale.ROOT).startsWith(OURS));
-        unknown.removeAll(Set.of(TABLES, CLAIM_TABLES));
+        unknown.removeAll(Set.of(TABLES, CLAIM_TABLES, BASELINE, ROOT));
         if (!unknown.isEmpty()) {
-            throw new DeclarationException("There is no option -XepOpt:" + String.join(", -XepOpt:", unknown)
-                    + ": write -XepOpt:" + TABLES + "=… or -XepOpt:" + CLAIM_TABLES + "=….");
+            throw new DeclarationException("There is no option -XepOpt:" + String.join(", -XepOpt:", unknown) + ". Use "
+                    + TABLES + ", " + CLAIM_TABLES + ", " + BASELINE + " or " + ROOT + ".");
         }
         return TableOptions.parse(
                 flags.get(TABLES).orElse(""), flags.get(CLAIM_TABLES).orElse(""));

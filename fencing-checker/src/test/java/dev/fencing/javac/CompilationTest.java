@@ -68,7 +68,7 @@ final class CompilationTest {
     void anOptionThatIsMisspeltFailsTheCompilationWithOneSentence(String option) {
         assertThat(errors(List.of("-XepOpt:" + option), List.of(), new Source("A", "class A {}")))
                 .containsExactly("Fencing: There is no option -XepOpt:" + option.replaceAll("=.*", "")
-                        + ": write -XepOpt:Fencing:Tables=… or -XepOpt:Fencing:ClaimTables=….");
+                        + ". Use Fencing:Tables, Fencing:ClaimTables, Fencing:Baseline or Fencing:Root.");
     }
 
     @Test

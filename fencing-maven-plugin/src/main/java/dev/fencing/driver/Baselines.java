@@ -1,88 +1,49 @@
 package dev.fencing.driver;
 
-import dev.fencing.report.Baseline;
-import dev.fencing.report.BaselineFile;
-import dev.fencing.report.Report;
-import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
+import dev.fencing.baseline.Baseline;
+import dev.fencing.baseline.BaselineException;
+import dev.fencing.baseline.BaselineFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
+import java.util.stream.Stream;
 
-/**
- * Finds the baseline of a project: the file that the user names, else {@code fencing-baseline.json} in the module's
- * folder or in the nearest folder above it, up to the root.
- *
- * @param file where it is, or where it would be written
- * @param folder the module's folder
- */
-public record Baselines(Path root, Path folder, Path file, Baseline baseline) {
+/** Finds a module's baseline: the configured file, or else the nearest default file up to the root of the build. */
+final class Baselines {
 
-    private static final String NAME = "fencing-baseline.json";
+    private Baselines() {}
 
-    static Baselines of(CheckConfig config) {
-        if (config.baseline().isPresent()) {
-            Path file = Locations.existing("fencing.baseline", config.baseline().get(), config);
-            return new Baselines(config.root(), config.folder(), file, read(file));
-        }
-        Path file = usual(config.root(), config.folder());
-        return new Baselines(config.root(), config.folder(), file, Files.exists(file) ? read(file) : Baseline.empty());
+    /** Returns the file to read. A configured one must exist. */
+    static Path source(CheckConfig config) {
+        return config.baseline()
+                .map(name -> Locations.existing("fencing.baseline", name, config))
+                .orElseGet(() -> nearest(config));
     }
 
-    /** Where the baseline is to be written: over the one that is there, else where the user says, else at the root. */
-    public static Path target(CheckConfig config) {
+    /** Returns the file to write. */
+    static Path target(CheckConfig config) {
         return config.baseline()
                 .map(name -> Locations.resolved("fencing.baseline", name, config.folder()))
-                .orElseGet(() -> usual(config.root(), config.folder()));
+                .orElseGet(() -> nearest(config));
     }
 
-    Report applyTo(Report report) {
-        return baseline.applyTo(report, this::isOfThisModule);
-    }
-
-    public static Baselines none(CheckConfig config) {
-        return new Baselines(config.root(), config.folder(), target(config), Baseline.empty());
-    }
-
-    /** Whether a file belongs to this module rather than to one in a folder below. */
-    public boolean isOfThisModule(String path) {
-        Path file = root.resolve(path).normalize();
-        Path own = folder.normalize();
-        if (!file.startsWith(own)) {
-            return false;
-        }
-        for (Path at = parent(file); !at.equals(own); at = parent(at)) {
-            if (Files.exists(at.resolve("pom.xml"))) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    public static Baseline read(Path file) {
+    /** Reads a baseline, which is empty if the file does not exist. */
+    static Baseline read(Path file) {
         try {
-            return BaselineFile.read(Files.readString(file));
-        } catch (CharacterCodingException e) {
-            throw new ConfigurationException(
-                    "The baseline " + file + " is not UTF-8 text: write it anew with fencing:baseline.");
-        } catch (IOException e) {
-            throw new ConfigurationException("The baseline " + file + " cannot be read: " + e.getMessage() + ".");
-        } catch (IllegalArgumentException wrong) {
-            throw new ConfigurationException("The baseline " + file + " cannot be read: " + wrong.getMessage() + ".");
+            return Files.exists(file) ? BaselineFile.load(file) : Baseline.empty();
+        } catch (BaselineException malformed) {
+            throw new ConfigurationException(String.valueOf(malformed.getMessage()));
         }
     }
 
-    private static Path usual(Path root, Path folder) {
-        for (Path at = folder.normalize(); at.startsWith(root.normalize()); at = parent(at)) {
-            Path file = at.resolve(NAME);
-            if (Files.exists(file) || at.equals(root.normalize())) {
-                return file;
-            }
-        }
-        return root.resolve(NAME);
-    }
-
-    private static Path parent(Path path) {
-        return Optional.ofNullable(path.getParent()).orElse(path);
+    private static Path nearest(CheckConfig config) {
+        Path root = config.root().toAbsolutePath().normalize();
+        return Stream.iterate(
+                        config.folder().toAbsolutePath().normalize(),
+                        at -> at != null && at.startsWith(root),
+                        Path::getParent)
+                .map(folder -> folder.resolve(BaselineFile.DEFAULT_NAME))
+                .filter(Files::exists)
+                .findFirst()
+                .orElse(root.resolve(BaselineFile.DEFAULT_NAME));
     }
 }

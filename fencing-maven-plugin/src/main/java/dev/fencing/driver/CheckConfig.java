@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * What to check and how, as the user said it. It knows nothing of Maven: {@link CheckRun} takes it from anywhere.
+ * The configuration of a {@link CheckRun}, independent of any build tool.
  *
  * @param root the folder that paths in reports are relative to
  * @param folder the project's or module's own folder: relative options are looked for here, then in {@code root}
@@ -16,16 +16,17 @@ import java.util.OptionalInt;
  * @param migrations files and folders that the user named for migrations and scripts
  * @param mappers files and folders that the user named for mappers
  * @param sources files and folders that the user named for Java sources
- * @param usual the project's own places for all of these; those that are not there are passed over
+ * @param usual the default locations; missing ones are ignored
  * @param project its resources and the configuration of its migration tools
  * @param used folders with the sources of other modules that these ones use: what they hold is known, and not checked
  * @param declaring where the index of declared tables counts
  * @param dialect a dialect's name, or {@code auto}
  * @param release the Java version that the sources are written in, if it is known
  * @param encoding of files without a byte order mark
- * @param baseline the file of findings to hold back, if the user named one
+ * @param baseline the baseline file, if the user named one
  * @param complete whether all of a build is here, so that no other module can use what is declared in it
- * @param allowEmpty whether it is all right that no table is declared, or that nothing is there to scan
+ * @param allowEmpty whether to accept a run without declared tables or without input
+ * @param controls severities and excludes
  */
 public record CheckConfig(
         Path root,
@@ -44,7 +45,8 @@ public record CheckConfig(
         String encoding,
         Optional<String> baseline,
         boolean complete,
-        boolean allowEmpty) {
+        boolean allowEmpty,
+        Controls controls) {
 
     public CheckConfig {
         migrations = List.copyOf(migrations);
@@ -103,6 +105,12 @@ public record CheckConfig(
         return change.made();
     }
 
+    public CheckConfig withControls(Controls controls) {
+        Change change = new Change(this);
+        change.controls = controls;
+        return change.made();
+    }
+
     /** A copy in the making, so that each change names only what it changes. */
     private static final class Change {
 
@@ -123,6 +131,7 @@ public record CheckConfig(
         private Optional<String> baseline = Optional.empty();
         private boolean complete = true;
         private boolean allowEmpty;
+        private Controls controls = Controls.NONE;
 
         Change(Path folder) {
             this.root = folder;
@@ -148,6 +157,7 @@ public record CheckConfig(
             baseline = from.baseline;
             complete = from.complete;
             allowEmpty = from.allowEmpty;
+            controls = from.controls;
         }
 
         CheckConfig made() {
@@ -168,7 +178,8 @@ public record CheckConfig(
                     encoding,
                     baseline,
                     complete,
-                    allowEmpty);
+                    allowEmpty,
+                    controls);
         }
     }
 }

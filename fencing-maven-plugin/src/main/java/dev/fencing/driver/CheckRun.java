@@ -1,11 +1,14 @@
 package dev.fencing.driver;
 
+import dev.fencing.baseline.Baseline;
 import dev.fencing.input.InputReader;
 import dev.fencing.input.Inputs;
 import dev.fencing.input.file.Location;
 import dev.fencing.input.file.Project;
 import dev.fencing.input.mybatis.MapperStatement;
+import dev.fencing.report.Counted;
 import dev.fencing.report.Coverage;
+import dev.fencing.report.Overrides;
 import dev.fencing.report.Report;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.FenceChecker;
@@ -23,6 +26,7 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -49,23 +53,34 @@ public final class CheckRun {
      * @throws ConfigurationException if an option cannot be followed, no table is declared, or nothing is there to scan
      */
     public static Report of(CheckConfig config) {
-        return Baselines.of(config).applyTo(withoutBaseline(config));
+        return of(config, line -> {});
     }
 
-    /** The same, with nothing held back. */
-    public static Report withoutBaseline(CheckConfig config) {
-        try (ProjectClassPath classPath = new ProjectClassPath(
-                Stream.concat(config.declaring().built().stream(), config.declaring().others().stream())
-                        .toList())) {
-            return readAndCheck(config, classPath);
+    /** The same, passing a line to {@code progress} every ten seconds, from another thread. */
+    public static Report of(CheckConfig config, Consumer<String> progress) {
+        Baseline baseline = Baselines.read(Baselines.source(config));
+        Report report = withoutBaseline(config, progress).suppressing(baseline);
+        return report.stale().isEmpty() ? report : report.withStaleOnly(new BaselineScope(config, report)::owns);
+    }
+
+    static Report withoutBaseline(CheckConfig config, Consumer<String> output) {
+        try (Progress progress = new Progress(output, Progress.INTERVAL);
+                ProjectClassPath classPath = new ProjectClassPath(
+                        Stream.concat(config.declaring().built().stream(), config.declaring().others().stream())
+                                .toList())) {
+            return readAndCheck(config, classPath, progress);
         } catch (OutOfMemoryError exhausted) {
             // Everything that was read is unreachable here, so there is room to explain.
             throw HeapLimit.exceeded(config);
         }
     }
 
-    private static Report readAndCheck(CheckConfig config, ProjectClassPath classPath) {
-        Inputs inputs = inputs(config);
+    private static Report readAndCheck(CheckConfig config, ProjectClassPath classPath, Progress progress) {
+        Inputs found = inputs(config);
+        Overrides overrides = config.controls().resolve(found, config);
+        // Other excluded files are still analysed: they may declare tables, define constants or change the schema.
+        Inputs inputs = found.withoutScripts(overrides.excludedPaths());
+        progress.now("parsing " + Counted.of(inputs.sources().size(), "Java file"));
         JavaSources sources = sources(config, inputs, classPath);
         Declarations here = declaredHere(config, sources);
         Declarations declarations = declarations(config, here);
@@ -80,14 +95,28 @@ public final class CheckRun {
         }
         LocalDate today = LocalDate.now(ZoneId.systemDefault());
         FenceChecker checker = new FenceChecker(declarations, today);
+        progress.now("reading the schema from migrations");
         Schema schema = new MigrationCheck(inputs, checker).schema();
         notes.addAll(ClaimColumns.unknown(declarations, schema));
-        CheckResult analysed = checker.acrossStatements(each ->
-                check(inputs, sources, declarations, today, new MigrationCheck(inputs, each), each.knowing(schema)));
+        CheckResult analysed = checker.acrossStatements(each -> check(
+                inputs,
+                sources,
+                declarations,
+                today,
+                new MigrationCheck(inputs, each),
+                each.knowing(schema),
+                progress));
+        progress.now("preparing the report");
         InputAccount account = new InputAccount(
                 inputs, analysed, sources.ofUnknownEntities(inputs.entityWrites(), declarations, today));
         CheckResult result = UnreadPartCheck.addTo(analysed, account.toReport(), declarations, today);
-        Coverage coverage = account.coverage(result, names(declarations), sources.unreadable(), notes);
+        Coverage coverage = account.coverage(
+                result,
+                names(declarations),
+                MissingEpochColumns.in(result, declarations, schema, found.scripts()),
+                sources.unreadable(),
+                notes,
+                overrides);
         if (!config.allowEmpty()) {
             requireSomething(declarations, coverage);
         }
@@ -147,13 +176,12 @@ public final class CheckRun {
 
     private static void requireSomething(Declarations declarations, Coverage coverage) {
         if (declarations.isEmpty()) {
-            throw new ConfigurationException(
-                    NOTHING_DECLARED + " (or say that this is meant with -Dfencing.allowEmpty=true).");
+            throw new ConfigurationException(NOTHING_DECLARED + " (or set -Dfencing.allowEmpty=true).");
         }
         if (coverage.nothing()) {
             throw new ConfigurationException("Nothing was found to scan: name the files or folders with"
                     + " -Dfencing.migrations, -Dfencing.mappers or -Dfencing.sources"
-                    + " (or say that this is meant with -Dfencing.allowEmpty=true).");
+                    + " (or set -Dfencing.allowEmpty=true).");
         }
     }
 
@@ -164,10 +192,16 @@ public final class CheckRun {
             Declarations declarations,
             LocalDate today,
             MigrationCheck migrations,
-            FenceChecker afterwards) {
+            FenceChecker afterwards,
+            Progress progress) {
         List<CheckResult> results = new ArrayList<>();
+        progress.now("checking migrations");
         results.add(migrations.sql());
-        results.add(ScriptCheck.of(inputs.scripts(), afterwards));
+        results.add(ScriptCheck.of(
+                inputs.scripts(),
+                afterwards,
+                progress.counting("script", inputs.scripts().size())));
+        progress.now("checking mappers and queries");
         MapperCheck mappers = new MapperCheck(afterwards, declarations, sources.mapperMethods());
         results.add(mappers.of(inputs.statements()));
         results.add(sources.checkMappers(
@@ -175,8 +209,12 @@ public final class CheckRun {
         results.add(sources.checkQueries(inputs.entityWrites(), declarations, today));
         results.add(sources.checkLookedUp(inputs.lookedUp(), declarations, afterwards, today));
         results.add(sources.checkRelations(inputs.mapped(), declarations, today));
-        results.add(migrations.inHistory(
-                sources.check(declarations, afterwards, today, mappers.answering(inputs.statements()))));
+        results.add(migrations.inHistory(sources.check(
+                declarations,
+                afterwards,
+                today,
+                mappers.answering(inputs.statements()),
+                progress.counting("Java file", inputs.sources().size()))));
         return Variants.all(results);
     }
 

@@ -12,15 +12,14 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Claim tables that have no such column as the checks know a claim by. Nothing is wrong with the tables, but claims
- * would be taken for other writes, and what is said of them would help nobody.
+ * Warns about claim tables that lack their declared status or lease column, because their claims would go unrecognised.
  */
 final class ClaimColumns {
 
     private ClaimColumns() {}
 
     /**
-     * What is to be said, each in a sentence or two.
+     * Returns the warnings.
      *
      * @param schema what the migrations leave, or what a database holds
      */
@@ -48,13 +47,13 @@ final class ClaimColumns {
         return hasLease || !isLeaseNamed
                 ? Optional.empty()
                 : Optional.of("The claim table " + claims.name() + " has no column " + claims.leaseColumn()
-                        + ", by which a claim that has run out is known: declare the one that it has.");
+                        + ": declare its lease column.");
     }
 
     private static String withoutStatus(ClaimTable claims, boolean hasLease) {
         return "The claim table " + claims.name() + " has no column " + claims.statusColumn()
-                + ", by which its claims are known, so that they are not told from other writes. Name the column and what"
-                + " it holds while a job is claimed: @ClaimTable(value = \"" + claims.name()
+                + ", so its claims are not recognised. Declare its status column and claimed statuses: @ClaimTable(value = \""
+                + claims.name()
                 + "\", statusColumn = \"…\", claimedStatuses = \"…\"" + (hasLease ? "" : ", leaseColumn = \"…\"")
                 + "), or -Dfencing.claimTables=" + claims.name() + ":" + claims.epochColumn()
                 + ":<status column>:<claimed status>:<lease column>.";

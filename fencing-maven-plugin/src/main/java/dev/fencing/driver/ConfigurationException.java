@@ -1,8 +1,6 @@
 package dev.fencing.driver;
 
-/**
- * An option that cannot be followed. Its message is one sentence for the user: what, where, and what to write instead.
- */
+/** An invalid option or input. The message tells the user what is wrong and how to correct it. */
 public final class ConfigurationException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

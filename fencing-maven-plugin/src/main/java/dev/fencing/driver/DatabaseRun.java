@@ -3,6 +3,7 @@ package dev.fencing.driver;
 import dev.fencing.database.EpochColumns;
 import dev.fencing.database.LiveSchema;
 import dev.fencing.report.Coverage;
+import dev.fencing.report.Overrides;
 import dev.fencing.report.Report;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.FenceChecker;
@@ -13,6 +14,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** The check of a live database, from its configuration to its report. */
 public final class DatabaseRun {
@@ -40,12 +42,18 @@ public final class DatabaseRun {
                 .and(new CheckResult(EpochColumns.check(live, schema), List.of()))
                 .and(new CheckResult(live.brokenGuards(), List.of()))
                 .and(new CheckResult(live.hidden(), List.of()));
-        return Report.of(result, live.texts(), coverage(declarations, live, schema));
-    }
 
-    private static Coverage coverage(Declarations declarations, LiveSchema live, Schema schema) {
         List<String> notes = new ArrayList<>(ClaimColumns.unknown(declarations, schema));
         notes.addAll(live.guardNotes());
-        return Coverage.ofDatabase(CheckRun.names(declarations), live.sources().size(), live.unread(), notes);
+        Coverage coverage = new Coverage(
+                CheckRun.names(declarations),
+                MissingEpochColumns.in(result, declarations, schema, List.of()),
+                Map.of(Coverage.Kind.DEFINITION, live.sources().size()),
+                0,
+                live.unread(),
+                notes,
+                List.of(),
+                new Overrides(config.controls().severities(), Map.of()));
+        return Report.of(result, live.texts(), coverage);
     }
 }

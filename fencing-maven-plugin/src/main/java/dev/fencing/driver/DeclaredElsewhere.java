@@ -41,8 +41,8 @@ final class DeclaredElsewhere {
             }
             return Files.isRegularFile(place) ? indexInArchive(place) : Optional.empty();
         } catch (IOException e) {
-            throw new ConfigurationException(
-                    "The tables that " + place + " declares cannot be read: " + e.getMessage() + ".");
+            throw new ConfigurationException("Cannot read the table index of " + place + ": " + e.getMessage()
+                    + ". Rebuild or download it again.");
         }
     }
 

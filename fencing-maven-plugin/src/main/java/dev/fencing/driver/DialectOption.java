@@ -23,7 +23,7 @@ final class DialectOption {
             Dialect dialect = Dialects.named(option);
             return (path, text) -> dialect;
         } catch (IllegalArgumentException unknown) {
-            throw new ConfigurationException("The option fencing.dialect cannot be followed: "
+            throw new ConfigurationException("The option fencing.dialect is invalid: "
                     + meant(option.strip().toLowerCase(Locale.ROOT)).orElse(String.valueOf(unknown.getMessage())));
         }
     }
@@ -33,6 +33,6 @@ final class DialectOption {
         return Dialects.ids().stream()
                 .filter(id -> (option.length() > 3 && id.startsWith(option)) || option.startsWith(id))
                 .findFirst()
-                .map(id -> "there is no dialect '" + option + "'; write " + id + ".");
+                .map(id -> "unknown dialect '" + option + "'; write " + id + ".");
     }
 }

@@ -13,8 +13,8 @@ public final class Encoding {
         try {
             return Charset.forName(name.strip());
         } catch (IllegalCharsetNameException | UnsupportedCharsetException e) {
-            throw new ConfigurationException("The option fencing.encoding is '" + name
-                    + "', and there is no such encoding: use UTF-8, or the one that your files have.");
+            throw new ConfigurationException(
+                    "The option fencing.encoding names the unknown encoding '" + name + "': use a name such as UTF-8.");
         }
     }
 }

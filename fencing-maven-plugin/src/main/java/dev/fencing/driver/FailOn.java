@@ -35,7 +35,7 @@ public enum FailOn {
         String what = this == ERROR
                 ? Counted.of(report.errors(), "error")
                 : Counted.of(report.errors() + report.warnings(), "finding");
-        return what + " (" + String.join(", ", counts) + "): each says above what would put it right";
+        return what + " (" + String.join(", ", counts) + ")";
     }
 
     public boolean fails(Report report) {

@@ -3,6 +3,10 @@ package dev.fencing.driver;
 import dev.fencing.input.Inputs;
 import dev.fencing.input.format.LineComments;
 import dev.fencing.report.Coverage;
+import dev.fencing.report.Coverage.Input;
+import dev.fencing.report.Coverage.Kind;
+import dev.fencing.report.Coverage.Status;
+import dev.fencing.report.Overrides;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
@@ -10,6 +14,7 @@ import dev.fencing.rule.UnreadPart;
 import dev.fencing.sql.Chars;
 import dev.fencing.sql.SqlSource;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -59,49 +64,73 @@ final class InputAccount {
         return toReport;
     }
 
-    /** @param unparsedSources the number of Java files that could not be parsed */
-    Coverage coverage(CheckResult result, List<String> tables, int unparsedSources, List<String> notes) {
+    /** @param unparsedSources the Java files that could not be parsed */
+    Coverage coverage(
+            CheckResult result,
+            List<String> tables,
+            Set<String> withoutEpochColumn,
+            List<String> unparsedSources,
+            List<String> notes,
+            Overrides overrides) {
+        Set<String> excluded = overrides.excludedPaths();
         Set<String> positions =
                 unread.stream().map(part -> part.start() + " " + part.path()).collect(Collectors.toSet());
-        int unreadFiles = (int) Stream.concat(
-                        result.findings().stream()
-                                .filter(finding -> positions.contains(finding.start() + " " + finding.path()))
-                                .map(Finding::path),
-                        unread.stream()
-                                .filter(part -> part.kind() != UnreadPart.Kind.UNKNOWN)
-                                .map(UnreadPart::path))
-                .distinct()
-                .count();
+        Stream<String> unreadFiles = Stream.concat(
+                result.findings().stream()
+                        .filter(finding -> positions.contains(finding.start() + " " + finding.path()))
+                        .map(Finding::path),
+                unread.stream()
+                        .filter(part -> part.kind() != UnreadPart.Kind.UNKNOWN)
+                        .map(UnreadPart::path));
         // The SQL and Java analyses report what they could not read as findings.
-        Stream<String> inAnalysis = result.findings().stream()
+        Stream<Input> inAnalysis = result.findings().stream()
                 .filter(finding -> (finding.rule() == Rule.UnreadInput || finding.rule() == Rule.UnparsableSql)
                         && !positions.contains(finding.start() + " " + finding.path()))
-                .map(finding -> finding.path() + "\tunread\t" + finding.message());
-        List<String> statuses = Stream.of(
-                        inputs.analysed().stream().map(path -> path + "\tanalysed"),
+                .map(finding -> new Input(finding.path(), Status.UNREAD, finding.message()));
+        Stream<Input> included = Stream.of(
+                        inputs.analysed().stream().map(path -> new Input(path, Status.ANALYSED, "")),
                         inputs.excluded().entrySet().stream()
-                                .map(entry -> entry.getKey() + "\texcluded\t" + entry.getValue()),
-                        unread.stream().map(part -> part.path() + "\tunread\t" + part.reason()),
+                                .map(entry -> new Input(entry.getKey(), Status.EXCLUDED, entry.getValue())),
+                        unread.stream().map(part -> new Input(part.path(), Status.UNREAD, part.reason())),
                         inAnalysis)
-                .flatMap(lines -> lines)
+                .flatMap(each -> each)
+                .filter(input -> !excluded.contains(input.path()));
+        List<Input> statuses = Stream.concat(
+                        included,
+                        excluded.stream().map(path -> new Input(path, Status.EXCLUDED, "matches an exclude pattern")))
                 .distinct()
-                .sorted()
+                .sorted(Comparator.comparing(Input::line))
                 .toList();
         return new Coverage(
                 tables,
-                files(inputs.histories().stream().flatMap(List::stream).flatMap(step -> step.texts().stream())),
-                inputs.histories().size(),
-                files(Stream.concat(inputs.scripts().stream(), inputs.undoing().stream())),
-                inputs.mappers(),
-                inputs.sources().size() - unparsedSources,
-                0,
-                unreadFiles + unparsedSources,
+                withoutEpochColumn,
+                counts(unparsedSources, excluded),
+                files(Stream.concat(unreadFiles, unparsedSources.stream()), excluded),
                 List.of(),
                 notes,
-                statuses);
+                statuses,
+                overrides);
     }
 
-    private static int files(Stream<SqlSource> sources) {
-        return (int) sources.map(SqlSource::path).distinct().count();
+    private Map<Kind, Integer> counts(List<String> unparsedSources, Set<String> excluded) {
+        Stream<SqlSource> migrations =
+                inputs.histories().stream().flatMap(List::stream).flatMap(step -> step.texts().stream());
+        Stream<SqlSource> scripts = Stream.concat(inputs.scripts().stream(), inputs.undoing().stream());
+        return Map.of(
+                Kind.MIGRATION,
+                files(migrations.map(SqlSource::path), excluded),
+                Kind.SCRIPT,
+                files(scripts.map(SqlSource::path), excluded),
+                Kind.MAPPER,
+                files(inputs.mappers().stream(), excluded),
+                Kind.JAVA,
+                files(inputs.sources().stream().map(file -> file.path()), excluded)
+                        - files(unparsedSources.stream(), excluded),
+                Kind.OTHER,
+                files(inputs.lookedUp().stream().map(SqlSource::path), excluded));
+    }
+
+    private static int files(Stream<String> paths, Set<String> excluded) {
+        return (int) paths.filter(path -> !excluded.contains(path)).distinct().count();
     }
 }

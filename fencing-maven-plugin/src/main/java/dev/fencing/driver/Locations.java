@@ -52,24 +52,24 @@ public final class Locations {
             return fromRoot;
         }
         String where = file.equals(fromRoot) ? "" : " in " + config.folder();
-        throw new ConfigurationException("The option " + option + " names '" + shown(name)
-                + "', and there is no such file or folder" + where + ": " + correction(name));
+        throw new ConfigurationException("The option " + option + " names '" + shown(name) + "', which does not exist"
+                + where + ": " + correction(name));
     }
 
     private static String correction(String name) {
         if (name.startsWith("classpath:") || name.startsWith("filesystem:") || name.startsWith("file:")) {
-            return "name the folder itself, as src/main/resources/db/migration, without what stands before the colon.";
+            return "use a path without the prefix, such as src/main/resources/db/migration.";
         }
         if (name.contains("${")) {
-            return "the property in it has no value; give it one, or name the folder itself.";
+            return "the property has no value; define it or write the path.";
         }
         return name.contains("*")
-                ? "patterns are not followed; name the folder, which is searched with all folders below it."
-                : "correct the path, or take it out.";
+                ? "patterns are not supported here; name a folder, which is searched recursively."
+                : "correct the path or remove it.";
     }
 
     /** So much of a name as a reader needs to find it. */
-    private static String shown(String name) {
+    static String shown(String name) {
         String clean = name.replaceAll("\\p{Cntrl}", "?");
         return clean.length() > LONGEST ? clean.substring(0, LONGEST) + "…" : clean;
     }
@@ -78,8 +78,8 @@ public final class Locations {
         try {
             return folder.resolve(name.strip()).normalize();
         } catch (InvalidPathException e) {
-            throw new ConfigurationException("The option " + option + " names '" + shown(name)
-                    + "', which can be no file's name: correct the path.");
+            throw new ConfigurationException(
+                    "The option " + option + " names '" + shown(name) + "', which is not a valid path: correct it.");
         }
     }
 }

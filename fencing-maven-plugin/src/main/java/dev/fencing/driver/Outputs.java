@@ -1,5 +1,7 @@
 package dev.fencing.driver;
 
+import dev.fencing.report.BuildReport;
+import dev.fencing.report.Coverage;
 import dev.fencing.report.HtmlReport;
 import dev.fencing.report.JUnitReport;
 import dev.fencing.report.Report;
@@ -9,13 +11,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The files that a report is written to.
  *
  * @param junit written only if it is named
  */
-public record Outputs(Path sarif, Path html, Optional<Path> junit) {
+public record Outputs(Path sarif, Path html, Optional<Path> junit, SarifReport.Options sarifOptions) {
+
+    public Outputs(Path sarif, Path html, Optional<Path> junit) {
+        this(sarif, html, junit, SarifReport.Options.DEFAULT);
+    }
 
     /**
      * Writes a report to all of them.
@@ -25,13 +32,20 @@ public record Outputs(Path sarif, Path html, Optional<Path> junit) {
      * @throws ConfigurationException if one cannot be written
      */
     public void write(Report report, String title, String version) {
-        write(sarif, SarifReport.of(report, version));
-        write(html, HtmlReport.of(report, title));
+        write(BuildReport.of(report, title), version);
         if (!report.coverage().inputs().isEmpty()) {
             write(
                     html.resolveSibling("inputs.txt"),
-                    String.join("\n", report.coverage().inputs()) + "\n");
+                    report.coverage().inputs().stream()
+                            .map(Coverage.Input::line)
+                            .collect(Collectors.joining("\n", "", "\n")));
         }
+    }
+
+    /** Writes the merged report of a build. */
+    public void write(BuildReport report, String version) {
+        write(sarif, SarifReport.of(report, version, sarifOptions));
+        write(html, HtmlReport.of(report));
         junit.ifPresent(file -> write(file, JUnitReport.of(report)));
     }
 
@@ -40,7 +54,9 @@ public record Outputs(Path sarif, Path html, Optional<Path> junit) {
         try {
             Path folder = Optional.ofNullable(file.toAbsolutePath().getParent()).orElse(file.toAbsolutePath());
             Files.createDirectories(folder);
-            Path draft = Files.createTempFile(folder, "fencing", ".tmp");
+            // Files.createTempFile would make the result unreadable to other users, such as a CI uploader.
+            Path draft = folder.resolve("fencing-" + ProcessHandle.current().pid() + "-"
+                    + Thread.currentThread().getId() + ".tmp");
             try {
                 Files.writeString(draft, text);
                 Files.move(draft, file, StandardCopyOption.REPLACE_EXISTING);
@@ -48,8 +64,8 @@ public record Outputs(Path sarif, Path html, Optional<Path> junit) {
                 Files.deleteIfExists(draft);
             }
         } catch (IOException e) {
-            throw new ConfigurationException("The report cannot be written to " + file + ": "
-                    + e.getClass().getSimpleName() + ", " + e.getMessage() + ".");
+            throw new ConfigurationException("Cannot write " + file + ": "
+                    + e.getClass().getSimpleName() + ", " + e.getMessage() + ". Check the path and its permissions.");
         }
     }
 }

@@ -6,7 +6,9 @@ import dev.fencing.rule.Finding;
 import dev.fencing.rule.SharedAllowances;
 import dev.fencing.sql.SqlFiles;
 import dev.fencing.sql.SqlSource;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /** Checks scripts of SQL, and the statements that scripts of other languages pass to a client. */
@@ -23,9 +25,13 @@ final class ScriptCheck {
 
     private ScriptCheck() {}
 
-    static CheckResult of(List<SqlSource> scripts, FenceChecker checker) {
-        return SharedAllowances.of(
-                scripts, scripts.stream().map(script -> of(script, checker)).toList());
+    static CheckResult of(List<SqlSource> scripts, FenceChecker checker, Consumer<String> progress) {
+        List<CheckResult> results = new ArrayList<>();
+        for (SqlSource script : scripts) {
+            progress.accept(script.path());
+            results.add(of(script, checker));
+        }
+        return SharedAllowances.of(scripts, results);
     }
 
     /** In a single line of {@code psql -c "…"}, a comment of SQL would take the statement with it. */

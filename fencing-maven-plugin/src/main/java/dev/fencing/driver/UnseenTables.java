@@ -10,16 +10,14 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Names of tables that are likely misspelt: of a declared one that nothing names which was read, and of one that a
- * {@code @FencedWrite} names and nobody declares. Either protects nothing, and a check that says so only by being green
- * says it to nobody.
+ * Warns about probable misspellings: declared tables that no input mentions, and undeclared tables in
+ * {@code @FencedWrite}.
  */
 final class UnseenTables {
 
@@ -43,7 +41,7 @@ final class UnseenTables {
     }
 
     /**
-     * What is to be said, each in a sentence.
+     * Returns the warnings.
      *
      * @param declared the tables that are declared here
      * @param all the tables that are declared here or elsewhere
@@ -55,18 +53,18 @@ final class UnseenTables {
         UnseenTables unseen = new UnseenTables(texts);
         List<String> said = new ArrayList<>();
         for (TableName table : unseen.unseen(names(declared))) {
-            said.add("The table " + table + " is declared, and nothing that was read names it: "
-                    + nearest(table, unseen.tablesOfTexts())
-                            .map(near -> "correct the declaration if " + near + " is meant.")
-                            .orElse("correct its name, or name the files that were left out with -Dfencing.migrations,"
+            said.add("No scanned file mentions the declared table " + table + ": "
+                    + Misspellings.nearest(table.name(), unseen.tablesOfTexts())
+                            .map(near -> "the closest name is " + near + ".")
+                            .orElse("correct its name, or add the missing files with -Dfencing.migrations,"
                                     + " -Dfencing.mappers or -Dfencing.sources."));
         }
         Set<TableName> known = names(all);
         for (TableName table : fencedWrites) {
             if (known.stream().noneMatch(k -> k.matches(table) || table.matches(k))) {
                 said.add("A @FencedWrite names the table " + table + ", which is not declared: "
-                        + nearest(table, tables(known))
-                                .map(near -> "write " + near + " if that is meant.")
+                        + Misspellings.nearest(table.name(), tables(known))
+                                .map(near -> "the closest declared name is " + near + ".")
                                 .orElse("declare it, or correct the name."));
             }
         }
@@ -117,37 +115,5 @@ final class UnseenTables {
         Set<String> tables = new TreeSet<>();
         names.forEach(name -> tables.add(name.name()));
         return tables;
-    }
-
-    /** The name that is likeliest meant; none if all are so different that it would be a guess. */
-    private static Optional<String> nearest(TableName table, Set<String> names) {
-        Optional<String> nearest = Optional.empty();
-        int least = Math.max(1, table.name().length() / 4) + 1;
-        for (String name : names) {
-            int distance = distance(table.name(), name);
-            if (distance < least) {
-                least = distance;
-                nearest = Optional.of(name);
-            }
-        }
-        return nearest;
-    }
-
-    /** How many letters must be put in, left out or changed to make one word of the other. */
-    private static int distance(String one, String other) {
-        int[] before = new int[other.length() + 1];
-        for (int j = 0; j < before.length; j++) {
-            before[j] = j;
-        }
-        for (int i = 1; i <= one.length(); i++) {
-            int[] row = new int[other.length() + 1];
-            row[0] = i;
-            for (int j = 1; j < row.length; j++) {
-                int changed = before[j - 1] + (one.charAt(i - 1) == other.charAt(j - 1) ? 0 : 1);
-                row[j] = Math.min(changed, Math.min(before[j], row[j - 1]) + 1);
-            }
-            before = row;
-        }
-        return before[other.length()];
     }
 }

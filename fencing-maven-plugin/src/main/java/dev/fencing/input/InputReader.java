@@ -45,6 +45,9 @@ import java.util.stream.Stream;
 /** Finds the files of a project, passes each to the reader for its format, and accounts for the rest. */
 public final class InputReader {
 
+    /** The reason for skipping a file that was read and cannot hold a write. */
+    public static final String NO_WRITE_VERB = "contains no write verb";
+
     /** How a file was found, from the least explicit way to the most. */
     private enum Origin {
         DISCOVERED,
@@ -160,10 +163,10 @@ public final class InputReader {
                 .collect(Collectors.toSet());
         checkForDamage(corrupt);
 
-        int mappers = (int) Stream.concat(of(FileKind.MAPPER).stream(), of(FileKind.MAPPING).stream())
-                        .filter(file -> !corrupt.contains(file.path()))
-                        .count()
-                + (int) lookedUp.stream().map(SqlSource::path).distinct().count();
+        List<String> mappers = Stream.concat(of(FileKind.MAPPER).stream(), of(FileKind.MAPPING).stream())
+                .filter(file -> !corrupt.contains(file.path()))
+                .map(TextFile::path)
+                .toList();
         return new Inputs(
                 histories,
                 scripts,
@@ -192,7 +195,7 @@ public final class InputReader {
                 kind = FileKind.SQL;
             }
             if (kind == FileKind.OTHER) {
-                ledger.exclude(file.path(), "contains no write verb");
+                ledger.exclude(file.path(), NO_WRITE_VERB);
                 ledger.release(file);
                 return;
             }

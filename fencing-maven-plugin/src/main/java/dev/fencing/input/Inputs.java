@@ -9,6 +9,7 @@ import dev.fencing.sql.SqlSource;
 import dev.fencing.table.MappedClass;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Everything that one check reads, grouped by how it is run.
@@ -19,7 +20,7 @@ import java.util.Map;
  * @param entityWrites the JPQL and HQL writes of ORM mapping files
  * @param lookedUp statements that a program looks up by name
  * @param mapped the classes that ORM mapping files map
- * @param mappers the number of files that hold statements for a program
+ * @param mappers the paths of the parsed MyBatis mappers and ORM mapping files
  * @param sources Java files
  * @param analysed the paths of the analysed files
  * @param excluded the files and parts that were skipped on purpose, each with the reason
@@ -33,7 +34,7 @@ public record Inputs(
         List<SqlSource> entityWrites,
         List<SqlSource> lookedUp,
         List<MappedClass> mapped,
-        int mappers,
+        List<String> mappers,
         List<TextFile> sources,
         List<String> analysed,
         Map<String, String> excluded,
@@ -47,6 +48,7 @@ public record Inputs(
         entityWrites = List.copyOf(entityWrites);
         lookedUp = List.copyOf(lookedUp);
         mapped = List.copyOf(mapped);
+        mappers = List.copyOf(mappers);
         sources = List.copyOf(sources);
         analysed = List.copyOf(analysed);
         excluded = Map.copyOf(excluded);
@@ -61,5 +63,24 @@ public record Inputs(
                 .flatMap(step -> step.undoing().stream())
                 .distinct()
                 .toList();
+    }
+
+    /** Returns these inputs without the scripts in some files. */
+    public Inputs withoutScripts(Set<String> paths) {
+        return new Inputs(
+                histories,
+                scripts.stream()
+                        .filter(script -> !paths.contains(script.path()))
+                        .toList(),
+                statements,
+                entityWrites,
+                lookedUp,
+                mapped,
+                mappers,
+                sources,
+                analysed,
+                excluded,
+                unread,
+                texts);
     }
 }

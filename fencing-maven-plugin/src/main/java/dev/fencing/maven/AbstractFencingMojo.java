@@ -1,7 +1,9 @@
 package dev.fencing.maven;
 
 import dev.fencing.driver.CheckConfig;
+import dev.fencing.driver.CheckRun;
 import dev.fencing.driver.ConfigurationException;
+import dev.fencing.driver.Controls;
 import dev.fencing.driver.FailOn;
 import dev.fencing.driver.Locations;
 import dev.fencing.driver.Outputs;
@@ -15,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.function.Consumer;
 import javax.inject.Inject;
 import org.apache.maven.execution.MavenSession;
 import org.apache.maven.lifecycle.LifecycleExecutor;
@@ -30,44 +33,42 @@ import org.apache.maven.project.ProjectBuilder;
 import org.apache.maven.project.ProjectDependenciesResolver;
 import org.jspecify.annotations.Nullable;
 
-/** What the goals that check have in common: their options, and how the report is told. */
+/** The options and reporting that the goals share. */
 @SuppressWarnings("NullAway.Init") // Maven fills the fields before it runs the goal.
 abstract class AbstractFencingMojo extends AbstractMojo {
 
     /**
-     * The fenced tables, beside those that annotations declare:
-     * {@code inventory:writer_epoch:STRICT,app.report_line:writer_epoch:REENTRANT:writer_seq}, or a list of such
-     * entries. Fields may be left out from the right.
+     * Fenced tables, in addition to those declared by annotations:
+     * {@code inventory:writer_epoch:STRICT,app.report_line:writer_epoch:REENTRANT:writer_seq}. Trailing fields are
+     * optional.
      */
     @Parameter(property = "fencing.tables")
     private @Nullable List<@Nullable String> tables;
 
     /**
-     * The claim tables, beside those that annotations declare:
-     * {@code jobs:lease_epoch:status:claimed|running:lease_expires_at}, or a list of such entries. Fields may be left
-     * out from the right.
+     * Claim tables, in addition to those declared by annotations:
+     * {@code jobs:lease_epoch:status:claimed|running:lease_expires_at}. Trailing fields are optional.
      */
     @Parameter(property = "fencing.claimTables")
     private @Nullable List<@Nullable String> claimTables;
 
     /**
-     * Files and folders with migrations and SQL scripts, beside the project's usual places. Folders are read with all
-     * that is below them: Flyway's and Liquibase's migrations in their order, any other SQL file as a script without
-     * one.
+     * Files and folders with migrations and SQL scripts, in addition to the default locations. Folders are searched
+     * recursively. Flyway and Liquibase migrations are checked in execution order.
      */
     @Parameter(property = "fencing.migrations")
     private @Nullable List<@Nullable String> migrations;
 
-    /** Files and folders with MyBatis mappers, beside the project's usual places. */
+    /** Files and folders with MyBatis mappers and ORM mapping files, in addition to the default locations. */
     @Parameter(property = "fencing.mappers")
     private @Nullable List<@Nullable String> mappers;
 
-    /** Files and folders with Java sources, beside the project's usual places. */
+    /** Files and folders with Java sources, in addition to the default locations. */
     @Parameter(property = "fencing.sources")
     private @Nullable List<@Nullable String> sources;
 
     /**
-     * The dialect of the SQL: {@code auto} (each file's own), {@code postgresql}, {@code mysql}, {@code mariadb},
+     * The dialect of the SQL: {@code auto} (detected per file), {@code postgresql}, {@code mysql}, {@code mariadb},
      * {@code oracle}, {@code sqlserver}, {@code h2} or {@code sqlite}.
      */
     @Parameter(property = "fencing.dialect", defaultValue = "auto")
@@ -77,14 +78,22 @@ abstract class AbstractFencingMojo extends AbstractMojo {
     @Parameter(property = "fencing.encoding", defaultValue = "${project.build.sourceEncoding}")
     private @Nullable String encoding;
 
-    /**
-     * The file of findings to hold back, as the goal {@code baseline} writes it. If it is not named,
-     * {@code fencing-baseline.json} counts, in the module's folder or in one above it.
-     */
+    /** The baseline file. The default is the nearest {@code fencing-baseline.json} in or above the module's folder. */
     @Parameter(property = "fencing.baseline")
     private @Nullable String baseline;
 
-    /** Whether it is all right that no table is declared, or that nothing is there to scan. */
+    /** Severities of individual rules: {@code UnfencedInsert:error,UnverifiableWrite:warning,UnlockedRead:off}. */
+    @Parameter(property = "fencing.severities")
+    private @Nullable List<@Nullable String> severities;
+
+    /**
+     * Files whose findings are not reported, as Ant-style patterns relative to the module or the root of the build. The
+     * report lists them.
+     */
+    @Parameter(property = "fencing.excludes")
+    private @Nullable List<@Nullable String> excludes;
+
+    /** Whether to succeed when no table is declared or no input is found. */
     @Parameter(property = "fencing.allowEmpty", defaultValue = "false")
     private boolean allowEmpty;
 
@@ -101,25 +110,33 @@ abstract class AbstractFencingMojo extends AbstractMojo {
     @Parameter(property = "fencing.searchModules", defaultValue = "true")
     private boolean searchModules;
 
-    /** Whether to do nothing. */
+    /** Whether to skip the goal. */
     @Parameter(property = "fencing.skip", defaultValue = "false")
     private boolean skip;
 
     /**
-     * Where to write the report in SARIF 2.1.0; {@code target/fencing/fencing.sarif}, or for {@code verify-database}
-     * {@code database.sarif} beside it, if it is not named.
+     * The SARIF report. The default is {@code target/fencing/fencing.sarif}, or {@code database.sarif} for
+     * {@code verify-database}.
      */
     @Parameter(property = "fencing.sarif")
     private @Nullable String sarif;
 
+    /** Whether SARIF includes baselined findings as suppressed results. Leave it off for GitHub code scanning. */
+    @Parameter(property = "fencing.sarifBaselined", defaultValue = "false")
+    private boolean sarifBaselined;
+
+    /** The folder of the build within its repository, which is prepended to the paths in SARIF. */
+    @Parameter(property = "fencing.sarifPathPrefix")
+    private @Nullable String sarifPathPrefix;
+
     /**
-     * Where to write the map of all write paths; {@code target/fencing/index.html}, or for {@code verify-database}
-     * {@code database.html} beside it, if it is not named.
+     * The HTML report. The default is {@code target/fencing/index.html}, or {@code database.html} for
+     * {@code verify-database}.
      */
     @Parameter(property = "fencing.html")
     private @Nullable String html;
 
-    /** Where to write the report as JUnit XML; it is not written if it is not named. */
+    /** The JUnit XML report. By default none is written. */
     @Parameter(property = "fencing.junit")
     private @Nullable String junit;
 
@@ -153,14 +170,25 @@ abstract class AbstractFencingMojo extends AbstractMojo {
             getLog().info("Skipped: fencing.skip is set.");
             return;
         }
+        try {
+            runInModules();
+            if (!isDelegated()) {
+                afterAllModules();
+            }
+        } catch (ConfigurationException | DeclarationException wrong) {
+            throw new MojoExecutionException(String.valueOf(wrong.getMessage()));
+        }
+    }
+
+    private void runInModules() throws MojoExecutionException, MojoFailureException {
         EveryModule modules = modules();
         if (!modules.isCalledFor(project)) {
-            runHere();
+            run();
             return;
         }
         List<String> failures = new ArrayList<>();
         try {
-            runHere();
+            run();
         } catch (MojoFailureException failed) {
             failures.add(project.getArtifactId() + ": " + failed.getMessage());
         }
@@ -170,19 +198,23 @@ abstract class AbstractFencingMojo extends AbstractMojo {
         }
     }
 
-    private void runHere() throws MojoExecutionException, MojoFailureException {
-        try {
-            run();
-        } catch (ConfigurationException | DeclarationException wrong) {
-            throw new MojoExecutionException(String.valueOf(wrong.getMessage()));
-        }
-    }
-
     private EveryModule modules() {
         return new EveryModule(lifecycle, plugins, session, execution);
     }
 
     abstract void run() throws MojoFailureException;
+
+    /** Runs once after a goal named on the command line has succeeded in all modules; otherwise after each module. */
+    void afterAllModules() {}
+
+    /** Whether the top module of the build started this execution. */
+    final boolean isDelegated() {
+        return modules().isPart(project);
+    }
+
+    final MavenSession session() {
+        return session;
+    }
 
     final CheckConfig config() {
         ProjectLayout layout = ProjectLayout.of(project, session);
@@ -214,7 +246,8 @@ abstract class AbstractFencingMojo extends AbstractMojo {
                 Optional.ofNullable(encoding).orElse("UTF-8"),
                 Optional.ofNullable(baseline),
                 reactor.modules().size() <= 1,
-                allowEmpty || layout.isAggregator() || modules().isPart(project));
+                allowEmpty || layout.isAggregator() || isDelegated(),
+                Controls.parse(given(severities), given(excludes)));
     }
 
     private TableIndexes declaredElsewhere(Reactor reactor, UsedModules used) {
@@ -226,21 +259,52 @@ abstract class AbstractFencingMojo extends AbstractMojo {
                         new ModulePom.Tables(String.join(",", given(tables)), String.join(",", given(claimTables))));
     }
 
-    /** The name of what is checked. */
-    final String title() {
-        return ProjectLayout.title(project);
+    /** Checks the module, writes its reports and those of the build, and fails if a finding reaches the threshold. */
+    final void check(String failOn) throws MojoFailureException {
+        Optional<AggregateReport> aggregate = AggregateReport.root(session)
+                .map(root -> new AggregateReport(
+                        session,
+                        root,
+                        Reactor.of(session, builder, searchModules).modules(),
+                        plugin.getVersion(),
+                        getLog()));
+        FailOn threshold;
+        Report report;
+        try {
+            threshold = FailOn.named(failOn);
+            report = CheckRun.of(config(), progress());
+        } catch (ConfigurationException | DeclarationException wrong) {
+            aggregate.ifPresent(
+                    all -> all.addFailure(project, execution.getExecutionId(), String.valueOf(wrong.getMessage())));
+            throw wrong;
+        }
+        Outputs own = outputs(ProjectLayout.SARIF, ProjectLayout.HTML);
+        if (aggregate.isEmpty()) {
+            publish(report, threshold, own);
+            return;
+        }
+        aggregate.get().add(project, execution.getExecutionId(), report, own);
+        print(report, threshold.fails(report));
+        failIf(threshold, report, aggregate.get().outputs());
     }
 
-    /**
-     * Prints the report and writes its files.
-     *
-     * @param fails whether it will fail the build: above a build that succeeds, no line is an error of Maven's
-     */
-    final void tell(Report report, boolean fails) {
-        Outputs outputs = outputs();
-        outputs.write(report, title(), plugin.getVersion());
+    /** Writes and prints a report that is not merged with others, and fails if a finding reaches the threshold. */
+    final void publish(Report report, FailOn threshold, Outputs outputs) throws MojoFailureException {
+        outputs.write(report, ProjectLayout.title(project), plugin.getVersion());
+        print(report, threshold.fails(report));
+        getLog().info("Report: " + outputs.html());
+        getLog().info("SARIF: " + outputs.sarif());
+        failIf(threshold, report, outputs);
+    }
+
+    final Consumer<String> progress() {
+        return line -> getLog().info(project.getFile() == null ? line : "[" + project.getArtifactId() + "] " + line);
+    }
+
+    /** Logs errors as warnings unless they fail the build. */
+    private void print(Report report, boolean fails) {
         if (ProjectLayout.of(project, session).isAggregator() && report.isEmpty()) {
-            getLog().debug("Nothing to scan: this module holds others together.");
+            getLog().debug("Nothing to scan in this aggregator module.");
             return;
         }
         for (ConsoleReport.Message message : ConsoleReport.of(report)) {
@@ -256,47 +320,39 @@ abstract class AbstractFencingMojo extends AbstractMojo {
                 case INFO -> getLog().info(message.text());
             }
         }
-        getLog().info("Map of all write paths: " + outputs.html());
-        getLog().info("SARIF: " + outputs.sarif());
     }
 
-    /** Fails the build if the report holds what the threshold does not let pass. */
-    final void failIf(FailOn threshold, Report report) throws MojoFailureException {
+    /** Fails the build if a finding reaches the threshold. */
+    private static void failIf(FailOn threshold, Report report, Outputs outputs) throws MojoFailureException {
         if (threshold.fails(report)) {
-            throw new MojoFailureException(threshold.verdict(report) + "; the map of all write paths is "
-                    + outputs().html());
+            throw new MojoFailureException(threshold.verdict(report) + ". Report: " + outputs.html());
         }
     }
 
-    /** What the goal calls its report in SARIF, if the user does not name it. */
-    String usualSarif() {
-        return "fencing.sarif";
+    /** Returns the module's report files, given their default names. */
+    final Outputs outputs(String sarifName, String htmlName) {
+        return ProjectLayout.of(project, session)
+                .outputs(
+                        name -> Optional.ofNullable(
+                                switch (name) {
+                                    case "sarif" -> sarif;
+                                    case "html" -> html;
+                                    case "junit" -> junit;
+                                    case "sarifBaselined" -> String.valueOf(sarifBaselined);
+                                    case "sarifPathPrefix" -> sarifPathPrefix;
+                                    default -> throw new IllegalArgumentException(name);
+                                }),
+                        sarifName,
+                        htmlName);
     }
 
-    /** What the goal calls its page, if the user does not name it. */
-    String usualHtml() {
-        return "index.html";
-    }
-
-    final Outputs outputs() {
-        ProjectLayout layout = ProjectLayout.of(project, session);
-        return new Outputs(
-                output("fencing.sarif", sarif, layout.output().resolve(usualSarif()), layout),
-                output("fencing.html", html, layout.output().resolve(usualHtml()), layout),
-                Optional.ofNullable(junit).map(file -> Locations.resolved("fencing.junit", file, layout.folder())));
-    }
-
-    /** A file that the user may name; otherwise one in the folder for reports. */
+    /** Returns the configured file, or else the default one in the report folder. */
     final Path output(String option, @Nullable String named, String usual) {
         ProjectLayout layout = ProjectLayout.of(project, session);
-        return output(option, named, layout.output().resolve(usual), layout);
+        return named == null ? layout.output().resolve(usual) : Locations.resolved(option, named, layout.folder());
     }
 
-    private static Path output(String option, @Nullable String named, Path usual, ProjectLayout layout) {
-        return named == null ? usual : Locations.resolved(option, named, layout.folder());
-    }
-
-    /** The entries as they were given; one that Maven took for nothing is empty and will be complained of. */
+    /** Maven passes null for an empty entry. It is kept, so that it is reported as malformed. */
     private static List<String> given(@Nullable List<@Nullable String> entries) {
         return entries == null
                 ? List.of()

@@ -1,42 +1,47 @@
 package dev.fencing.maven;
 
-import dev.fencing.driver.Baselines;
+import dev.fencing.driver.BaselineRun;
 import dev.fencing.driver.CheckConfig;
-import dev.fencing.driver.CheckRun;
-import dev.fencing.driver.Outputs;
-import dev.fencing.report.Baseline;
-import dev.fencing.report.BaselineFile;
-import dev.fencing.report.Counted;
-import dev.fencing.report.Report;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import org.apache.maven.plugins.annotations.Mojo;
+import org.apache.maven.plugins.annotations.Parameter;
 
 /**
- * Writes {@code fencing-baseline.json}: all that is wrong today, so that {@code check} fails on what is added tomorrow.
- *
- * <p>In a build of several modules there is one file, at the root; each module replaces its own part of it.
+ * Records the current findings in {@code fencing-baseline.json}, so that {@code check} and javac fail only on new ones.
+ * The modules of a build share one file, and each replaces its own entries.
  */
 @Mojo(name = "baseline", threadSafe = true, requiresProject = false)
 final class BaselineMojo extends AbstractFencingMojo {
 
-    /** Modules that are built at the same time write to the same file. */
-    private static final Object WRITING = new Object();
+    /** Whether to only remove the entries of fixed findings, without accepting new findings. */
+    @Parameter(property = "fencing.prune", defaultValue = "false")
+    private boolean prune;
 
     @Override
     void run() {
-        CheckConfig config = config();
-        Path file = Baselines.target(config);
-        Report report = CheckRun.withoutBaseline(config);
-        Baseline found = Baseline.of(report);
-        synchronized (WRITING) {
-            Baseline known = Files.exists(file) ? Baselines.read(file) : Baseline.empty();
-            Outputs.write(file, BaselineFile.write(known.replaced(path -> ofThisModule(config, path), found)));
+        if (!prune) {
+            getLog().info(BaselineRun.write(config(), progress()));
+        } else if (isDelegated() && pending().isEmpty()) {
+            // This module has its own plugin class loader, so the top module cannot use its configuration.
+            getLog().info(BaselineRun.prune(List.of(config()), progress()));
+        } else {
+            pending().add(config());
         }
-        getLog().info(file + " holds back " + Counted.of(report.findings().size(), "finding") + " of " + title() + ".");
     }
 
-    private static boolean ofThisModule(CheckConfig config, String path) {
-        return Baselines.none(config).isOfThisModule(path);
+    /** Several modules can read one file, so an entry can be removed only when all of them have been checked. */
+    @Override
+    void afterAllModules() {
+        List<CheckConfig> modules = new ArrayList<>();
+        if (pending().drainTo(modules) > 0) {
+            getLog().info(BaselineRun.prune(modules, getLog()::info));
+        }
+    }
+
+    private BlockingQueue<CheckConfig> pending() {
+        return SessionState.of(session(), BaselineMojo.class, LinkedBlockingQueue::new);
     }
 }

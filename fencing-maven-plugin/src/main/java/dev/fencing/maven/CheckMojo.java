@@ -1,18 +1,13 @@
 package dev.fencing.maven;
 
-import dev.fencing.driver.CheckRun;
-import dev.fencing.driver.FailOn;
-import dev.fencing.report.Report;
 import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugins.annotations.LifecyclePhase;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 
 /**
- * Stops the build when a migration, mapper, SQL script or Java source writes a fenced table unfenced.
- *
- * <p>It runs in a project, where it finds the usual places by itself, or without one, on files and folders that are
- * named.
+ * Fails the build if a migration, mapper, SQL script or Java source has an unfenced write to a declared table. In a
+ * project it searches the default locations. Without one, name the files and folders.
  */
 @Mojo(name = "check", defaultPhase = LifecyclePhase.VERIFY, threadSafe = true, requiresProject = false)
 @SuppressWarnings("NullAway.Init") // Maven fills the fields before it runs the goal.
@@ -24,9 +19,6 @@ final class CheckMojo extends AbstractFencingMojo {
 
     @Override
     void run() throws MojoFailureException {
-        FailOn threshold = FailOn.named(failOn);
-        Report report = CheckRun.of(config());
-        tell(report, threshold.fails(report));
-        failIf(threshold, report);
+        check(failOn);
     }
 }

@@ -76,7 +76,7 @@ final class DeclaringPlaces {
     }
 
     /**
-     * What is to be said of dependencies that are not there; nothing if they cannot matter.
+     * Returns the error for unresolved dependencies, unless none of them can matter.
      *
      * @param modules the modules of this build, as {@code groupId:artifactId}
      */
@@ -90,10 +90,8 @@ final class DeclaringPlaces {
                 .toList();
         return names.isEmpty()
                 ? Optional.empty()
-                : Optional.of("Nobody knows which tables " + String.join(", ", names)
-                        + (names.size() == 1 ? " declares" : " declare")
-                        + ", because no jar of " + (names.size() == 1 ? "it" : "them") + " can be had: build "
-                        + (names.size() == 1 ? "it" : "them")
-                        + " first, with mvn install or by calling Maven at the root of the build.");
+                : Optional.of(
+                        "Cannot resolve " + String.join(", ", names)
+                                + ", which may declare tables: run mvn install there, or start Maven at the root of the build.");
     }
 }

@@ -7,14 +7,11 @@ import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Prints a page of the documentation: what a rule means, with examples, or how something is done. Without a name, it
- * lists the rules and the pages.
- */
+/** Prints the documentation of a rule, or a guide. Without a page name, lists all rules and guides. */
 @Mojo(name = "explain", threadSafe = true, requiresProject = false, aggregator = true)
 final class ExplainMojo extends AbstractMojo {
 
-    /** The page: a rule's id such as {@code UnfencedWrite}, or one of the others, such as {@code claims}. */
+    /** The page: a rule id such as {@code UnfencedWrite}, or a guide such as {@code claims}. */
     @Parameter(property = "page")
     private @Nullable String page;
 
@@ -26,12 +23,12 @@ final class ExplainMojo extends AbstractMojo {
         }
         String named = page;
         String text = HelpPage.named(named)
-                .orElseThrow(() -> new MojoExecutionException("There is no page '" + named
-                        + "': name a rule as findings do, such as UnfencedWrite. " + others()));
+                .orElseThrow(() -> new MojoExecutionException(
+                        "There is no page '" + named + "': use a rule id, such as UnfencedWrite. " + others()));
         getLog().info("\n\n" + text + "\n");
     }
 
     private static String others() {
-        return "Other pages, each for -Dpage=…: " + String.join(", ", HelpPage.GUIDES) + ".";
+        return "Guides (use -Dpage=<name>): " + String.join(", ", HelpPage.GUIDES) + ".";
     }
 }

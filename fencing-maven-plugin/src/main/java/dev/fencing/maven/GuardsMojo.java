@@ -10,25 +10,22 @@ import org.apache.maven.plugins.annotations.Parameter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a migration that lets the database itself refuse unfenced writes: triggers for the declared tables, and a
- * script that takes them out again.
- *
- * <p>The dialect must be named with {@code fencing.dialect}: {@code postgresql}, {@code mysql}, {@code mariadb} or
- * {@code h2}.
+ * Generates a migration with triggers that reject unfenced writes, and a script that removes them. Set
+ * {@code fencing.dialect} to {@code postgresql}, {@code mysql}, {@code mariadb} or {@code h2}.
  */
 @Mojo(name = "guards", threadSafe = true, requiresProject = false)
 final class GuardsMojo extends AbstractFencingMojo {
 
     /**
-     * The migration to write, {@code src/main/resources/db/migration/V42__guards.sql} for example;
-     * {@code target/fencing/guards.sql} if it is not named.
+     * The migration to generate, such as {@code src/main/resources/db/migration/V42__guards.sql}. The default is
+     * {@code target/fencing/guards.sql}.
      */
     @Parameter(property = "fencing.guards")
     private @Nullable String guards;
 
     /**
-     * The script to write that takes the guards out again; if it is not named it stands beside the migration, as
-     * {@code U42__guards.sql} or {@code guards-undo.sql}.
+     * The undo script to generate. The default is {@code U42__guards.sql} or {@code guards-undo.sql}, next to the
+     * migration.
      */
     @Parameter(property = "fencing.guardsUndo")
     private @Nullable String guardsUndo;
@@ -43,6 +40,6 @@ final class GuardsMojo extends AbstractFencingMojo {
         Outputs.write(install, script.install());
         Outputs.write(undo, script.undo());
         getLog().info("Guards: " + install);
-        getLog().info("To take them out again: " + undo);
+        getLog().info("Undo script: " + undo);
     }
 }

@@ -45,7 +45,7 @@ final class JdbcConnector {
                 }
             }
         } catch (SQLException | RuntimeException refused) {
-            throw new ConfigurationException("The database that fencing.url names cannot be reached: "
+            throw new ConfigurationException("Cannot connect to the database at fencing.url: "
                     + Secrets.redact(String.valueOf(refused.getMessage()), url, password)
                             .lines()
                             .findFirst()
@@ -54,7 +54,7 @@ final class JdbcConnector {
             throw new ConfigurationException(
                     "A JDBC driver among the plugin's dependencies cannot be loaded: " + broken.getMessage() + ".");
         }
-        throw new ConfigurationException("No JDBC driver takes the address that fencing.url names: add the database's"
+        throw new ConfigurationException("No JDBC driver accepts fencing.url: add the database's"
                 + " driver to the <dependencies> of fencing-maven-plugin in the project's pom.xml.");
     }
 }

@@ -127,7 +127,8 @@ record ModulePom(MavenProject project) {
         return folder().resolve(name.strip()).normalize();
     }
 
-    private Optional<String> first(String name, Properties commandLine) {
+    /** Returns an option of this plugin from the first configuration that sets it. */
+    Optional<String> first(String name, Properties commandLine) {
         return configurations(FENCING)
                 .map(each -> option(each, name, commandLine))
                 .filter(value -> !value.isBlank())

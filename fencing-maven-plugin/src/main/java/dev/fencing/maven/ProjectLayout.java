@@ -1,5 +1,8 @@
 package dev.fencing.maven;
 
+import dev.fencing.driver.Locations;
+import dev.fencing.driver.Outputs;
+import dev.fencing.report.SarifReport;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -7,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.apache.maven.execution.MavenSession;
 import org.apache.maven.project.MavenProject;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * @param isAggregator whether it only holds modules together, so that nothing need be in it
  */
 record ProjectLayout(Path root, Path folder, Path output, List<Path> usualPlaces, boolean isAggregator) {
+
+    static final String SARIF = "fencing.sarif";
+    static final String HTML = "index.html";
 
     static ProjectLayout of(MavenProject project, MavenSession session) {
         File pom = project.getFile();
@@ -37,6 +44,21 @@ record ProjectLayout(Path root, Path folder, Path output, List<Path> usualPlaces
                 Path.of(project.getBuild().getDirectory()).resolve("fencing"),
                 usualPlaces(project, folder),
                 project.getPackaging().equals("pom"));
+    }
+
+    /** Returns the report files, given the options by parameter name and the default file names. */
+    Outputs outputs(Function<String, Optional<String>> options, String sarif, String html) {
+        Function<String, Optional<Path>> file =
+                name -> options.apply(name).map(value -> Locations.resolved("fencing." + name, value, folder));
+        return new Outputs(
+                file.apply("sarif").orElse(output.resolve(sarif)),
+                file.apply("html").orElse(output.resolve(html)),
+                file.apply("junit"),
+                new SarifReport.Options(
+                        options.apply("sarifBaselined")
+                                .map(Boolean::parseBoolean)
+                                .orElse(false),
+                        options.apply("sarifPathPrefix").orElse("")));
     }
 
     static String title(MavenProject project) {

@@ -1,6 +1,6 @@
 package dev.fencing.maven;
 
-import dev.fencing.driver.CheckRun;
+import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugins.annotations.LifecyclePhase;
 import org.apache.maven.plugins.annotations.Mojo;
 
@@ -9,7 +9,7 @@ import org.apache.maven.plugins.annotations.Mojo;
 final class ReportMojo extends AbstractFencingMojo {
 
     @Override
-    void run() {
-        tell(CheckRun.of(config()), false);
+    void run() throws MojoFailureException {
+        check("never");
     }
 }

@@ -20,17 +20,14 @@ import org.apache.maven.settings.crypto.SettingsDecryptionResult;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks a live database: whether the epoch columns are there, wide enough and never {@code NULL}, whether keys,
- * triggers, rules and routines write fenced tables unfenced, and whether the guards are there. It reports as
- * {@code check} does and writes nothing to the database.
- *
- * <p>The JDBC driver is a dependency of the plugin.
+ * Checks a live database without writing to it: epoch columns, guards, and the foreign keys, triggers, rules and
+ * routines that write fenced tables. Add the JDBC driver to the dependencies of the plugin.
  */
 @Mojo(name = "verify-database", threadSafe = true, requiresProject = false)
 @SuppressWarnings("NullAway.Init") // Maven fills the fields before it runs the goal.
 final class VerifyDatabaseMojo extends AbstractFencingMojo {
 
-    /** The JDBC address of the database: {@code jdbc:postgresql://localhost/shop}. */
+    /** The JDBC URL of the database: {@code jdbc:postgresql://localhost/shop}. */
     @Parameter(property = "fencing.url")
     private @Nullable String url;
 
@@ -62,7 +59,7 @@ final class VerifyDatabaseMojo extends AbstractFencingMojo {
     void run() throws MojoFailureException {
         FailOn threshold = FailOn.named(failOn);
         if (url == null || url.isBlank()) {
-            throw new ConfigurationException("No database is named: give its JDBC address with -Dfencing.url.");
+            throw new ConfigurationException("No database is configured: set its JDBC URL with -Dfencing.url.");
         }
         Optional<Server> server = Optional.ofNullable(serverId).map(this::server);
         Optional<String> login = Optional.ofNullable(user).or(() -> server.map(Server::getUsername));
@@ -75,8 +72,7 @@ final class VerifyDatabaseMojo extends AbstractFencingMojo {
             throw new ConfigurationException("The database cannot be read: "
                     + Secrets.redact(String.valueOf(refused.getMessage()), url, secret) + ".");
         }
-        tell(report, threshold.fails(report));
-        failIf(threshold, report);
+        publish(report, threshold, outputs("database.sarif", "database.html"));
     }
 
     private Server server(String id) {
@@ -92,16 +88,5 @@ final class VerifyDatabaseMojo extends AbstractFencingMojo {
                     "The password of the server '" + id + "' cannot be decrypted: check settings-security.xml.");
         }
         return result.getServer();
-    }
-
-    /** The map that {@code check} has written stays. */
-    @Override
-    String usualHtml() {
-        return "database.html";
-    }
-
-    @Override
-    String usualSarif() {
-        return "database.sarif";
     }
 }

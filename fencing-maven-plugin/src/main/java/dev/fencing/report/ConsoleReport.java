@@ -1,23 +1,29 @@
 package dev.fencing.report;
 
+import dev.fencing.baseline.Baseline;
+import dev.fencing.baseline.BaselineEntry;
+import dev.fencing.rule.Finding;
 import dev.fencing.rule.Severity;
-import dev.fencing.rule.WriteSite.Status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
 
-/** Tells a report on the console, as compilers do: place, severity, rule and message, the source line, and the fix. */
+/** Formats a report like compiler output: position, severity, rule, message, source line and fix. */
 public final class ConsoleReport {
 
-    /** How many files that could not be looked into are named one by one; the page names all. */
-    private static final int MOST = 10;
+    private static final int MAX_LISTED = 10;
+
+    /** From this many findings with one file, table and rule, only the first is printed in full. */
+    private static final int GROUP_SIZE = 3;
 
     private ConsoleReport() {}
 
-    /** One thing to print. */
+    /** One log entry, which may have several lines. */
     public record Message(Level level, String text) {}
 
-    /** How loud it is. */
+    /** The log level of a message. */
     public enum Level {
         ERROR,
         WARNING,
@@ -25,94 +31,109 @@ public final class ConsoleReport {
     }
 
     public static List<Message> of(Report report) {
-        List<Message> messages = new ArrayList<>();
-        for (ReportedFinding finding : report.findings()) {
-            messages.add(new Message(level(finding.severity()), text(finding)));
+        List<Message> messages = findings(report.findings());
+        if (!report.stale().isEmpty()) {
+            messages.add(
+                    new Message(
+                            Level.WARNING,
+                            oneLine(
+                                    "The baseline lists " + Counted.of(new Baseline(report.stale()).size(), "finding")
+                                            + " no longer found in "
+                                            + Counted.list(
+                                                    report.stale().stream()
+                                                            .map(BaselineEntry::path)
+                                                            .distinct()
+                                                            .toList(),
+                                                    MAX_LISTED)
+                                            + ". Prune it with mvn fencing:baseline -Dfencing.prune (command line: baseline --prune).")));
         }
-        for (BaselineEntry entry : report.stale()) {
-            messages.add(new Message(
-                    Level.WARNING,
-                    entry.path() + ": the baseline holds back " + Counted.of(entry.count(), entry.rule() + " finding")
-                            + " that the file no longer has; run fencing:baseline to forget "
-                            + (entry.count() == 1 ? "it" : "them")));
-        }
+        SarifReport.truncation(report.findings().size())
+                .ifPresent(text -> messages.add(new Message(Level.WARNING, text)));
         List<String> opaque = report.coverage().opaque();
-        opaque.stream().limit(MOST).forEach(o -> messages.add(new Message(Level.WARNING, Printable.clean(o))));
-        if (opaque.size() > MOST) {
+        opaque.stream()
+                .limit(MAX_LISTED)
+                .forEach(each -> messages.add(new Message(Level.WARNING, Printable.clean(each))));
+        if (opaque.size() > MAX_LISTED) {
             messages.add(new Message(
-                    Level.WARNING,
-                    "… and " + Counted.of(opaque.size() - MOST, "file") + " more that could not be looked into"));
+                    Level.WARNING, "… and " + (opaque.size() - MAX_LISTED) + " more that could not be read."));
         }
-        report.coverage().notes().forEach(n -> messages.add(new Message(Level.WARNING, Printable.clean(n))));
+        report.coverage().notes().forEach(note -> messages.add(new Message(Level.WARNING, Printable.clean(note))));
+        report.coverage().overrides().sentences().forEach(sentence -> messages.add(new Message(Level.INFO, sentence)));
         messages.add(new Message(Level.INFO, summary(report)));
         return messages;
     }
 
+    private static List<Message> findings(List<ReportedFinding> findings) {
+        Map<List<Object>, List<ReportedFinding>> groups =
+                findings.stream().collect(Collectors.groupingBy(ConsoleReport::groupKey));
+        List<Message> messages = new ArrayList<>();
+        for (ReportedFinding finding : findings) {
+            List<ReportedFinding> group = groups.getOrDefault(groupKey(finding), List.of());
+            Level level = finding.severity() == Severity.ERROR ? Level.ERROR : Level.WARNING;
+            if (group.size() < GROUP_SIZE) {
+                messages.add(new Message(level, text(finding)));
+            } else if (group.get(0).equals(finding)) {
+                messages.add(new Message(level, text(finding) + "\n  " + repeats(group.subList(1, group.size()))));
+            }
+        }
+        return messages;
+    }
+
+    private static List<Object> groupKey(ReportedFinding reported) {
+        return List.of(reported.finding().path(), reported.finding().table(), reported.rule());
+    }
+
+    private static String repeats(List<ReportedFinding> others) {
+        Finding first = others.get(0).finding();
+        List<Integer> lines = others.stream()
+                .map(each -> each.lines().line(each.finding().start()))
+                .distinct()
+                .toList();
+        return oneLine("also: " + others.size() + " more " + first.rule().id() + " findings"
+                + first.table().map(table -> " for " + table).orElse("") + " in this file, on "
+                + (lines.size() == 1 ? "line " : "lines ") + Counted.list(lines, MAX_LISTED));
+    }
+
     private static String text(ReportedFinding reported) {
         Place place = reported.place();
-        StringBuilder text = new StringBuilder();
-        text.append(oneLine(place.toString())).append(": ");
-        text.append(reported.severity().name().toLowerCase(Locale.ROOT)).append(": [");
-        text.append(reported.rule().id())
-                .append("] ")
-                .append(oneLine(reported.finding().message()));
+        StringBuilder text = new StringBuilder(
+                oneLine(place + ": " + reported.severity().name().toLowerCase(Locale.ROOT) + ": ["
+                        + reported.rule().id() + "] " + reported.finding().message()));
         if (!place.source().isBlank()) {
             text.append('\n')
                     .append(Printable.withCaret(place.source(), place.sourceColumn())
                             .indent(4)
                             .stripTrailing());
         }
-        reported.finding().remedy().ifPresent(fix -> text.append("\n  fix: ").append(fix(fix)));
+        reported.finding()
+                .remedy()
+                .ifPresent(fix -> text.append("\n  fix: ")
+                        .append(Printable.clean(fix).strip().replace("\n", "\n       ")));
         return text.toString();
-    }
-
-    private static String fix(String remedy) {
-        return Printable.clean(remedy).strip().replace("\n", "\n       ");
     }
 
     private static String oneLine(String text) {
         return Printable.clean(text).replace('\n', ' ');
     }
 
-    /** What was read and what it came to, in two or three sentences. */
     private static String summary(Report report) {
         Coverage coverage = report.coverage();
-        StringBuilder summary =
-                new StringBuilder("Scanned ").append(coverage.scanned()).append(": ");
-        summary.append(Counted.of(report.writes(), "write")).append(" to ");
-        summary.append(Counted.of(coverage.tables().size(), "declared table"));
-        summary.append(" (").append(report.writes(Status.FENCED)).append(" fenced, ");
-        summary.append(report.writes(Status.ALLOWED)).append(" allowed, ");
-        summary.append(report.writes(Status.VIOLATING)).append(" violating)");
-        summary.append(findings(report)).append('.');
-        int closed = coverage.opaque().size() + coverage.unreadable();
-        if (closed > 0) {
-            summary.append(" Could not look into ")
-                    .append(Counted.of(closed, coverage.definitions() > 0 ? "definition" : "file"))
-                    .append('.');
-        }
-        return summary.toString();
-    }
-
-    /** What was found. A write that violates may be held back, and not each finding is about a write. */
-    private static String findings(Report report) {
-        int heldBack = report.heldBack().size();
-        if (report.errors() + report.warnings() == 0) {
-            return "; no findings" + (heldBack == 0 ? "" : " but the " + heldBack + " that the baseline holds back");
-        }
-        String errors = report.errors() == 0 ? "" : Counted.of(report.errors(), "error");
-        String warnings = report.warnings() == 0 ? "" : Counted.of(report.warnings(), "warning");
-        return ". Findings, in writes and elsewhere: " + errors
-                + (errors.isEmpty() || warnings.isEmpty() ? "" : " and ")
-                + warnings
-                + (heldBack == 0 ? "" : ", besides the " + heldBack + " that the baseline holds back");
-    }
-
-    private static Level level(Severity severity) {
-        return switch (severity) {
-            case ERROR -> Level.ERROR;
-            case WARNING -> Level.WARNING;
-            case OFF -> Level.INFO;
-        };
+        Map<WriteStatus, Long> writes = report.writes();
+        String statuses = writes.entrySet().stream()
+                .map(each -> each.getValue() + " " + each.getKey().label())
+                .collect(Collectors.joining(", ", " (", ")"));
+        int unread = coverage.opaque().size() + coverage.unreadable();
+        return "Scanned " + coverage.scanned() + ": "
+                + Counted.of(writes.values().stream().mapToLong(Long::longValue).sum(), "write")
+                + " to " + Counted.of(coverage.tables().size(), "declared table") + (writes.isEmpty() ? "" : statuses)
+                + "; "
+                + Counted.findings(
+                        report.errors(), report.warnings(), report.baselined().size()) + "."
+                + (unread == 0
+                        ? ""
+                        : " Could not fully read "
+                                + Counted.of(
+                                        unread, coverage.count(Coverage.Kind.DEFINITION) > 0 ? "definition" : "file")
+                                + ".");
     }
 }

@@ -1,102 +1,99 @@
 package dev.fencing.report;
 
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
- * What was read, what was left out and what could not be looked into, so that a check that saw nothing is not taken for
- * one that found nothing.
+ * What a check read and what it left out, so that a check that saw nothing is not mistaken for a clean one.
  *
- * @param tables the declared tables, as declared
- * @param migrations how many migrations, in {@code histories} sequences
- * @param scripts plain SQL scripts, without an order
- * @param mappers mapper XML files
- * @param sources Java files
- * @param definitions tables, triggers, routines and views of a live database
- * @param unreadable files that could not be read, each of which is a finding as well
- * @param opaque database objects that may write and that nothing here can read, each with the reason
- * @param notes what else a reader of the report should know, each in a sentence
- * @param inputs the status of each file and skipped part, one per line
+ * @param tables the declared tables
+ * @param withoutEpochColumn those that the schema creates without their epoch column
+ * @param counts the number of inputs of each kind
+ * @param unreadable the number of files that could not be read completely
+ * @param opaque database objects that may write and cannot be read, each with the reason
+ * @param notes warnings about the configuration
+ * @param inputs the status of each file and skipped part
  */
 public record Coverage(
         List<String> tables,
-        int migrations,
-        int histories,
-        int scripts,
-        int mappers,
-        int sources,
-        int definitions,
+        Set<String> withoutEpochColumn,
+        Map<Kind, Integer> counts,
         int unreadable,
         List<String> opaque,
         List<String> notes,
-        List<String> inputs) {
+        List<Input> inputs,
+        Overrides overrides) {
+
+    /** The kinds of input that the summary counts. */
+    public enum Kind {
+        MIGRATION("migration"),
+        SCRIPT("SQL script"),
+        MAPPER("mapper file"),
+        JAVA("Java file"),
+        OTHER("other file"),
+        DEFINITION("database definition");
+
+        private final String noun;
+
+        Kind(String noun) {
+            this.noun = noun;
+        }
+    }
+
+    /** What happened to an input. */
+    public enum Status {
+        ANALYSED,
+        EXCLUDED,
+        UNREAD
+    }
+
+    /** A file or a part of one. The reason is empty if it was analysed. */
+    public record Input(String path, Status status, String reason) {
+
+        /** Returns its line in {@code inputs.txt}. */
+        public String line() {
+            return path + "\t" + status.name().toLowerCase(Locale.ROOT) + (reason.isEmpty() ? "" : "\t" + reason);
+        }
+    }
 
     public Coverage {
         tables = List.copyOf(tables);
+        withoutEpochColumn = Set.copyOf(withoutEpochColumn);
+        counts = Map.copyOf(counts);
         opaque = List.copyOf(opaque);
         notes = List.copyOf(notes);
         inputs = List.copyOf(inputs);
     }
 
-    /** Coverage without a list of files. */
-    public Coverage(
-            List<String> tables,
-            int migrations,
-            int histories,
-            int scripts,
-            int mappers,
-            int sources,
-            int definitions,
-            int unreadable,
-            List<String> opaque,
-            List<String> notes) {
-        this(
-                tables,
-                migrations,
-                histories,
-                scripts,
-                mappers,
-                sources,
-                definitions,
-                unreadable,
-                opaque,
-                notes,
-                List.of());
+    /** Returns the coverage of a check that read all of its input. */
+    public static Coverage of(List<String> tables, Map<Kind, Integer> counts) {
+        return new Coverage(tables, Set.of(), counts, 0, List.of(), List.of(), List.of(), Overrides.NONE);
     }
 
-    /**
-     * What was read of a live database.
-     *
-     * @param opaque what may write and cannot be read
-     * @param notes what else is to be said, such as that a table has no guards
-     */
-    public static Coverage ofDatabase(List<String> tables, int definitions, List<String> opaque, List<String> notes) {
-        return new Coverage(tables, 0, 0, 0, 0, 0, definitions, 0, opaque, notes);
+    public int count(Kind kind) {
+        return counts.getOrDefault(kind, 0);
     }
 
-    /** Whether nothing was there to be read. */
+    /** Whether no input was found, not even an unreadable or excluded one. */
     public boolean nothing() {
-        return migrations + scripts + mappers + sources + definitions + unreadable == 0;
+        return unreadable == 0
+                && counts.values().stream().allMatch(count -> count == 0)
+                && overrides.excluded().values().stream().allMatch(List::isEmpty);
     }
 
-    /** What was read: {@code 3 migrations, 1 script and 12 Java files}. */
+    /** Describes what was read: {@code 3 migrations, 1 SQL script and 12 Java files}. */
     public String scanned() {
-        List<String> parts = new ArrayList<>();
-        add(parts, migrations, "migration");
-        add(parts, scripts, "SQL script");
-        add(parts, mappers, "mapper file");
-        add(parts, sources, "Java file");
-        add(parts, definitions, "database definition");
+        List<String> parts = Stream.of(Kind.values())
+                .filter(kind -> count(kind) > 0)
+                .map(kind -> Counted.of(count(kind), kind.noun))
+                .toList();
         if (parts.isEmpty()) {
             return "nothing";
         }
         int last = parts.size() - 1;
         return last == 0 ? parts.get(0) : String.join(", ", parts.subList(0, last)) + " and " + parts.get(last);
-    }
-
-    private static void add(List<String> parts, int count, String noun) {
-        if (count > 0) {
-            parts.add(Counted.of(count, noun));
-        }
     }
 }

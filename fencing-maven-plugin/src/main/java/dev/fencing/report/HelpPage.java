@@ -34,6 +34,7 @@ public final class HelpPage {
             "named-leases",
             "non-job-writers",
             "operations",
+            "reports",
             "runtime",
             "schedulers",
             "shared-counter",

@@ -1,174 +1,172 @@
 package dev.fencing.report;
 
-import dev.fencing.rule.WriteSite.Status;
 import io.jstach.jstache.JStache;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Tells a report as a page for people: the map of every write path, table by table, and what is wrong.
- *
- * <p>The page stands alone, can be read and filtered without scripts, and escapes all that it shows.
+ * Writes the HTML page: an overview per table, findings by file, unread inputs and the list of writes. The page is
+ * self-contained, readable without scripts and limited in size. Counts always include the rows that it leaves out.
  */
 public final class HtmlReport {
 
-    /** How many writes are listed per table, file and status. A dump can have millions. */
-    private static final int MOST_LISTED = 1_000;
+    private static final int MAX_FINDINGS = 1_000;
+    private static final int MAX_FINDINGS_PER_FILE = 50;
+    private static final int MAX_WRITES = 3_000;
+    private static final int MAX_ITEMS = 500;
 
     private HtmlReport() {}
 
-    /**
-     * The report as HTML.
-     *
-     * @param title what was checked: the project's name
-     */
     public static String of(Report report, String title) {
-        return PageRenderer.of().execute(page(report, title));
+        return of(BuildReport.of(report, title));
     }
 
+    public static String of(BuildReport report) {
+        return PageRenderer.of().execute(page(report));
+    }
+
+    /** {@code tone} is the CSS class of the headline. */
     @JStache(path = "dev/fencing/report/page.mustache")
     record Page(
             String title,
-            long fenced,
-            long allowed,
-            long violating,
-            String scanned,
-            List<Table> tables,
-            List<Problem> findings,
+            String headline,
+            String tone,
+            List<ModuleReport> modules,
+            List<TableOverview> tables,
+            List<FileFindings> files,
+            Optional<String> omitted,
+            List<Section> sections,
+            List<TableWrites> writes,
             List<RulePage> rules,
-            List<Problem> heldBack,
-            List<String> stale,
-            List<String> opaque,
-            List<String> notes) {
+            boolean overridden) {
+
+        boolean multiModule() {
+            return modules.size() > 1;
+        }
 
         boolean clean() {
-            return findings.isEmpty();
+            return files.isEmpty();
         }
 
-        boolean hasHeldBack() {
-            return !heldBack.isEmpty() || !stale.isEmpty();
-        }
-
-        boolean hasGaps() {
-            return !opaque.isEmpty();
-        }
-
-        boolean hasNotes() {
-            return !notes.isEmpty();
+        List<WriteStatus> statuses() {
+            return List.of(WriteStatus.values());
         }
     }
 
-    /** A declared table and all writes to it. */
-    record Table(String name, long fenced, long allowed, long violating, List<Path> paths) {
+    record FileFindings(String name, String summary, boolean open, List<FindingRow> rows, Optional<String> omitted) {}
 
-        long unlisted() {
-            return fenced + allowed + violating - paths.size();
-        }
+    record TableWrites(TableOverview table, List<WriteRow> rows, Optional<String> omitted) {}
 
-        boolean hasUnlisted() {
-            return unlisted() > 0;
-        }
+    record WriteRow(WriteStatus status, String path, WriteGroup.Example write) {}
 
-        boolean untouched() {
-            return paths.isEmpty();
+    record Section(String id, String heading, List<String> items, Optional<String> omitted) {
+
+        boolean empty() {
+            return items.isEmpty();
         }
     }
 
-    /** A write. */
-    record Path(String status, String kind, String place, String source, String note) {}
-
-    /** What there is to read on a rule. */
     record RulePage(String rule, String text) {}
 
-    /** A finding. */
-    record Problem(String severity, String rule, String place, String message, String source, String fix) {
-
-        boolean hasFix() {
-            return !fix.isEmpty();
-        }
-    }
-
-    private static Page page(Report report, String title) {
-        Map<String, List<ReportedSite>> sites = new TreeMap<>();
-        report.coverage().tables().forEach(t -> sites.put(t, new ArrayList<>()));
-        report.sites()
-                .forEach(s -> sites.computeIfAbsent(s.site().table(), t -> new ArrayList<>())
-                        .add(s));
-        List<Table> tables = new ArrayList<>();
-        sites.forEach((name, writes) -> tables.add(table(name, writes)));
+    private static Page page(BuildReport report) {
+        List<FindingRow> findings = report.findings();
+        List<FindingRow> shown = FindingRow.mostUrgent(findings, MAX_FINDINGS, MAX_FINDINGS_PER_FILE);
+        List<TableWrites> writes = writes(report);
+        String tone = findings.stream()
+                .filter(row -> !row.baselined())
+                .min(FindingRow.BY_URGENCY)
+                .map(FindingRow::label)
+                .orElse(report.unchecked().isEmpty() ? "fenced" : "warning");
         return new Page(
-                Printable.clean(title),
-                report.writes(Status.FENCED),
-                report.writes(Status.ALLOWED),
-                report.writes(Status.VIOLATING),
-                report.coverage().scanned(),
-                tables,
-                report.findings().stream().map(HtmlReport::problem).toList(),
-                report.findings().stream()
-                        .map(ReportedFinding::rule)
+                Printable.clean(report.title()),
+                report.summary(),
+                tone,
+                report.modules(),
+                writes.stream().map(TableWrites::table).toList(),
+                files(findings, shown),
+                omitted(findings.size(), shown.size(), "finding"),
+                sections(report),
+                writes,
+                shown.stream()
+                        .map(FindingRow::rule)
                         .distinct()
                         .sorted()
                         .map(rule -> new RulePage(rule.id(), HelpPage.of(rule)))
                         .toList(),
-                report.heldBack().stream().map(HtmlReport::problem).toList(),
-                report.stale().stream()
-                        .map(e -> e.path() + ": " + e.rule() + ": " + e.text())
+                !report.overrides().isEmpty());
+    }
+
+    private static List<FileFindings> files(List<FindingRow> findings, List<FindingRow> shown) {
+        Map<String, List<FindingRow>> all = findings.stream().collect(Collectors.groupingBy(FindingRow::path));
+        List<FileFindings> files = new ArrayList<>();
+        shown.stream()
+                .sorted(FindingRow.BY_URGENCY)
+                .collect(Collectors.groupingBy(FindingRow::path, LinkedHashMap::new, Collectors.toList()))
+                .forEach((path, rows) -> {
+                    List<FindingRow> inFile = all.getOrDefault(path, rows);
+                    files.add(new FileFindings(
+                            Printable.clean(path),
+                            FindingRow.summary(inFile),
+                            !rows.get(0).baselined() && rows.size() <= 10,
+                            rows,
+                            omitted(inFile.size(), rows.size(), "finding")));
+                });
+        return files;
+    }
+
+    /** Lists the tables with the worst writes first, and those without writes last. */
+    private static List<TableWrites> writes(BuildReport report) {
+        Map<String, List<WriteGroup>> byTable = report.writes().stream()
+                .collect(Collectors.groupingBy(WriteGroup::table, LinkedHashMap::new, Collectors.toList()));
+        int perTable = MAX_WRITES / Math.max(1, byTable.size());
+        report.all(ModuleReport::tables).sorted().forEachOrdered(table -> byTable.putIfAbsent(table, List.of()));
+        Set<String> withoutEpochColumn = report.withoutEpochColumn();
+        List<TableWrites> tables = new ArrayList<>();
+        byTable.forEach((table, groups) -> {
+            List<WriteRow> rows = groups.stream()
+                    .flatMap(group -> group.examples().stream()
+                            .map(each -> new WriteRow(group.status(), Printable.clean(group.path()), each)))
+                    .limit(perTable)
+                    .toList();
+            tables.add(new TableWrites(
+                    TableOverview.of(tables.size(), table, withoutEpochColumn.contains(table), groups),
+                    rows,
+                    omitted(groups.stream().mapToInt(WriteGroup::count).sum(), rows.size(), "write")));
+        });
+        return tables;
+    }
+
+    private static List<Section> sections(BuildReport report) {
+        return Stream.of(
+                        section("unread", "Unread inputs", report.all(ModuleReport::unread)),
+                        section("overrides", "Excludes and changed severities", report.overrides().stream()),
+                        section("notes", "Configuration warnings", report.all(ModuleReport::notes)),
+                        section("stale", "Baseline entries to prune", report.all(ModuleReport::stale)))
+                .filter(section -> section.id().equals("unread") || !section.empty())
+                .toList();
+    }
+
+    private static Section section(String id, String heading, Stream<String> items) {
+        List<String> all = items.distinct().toList();
+        return new Section(
+                id,
+                heading,
+                all.stream()
+                        .limit(MAX_ITEMS)
+                        .map(item -> Printable.shortened(item, 2_000))
                         .toList(),
-                report.coverage().opaque().stream().map(Printable::clean).toList(),
-                report.coverage().notes().stream().map(Printable::clean).toList());
+                omitted(all.size(), MAX_ITEMS, "item"));
     }
 
-    private static Table table(String name, List<ReportedSite> writes) {
-        return new Table(
-                Printable.clean(name),
-                count(writes, Status.FENCED),
-                count(writes, Status.ALLOWED),
-                count(writes, Status.VIOLATING),
-                listed(writes));
-    }
-
-    private static List<Path> listed(List<ReportedSite> writes) {
-        Map<List<Object>, Integer> seen = new HashMap<>();
-        List<Path> listed = new ArrayList<>();
-        for (ReportedSite write : writes) {
-            if (seen.merge(List.of(write.site().path(), write.site().status()), 1, Integer::sum) <= MOST_LISTED) {
-                listed.add(path(write));
-            }
-        }
-        return listed;
-    }
-
-    private static long count(List<ReportedSite> writes, Status status) {
-        return writes.stream().filter(s -> s.site().status() == status).count();
-    }
-
-    private static Path path(ReportedSite reported) {
-        return new Path(
-                reported.site().status().name().toLowerCase(Locale.ROOT),
-                reported.site().kind(),
-                Printable.clean(reported.place().toString()),
-                shown(reported.place()),
-                Printable.clean(reported.site().note()));
-    }
-
-    private static Problem problem(ReportedFinding reported) {
-        return new Problem(
-                reported.severity().name().toLowerCase(Locale.ROOT),
-                reported.rule().id(),
-                Printable.clean(reported.place().toString()),
-                Printable.clean(reported.finding().message()),
-                shown(reported.place()),
-                reported.finding().remedy().map(Printable::clean).orElse(""));
-    }
-
-    /** The source line from the place on, as far as a table cell bears it. */
-    private static String shown(Place place) {
-        String line = place.source();
-        String rest = line.substring(Math.min(place.sourceColumn() - 1, line.length()));
-        return Printable.clean(rest.length() > 200 ? rest.substring(0, 200) + "…" : rest);
+    private static Optional<String> omitted(int total, int shown, String noun) {
+        return total <= shown
+                ? Optional.empty()
+                : Optional.of("Showing " + shown + " of " + Counted.of(total, noun) + ".");
     }
 }

@@ -9,30 +9,40 @@ import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
 
-/**
- * Tells a report as JUnit XML, for build servers that show test results: one test case a file, one failure a finding.
- */
+/** Writes JUnit XML for CI servers: one test case per file, one failure per finding. */
 public final class JUnitReport {
 
     private JUnitReport() {}
 
     public static String of(Report report) {
-        Map<String, List<ReportedFinding>> files = report.findings().stream()
-                .collect(Collectors.groupingBy(f -> f.place().path(), TreeMap::new, Collectors.toList()));
-        report.sites().forEach(s -> files.putIfAbsent(s.place().path(), List.of()));
+        return of(BuildReport.of(report, ""));
+    }
+
+    public static String of(BuildReport report) {
+        Map<String, List<FindingRow>> files = report.findings().stream()
+                .filter(row -> !row.baselined())
+                .collect(Collectors.groupingBy(FindingRow::path, TreeMap::new, Collectors.toList()));
+        report.writes().forEach(group -> files.putIfAbsent(group.path(), List.of()));
         StringWriter text = new StringWriter();
         try {
             XMLStreamWriter xml = XMLOutputFactory.newDefaultFactory().createXMLStreamWriter(text);
             xml.writeStartDocument("UTF-8", "1.0");
             xml.writeStartElement("testsuite");
             xml.writeAttribute("name", "fencing");
-            xml.writeAttribute("tests", Integer.toString(files.size()));
+            xml.writeAttribute(
+                    "tests", Integer.toString(files.size() + report.unchecked().size()));
             xml.writeAttribute(
                     "failures",
                     Long.toString(
                             files.values().stream().filter(f -> !f.isEmpty()).count()));
-            for (Map.Entry<String, List<ReportedFinding>> file : files.entrySet()) {
+            for (Map.Entry<String, List<FindingRow>> file : files.entrySet()) {
                 file(xml, file.getKey(), file.getValue());
+            }
+            for (ModuleReport module : report.unchecked()) {
+                startTestCase(xml, module.name());
+                xml.writeEmptyElement(module.state() == ModuleReport.State.FAILED ? "error" : "skipped");
+                xml.writeAttribute("message", module.description());
+                xml.writeEndElement();
             }
             xml.writeEndElement();
             xml.writeEndDocument();
@@ -42,19 +52,21 @@ public final class JUnitReport {
         return text + "\n";
     }
 
-    private static void file(XMLStreamWriter xml, String path, List<ReportedFinding> findings)
-            throws XMLStreamException {
-        xml.writeStartElement("testcase");
-        xml.writeAttribute("classname", "fencing");
-        xml.writeAttribute("name", Printable.clean(path));
-        for (ReportedFinding finding : findings) {
+    private static void file(XMLStreamWriter xml, String path, List<FindingRow> findings) throws XMLStreamException {
+        startTestCase(xml, path);
+        for (FindingRow finding : findings) {
             xml.writeStartElement("failure");
             xml.writeAttribute("type", finding.rule().id());
-            xml.writeAttribute("message", Printable.clean(finding.finding().message()));
-            xml.writeCharacters(
-                    Printable.clean(finding.place() + ": " + finding.finding().message()));
+            xml.writeAttribute("message", finding.message());
+            xml.writeCharacters(finding.position() + ": " + finding.message());
             xml.writeEndElement();
         }
         xml.writeEndElement();
+    }
+
+    private static void startTestCase(XMLStreamWriter xml, String name) throws XMLStreamException {
+        xml.writeStartElement("testcase");
+        xml.writeAttribute("classname", "fencing");
+        xml.writeAttribute("name", Printable.clean(name));
     }
 }

@@ -35,7 +35,7 @@ public final class Lines {
         return new Lines(Chars.of(text), Arrays.copyOf(starts, count));
     }
 
-    /** The line that holds {@code offset}, counted from 1. An offset past the end stands on the last line. */
+    /** The line that holds {@code offset}, counted from 1. An offset past the end is on the last line. */
     public int line(int offset) {
         int found = Arrays.binarySearch(starts, clamp(offset));
         return found >= 0 ? found + 1 : -found - 1;
@@ -58,6 +58,10 @@ public final class Lines {
             end--;
         }
         return CharBuffer.wrap(text, starts[line - 1], end);
+    }
+
+    int count() {
+        return starts.length;
     }
 
     private int clamp(int offset) {

@@ -1,13 +1,13 @@
 package dev.fencing.report;
 
 /**
- * Where something stands, as people and editors name it.
+ * A source position in lines and columns.
  *
  * @param path the file, relative to the project, with forward slashes
  * @param line counted from 1
  * @param column in UTF-16 units, counted from 1
  * @param endLine the line of its end; at least {@code line}
- * @param endColumn the column behind its last character
+ * @param endColumn the column after its last character
  * @param source the line that it begins in, without its end; of a very long line, the part around the column
  * @param sourceColumn the column within {@code source}, counted from 1
  */

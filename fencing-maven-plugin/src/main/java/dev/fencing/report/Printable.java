@@ -25,6 +25,11 @@ final class Printable {
         return clean.toString();
     }
 
+    /** Cleans a text and cuts it after {@code limit} characters. */
+    static String shortened(String text, int limit) {
+        return clean(text.length() > limit ? text.substring(0, limit) + "…" : text);
+    }
+
     private static boolean isFit(char c) {
         return switch (Character.getType(c)) {
             case Character.CONTROL -> c == '\n' || c == '\t';

@@ -1,60 +1,102 @@
 package dev.fencing.report;
 
+import dev.fencing.baseline.Baseline;
+import dev.fencing.baseline.BaselineEntry;
+import dev.fencing.baseline.BaselineMatcher;
+import dev.fencing.baseline.Fingerprints;
 import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.Finding;
 import dev.fencing.rule.Severity;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.sql.Chars;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
- * All that one check has to say, in an order that depends on nothing but the files: by path, then by place.
+ * The result of one check, sorted by path and position.
  *
- * @param findings what is wrong and not held back
- * @param heldBack what a baseline holds back
- * @param stale what the baseline holds back and is no longer there
+ * @param findings the findings that no baseline suppresses
+ * @param baselined the suppressed findings
+ * @param stale baseline entries that match nothing, each with its unused count
  * @param sites every write to a declared table
  */
 public record Report(
         List<ReportedFinding> findings,
-        List<ReportedFinding> heldBack,
+        List<ReportedFinding> baselined,
         List<BaselineEntry> stale,
         List<ReportedSite> sites,
         Coverage coverage) {
 
     public Report {
         findings = List.copyOf(findings);
-        heldBack = List.copyOf(heldBack);
+        baselined = List.copyOf(baselined);
         stale = List.copyOf(stale);
         sites = List.copyOf(sites);
     }
 
     /**
-     * The report of a check without a baseline.
+     * Creates a report without a baseline. It leaves out excluded files and rules that are turned off.
      *
-     * @param texts the text of each file that the result names, by its path
+     * @param texts the text of each file by its path
      */
     public static Report of(CheckResult result, Map<String, ? extends CharSequence> texts, Coverage coverage) {
-        Map<String, Lines> lines = new HashMap<>();
-        Map<String, Fingerprints> fingerprints = new HashMap<>();
+        Overrides overrides = coverage.overrides();
+        Set<String> excluded = overrides.excludedPaths();
+        Function<String, Lines> lines = perFile(texts, (path, text) -> Lines.of(text));
+        Function<String, Fingerprints> fingerprints = perFile(texts, Fingerprints::new);
         List<ReportedFinding> findings = result.findings().stream()
-                .filter(f -> f.rule().defaultSeverity() != Severity.OFF)
+                .filter(f -> overrides.severity(f.rule()) != Severity.OFF && !excluded.contains(f.path()))
                 .distinct()
-                .map(f -> located(f, text(f.path(), texts), lines, fingerprints))
+                .map(f -> new ReportedFinding(
+                        f,
+                        overrides.severity(f.rule()),
+                        lines.apply(f.path()),
+                        fingerprints.apply(f.path()).of(f)))
                 .sorted(ReportedFinding.ORDER)
                 .toList();
         List<ReportedSite> sites = result.sites().stream()
+                .filter(site -> !excluded.contains(site.path()))
                 .distinct()
-                .map(s -> new ReportedSite(s, lines.computeIfAbsent(s.path(), path -> Lines.of(text(path, texts)))))
+                .map(site -> new ReportedSite(site, lines.apply(site.path())))
                 .sorted(ReportedSite.ORDER)
                 .toList();
         return new Report(findings, List.of(), List.of(), sites, coverage);
     }
 
-    /** Whether nothing was read and there is nothing to say of it. */
+    /** Returns the baseline that suppresses all findings. */
+    public Baseline toBaseline() {
+        return new Baseline(
+                findings.stream().map(ReportedFinding::toBaselineEntry).toList());
+    }
+
+    /** Suppresses the findings of a baseline. All its unmatched entries are stale, whichever files were checked. */
+    public Report suppressing(Baseline baseline) {
+        BaselineMatcher matcher = baseline.matcher();
+        List<ReportedFinding> remaining = new ArrayList<>();
+        List<ReportedFinding> suppressed = new ArrayList<>(baselined);
+        for (ReportedFinding each : findings) {
+            (matcher.suppress(each.finding().path(), each.fingerprint()) ? suppressed : remaining).add(each);
+        }
+        List<BaselineEntry> unmatched = baseline.entries().stream()
+                .map(entry -> entry.withCount(matcher.unused(entry)))
+                .filter(entry -> entry.count() > 0)
+                .toList();
+        return new Report(remaining, suppressed, unmatched, sites, coverage);
+    }
+
+    /** Keeps only the stale entries that this check would have matched if their findings still existed. */
+    public Report withStaleOnly(Predicate<BaselineEntry> checked) {
+        return new Report(findings, baselined, stale.stream().filter(checked).toList(), sites, coverage);
+    }
+
+    /** Whether nothing was read and there is nothing to print. */
     public boolean isEmpty() {
         return coverage.nothing()
                 && coverage.opaque().isEmpty()
@@ -71,57 +113,33 @@ public record Report(
         return count(Severity.WARNING);
     }
 
-    /** How many places write: one that may write any of several tables counts once. */
-    public long writes() {
-        return worstByPlace().size();
-    }
-
-    /** How many places write of which this is the worst that is to be said. */
-    public long writes(WriteSite.Status status) {
-        return worstByPlace().stream().filter(each -> each == status).count();
-    }
-
-    private List<WriteSite.Status> worstByPlace() {
-        List<WriteSite.Status> worst = new ArrayList<>();
-        WriteSite previous = null;
-        for (ReportedSite reported : sites) {
-            WriteSite site = reported.site();
-            if (previous == null
-                    || previous.start() != site.start()
-                    || !previous.path().equals(site.path())) {
-                worst.add(site.status());
-            } else if (site.status().compareTo(worst.get(worst.size() - 1)) > 0) {
-                worst.set(worst.size() - 1, site.status());
+    /** Counts the writes by status. A statement that writes several tables counts once, with its worst status. */
+    public Map<WriteStatus, Long> writes() {
+        WriteVerdicts verdicts = new WriteVerdicts(this);
+        Map<WriteStatus, Long> counts = new EnumMap<>(WriteStatus.class);
+        WriteStatus worst = WriteStatus.FENCED;
+        for (int i = 0; i < sites.size(); i++) {
+            WriteSite site = sites.get(i).site();
+            WriteStatus status = verdicts.of(site).status();
+            worst = status.compareTo(worst) > 0 ? status : worst;
+            WriteSite next = i + 1 < sites.size() ? sites.get(i + 1).site() : null;
+            if (next == null || next.start() != site.start() || !next.path().equals(site.path())) {
+                counts.merge(worst, 1L, Long::sum);
+                worst = WriteStatus.FENCED;
             }
-            previous = site;
         }
-        return worst;
+        return counts;
     }
 
     private long count(Severity severity) {
         return findings.stream().filter(f -> f.severity() == severity).count();
     }
 
-    private static ReportedFinding located(
-            Finding finding, Chars text, Map<String, Lines> lines, Map<String, Fingerprints> fingerprints) {
-        String path = finding.path();
-        return new ReportedFinding(
-                finding,
-                finding.rule().defaultSeverity(),
-                Place.of(
-                        path,
-                        lines.computeIfAbsent(path, p -> Lines.of(text)),
-                        finding.start(),
-                        Math.max(finding.start(), finding.end())),
-                fingerprints
-                        .computeIfAbsent(path, p -> new Fingerprints(p, text))
-                        .of(finding),
-                LegacyFingerprints.of(finding, text),
-                LegacyFingerprints.candidates(finding, text));
-    }
-
-    private static Chars text(String path, Map<String, ? extends CharSequence> texts) {
-        CharSequence text = texts.get(path);
-        return Chars.of(text == null ? "" : text);
+    private static <T> Function<String, T> perFile(
+            Map<String, ? extends CharSequence> texts, BiFunction<String, Chars, T> compute) {
+        Map<String, T> cache = new HashMap<>();
+        return path -> cache.computeIfAbsent(
+                path,
+                key -> compute.apply(key, Chars.of(Objects.<CharSequence>requireNonNullElse(texts.get(key), ""))));
     }
 }

@@ -1,34 +1,52 @@
 package dev.fencing.report;
 
+import dev.fencing.baseline.BaselineEntry;
+import dev.fencing.baseline.Fingerprint;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.Severity;
 import java.util.Comparator;
-import java.util.Map;
 
-/**
- * A finding as it is told: with its place in lines and columns and a name that survives moved lines.
- *
- * @param fingerprint the same for equal findings in one file
- * @param legacyFingerprint the fingerprint in a version 1 baseline
- * @param legacyCandidates that fingerprint and those of the rules that version 1 may have reported instead
- */
-public record ReportedFinding(
-        Finding finding,
-        Severity severity,
-        Place place,
-        String fingerprint,
-        String legacyFingerprint,
-        Map<String, Rule> legacyCandidates) {
+/** A finding with its configured severity, its file's lines and its fingerprint. */
+public record ReportedFinding(Finding finding, Severity severity, Lines lines, Fingerprint fingerprint) {
 
     static final Comparator<ReportedFinding> ORDER = Comparator.comparing(
-                    (ReportedFinding f) -> f.place().path())
-            .thenComparing(f -> f.finding().start())
+                    (ReportedFinding f) -> f.finding().path())
+            .thenComparingInt(f -> f.finding().start())
             .thenComparing(ReportedFinding::rule)
             .thenComparing(f -> f.finding().table().orElse(""))
             .thenComparing(f -> f.finding().message());
 
+    private static final int BASELINE_TEXT = 120;
+
     public Rule rule() {
         return finding.rule();
+    }
+
+    public Place place() {
+        return Place.of(finding.path(), lines, finding.start(), Math.max(finding.start(), finding.end()));
+    }
+
+    BaselineEntry toBaselineEntry() {
+        return new BaselineEntry(
+                finding.path(),
+                rule().id(),
+                fingerprint.current(),
+                1,
+                Printable.shortened(place().source().strip(), BASELINE_TEXT),
+                BaselineEntry.CURRENT);
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof ReportedFinding reported
+                && finding.equals(reported.finding)
+                && severity == reported.severity
+                && fingerprint.equals(reported.fingerprint);
+    }
+
+    @Override
+    public int hashCode() {
+        return finding.hashCode();
     }
 }

@@ -5,6 +5,7 @@ import com.contrastsecurity.sarif.Invocation;
 import com.contrastsecurity.sarif.Location;
 import com.contrastsecurity.sarif.Message;
 import com.contrastsecurity.sarif.MultiformatMessageString;
+import com.contrastsecurity.sarif.Notification;
 import com.contrastsecurity.sarif.PartialFingerprints;
 import com.contrastsecurity.sarif.PhysicalLocation;
 import com.contrastsecurity.sarif.Region;
@@ -25,6 +26,7 @@ import dev.fencing.rule.Severity;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -32,15 +34,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Tells a report in SARIF 2.1.0, the form that code hosts and editors read.
- *
- * <p>Paths are relative to the project; columns count UTF-16 units. Findings that a baseline holds back are there,
- * marked as suppressed.
- */
+/** Writes SARIF 2.1.0 as one run, within the limits of GitHub code scanning. Columns count UTF-16 units. */
 public final class SarifReport {
 
-    /** The name under which fingerprints are given; the number changes when their making does. */
+    /** GitHub rejects a run with more results. */
+    static final int MAX_RESULTS = 25_000;
+
+    /** The version in this key changes with the computation. */
     static final String FINGERPRINT = "fencingStatement/v2";
 
     /** Also written, so that code hosts keep matching the alerts that they already have. */
@@ -55,21 +55,48 @@ public final class SarifReport {
     private SarifReport() {}
 
     /**
-     * The report as JSON.
+     * Adapts the file to its reader.
      *
-     * @param version of the tool that made it
+     * @param baselined whether to include baselined findings as suppressed results, which some readers show as open
+     * @param pathPrefix the folder of the build within its repository; empty if they are the same
      */
+    public record Options(boolean baselined, String pathPrefix) {
+
+        public static final Options DEFAULT = new Options(false, "");
+    }
+
     public static String of(Report report, String version) {
+        return of(BuildReport.of(report, ""), version, Options.DEFAULT);
+    }
+
+    /** Returns a warning if not all of that many findings fit in the file. */
+    static Optional<String> truncation(long findings) {
+        return findings <= MAX_RESULTS
+                ? Optional.empty()
+                : Optional.of("SARIF output is limited to " + MAX_RESULTS + " of the " + findings
+                        + " findings, errors first. Exclude seed files or create a baseline.");
+    }
+
+    /**
+     * Returns the report as JSON.
+     *
+     * @param version the version of Fencing
+     */
+    public static String of(BuildReport report, String version, Options options) {
+        List<FindingRow> findings = report.findings().stream()
+                .filter(row -> options.baselined() || !row.baselined())
+                .toList();
         Map<String, Integer> seen = new HashMap<>();
         List<Result> results = new ArrayList<>();
-        report.findings().forEach(f -> results.add(result(f, seen)));
-        report.heldBack().forEach(f -> results.add(result(f, seen).withSuppressions(Set.of(heldBack()))));
+        FindingRow.mostUrgent(findings, MAX_RESULTS, MAX_RESULTS).stream()
+                .sorted(Comparator.comparing(FindingRow::baselined))
+                .forEachOrdered(row -> results.add(result(row, seen, options)));
         ToolComponent driver =
                 new ToolComponent().withName("Fencing").withVersion(version).withRules(rules());
         Run run = new Run()
                 .withTool(new Tool().withDriver(driver))
                 .withColumnKind(Run.ColumnKind.UTF_16_CODE_UNITS)
-                .withInvocations(List.of(new Invocation().withExecutionSuccessful(true)))
+                .withInvocations(List.of(invocation(report, findings.size())))
                 .withResults(results);
         return json(new SarifSchema210()
                 .with$schema(SCHEMA)
@@ -77,12 +104,28 @@ public final class SarifReport {
                 .withRuns(List.of(run)));
     }
 
-    private static Result result(ReportedFinding reported, Map<String, Integer> seen) {
-        String message = Printable.clean(reported.finding().message());
-        Optional<String> fix = reported.finding().remedy().map(Printable::clean);
+    private static Invocation invocation(BuildReport report, int findings) {
+        List<Notification> notifications = new ArrayList<>();
+        truncation(findings).ifPresent(text -> notifications.add(notification(Notification.Level.WARNING, text)));
+        report.unchecked()
+                .forEach(module -> notifications.add(notification(
+                        Notification.Level.WARNING,
+                        "Module " + module.name() + " was not checked. " + module.description())));
+        report.overrides().forEach(text -> notifications.add(notification(Notification.Level.NOTE, text)));
+        return new Invocation()
+                .withExecutionSuccessful(
+                        report.modules().stream().noneMatch(module -> module.state() == ModuleReport.State.FAILED))
+                .withToolExecutionNotifications(notifications);
+    }
+
+    private static Notification notification(Notification.Level level, String text) {
+        return new Notification().withLevel(level).withMessage(new Message().withText(text));
+    }
+
+    private static Result result(FindingRow reported, Map<String, Integer> seen, Options options) {
         // A number tells equal statements of one file apart, so that no two results share a name.
-        int number = seen.merge(reported.place().path() + "\n" + reported.fingerprint(), 1, Integer::sum);
-        int legacyNumber = seen.merge(reported.place().path() + "\n" + reported.legacyFingerprint(), 1, Integer::sum);
+        int number = seen.merge(reported.path() + "\n" + reported.fingerprint(), 1, Integer::sum);
+        int legacyNumber = seen.merge(reported.path() + "\n" + reported.legacyFingerprint(), 1, Integer::sum);
         return new Result()
                 .withRuleId(reported.rule().id())
                 .withRuleIndex(List.of(Rule.values()).indexOf(reported.rule()))
@@ -93,14 +136,16 @@ public final class SarifReport {
                             case OFF -> Result.Level.NOTE;
                         })
                 .withMessage(new Message()
-                        .withText(message + fix.map(f -> "\nFix: " + f).orElse("")))
-                .withLocations(List.of(location(reported.place())))
+                        .withText(reported.message() + (reported.fix().isEmpty() ? "" : "\nFix: " + reported.fix())))
+                .withLocations(List.of(location(reported, options.pathPrefix())))
+                .withSuppressions(reported.baselined() ? Set.of(suppression()) : null)
                 .withPartialFingerprints(new PartialFingerprints()
                         .withAdditionalProperty(LEGACY_FINGERPRINT, reported.legacyFingerprint() + ":" + legacyNumber)
                         .withAdditionalProperty(FINGERPRINT, reported.fingerprint() + ":" + number));
     }
 
-    private static Location location(Place place) {
+    private static Location location(FindingRow place, String prefix) {
+        String path = prefix.isBlank() ? place.path() : prefix.strip().replace('\\', '/') + "/" + place.path();
         Region region = new Region()
                 .withStartLine(place.line())
                 .withStartColumn(place.column())
@@ -108,7 +153,8 @@ public final class SarifReport {
                 .withEndColumn(place.endColumn());
         return new Location()
                 .withPhysicalLocation(new PhysicalLocation()
-                        .withArtifactLocation(new ArtifactLocation().withUri(uri(place.path())))
+                        .withArtifactLocation(new ArtifactLocation()
+                                .withUri(URI.create(uri(path)).normalize().toString()))
                         .withRegion(region));
     }
 
@@ -133,6 +179,7 @@ public final class SarifReport {
                     .withId(rule.id())
                     .withName(rule.id())
                     .withShortDescription(text(rule.summary() + "."))
+                    .withFullDescription(text(rule.summary() + "."))
                     .withHelp(text(HelpPage.of(rule)).withMarkdown(HelpPage.of(rule)))
                     .withDefaultConfiguration(configuration(rule.defaultSeverity())));
         }
@@ -150,10 +197,8 @@ public final class SarifReport {
         };
     }
 
-    private static Suppression heldBack() {
-        return new Suppression()
-                .withKind(Suppression.Kind.EXTERNAL)
-                .withJustification("Held back by the baseline file");
+    private static Suppression suppression() {
+        return new Suppression().withKind(Suppression.Kind.EXTERNAL).withJustification("Listed in the baseline");
     }
 
     private static MultiformatMessageString text(String text) {

@@ -1,4 +1,4 @@
-/** Tells findings to people and tools: the console, SARIF, HTML, JUnit XML, and the baseline of findings held back. */
+/** Formats the results of a check for the console, SARIF, HTML and JUnit XML. */
 @NullMarked
 package dev.fencing.report;
 

@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * The Java source files of a module. The types that they use need not be found.
@@ -88,9 +89,9 @@ public final class JavaSources {
                 read, unreadable, Module.of(all, read.isEmpty() ? Outside.unknown() : classPath.open(), mapped));
     }
 
-    /** How many of the files could not be parsed. */
-    public int unreadable() {
-        return unreadable.size();
+    /** Returns the paths of the files that could not be parsed. */
+    public List<String> unreadable() {
+        return unreadable.stream().map(Finding::path).toList();
     }
 
     /**
@@ -164,6 +165,16 @@ public final class JavaSources {
      *     result says whether it was fenced out
      */
     public CheckResult check(Declarations declarations, FenceChecker checker, LocalDate today, Set<String> answering) {
+        return check(declarations, checker, today, answering, path -> {});
+    }
+
+    /** The same, passing each path to {@code progress} before its file is checked. */
+    public CheckResult check(
+            Declarations declarations,
+            FenceChecker checker,
+            LocalDate today,
+            Set<String> answering,
+            Consumer<String> progress) {
         if (declarations.isEmpty()) {
             return CheckResult.empty();
         }
@@ -171,6 +182,7 @@ public final class JavaSources {
         List<Finding> findings = new ArrayList<>(unreadable);
         List<WriteSite> sites = new ArrayList<>();
         for (SourceFile file : read) {
+            progress.accept(file.path());
             CheckResult result = checked(java, file);
             findings.addAll(result.findings());
             sites.addAll(result.sites());

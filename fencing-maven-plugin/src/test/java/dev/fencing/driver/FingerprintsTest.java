@@ -2,7 +2,7 @@ package dev.fencing.driver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.report.Baseline;
+import dev.fencing.baseline.Baseline;
 import dev.fencing.report.Report;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -76,13 +76,12 @@ final class FingerprintsTest {
     @ParameterizedTest
     @MethodSource("cases")
     void coversExactlyTheStatement(Case example) throws IOException {
-        Baseline baseline = Baseline.of(check(example, "1", ""));
+        Baseline baseline = check(example, "1", "").toBaseline();
 
-        Report unchanged = baseline.applyTo(check(example, "1", example.unrelated()), path -> true);
-        assertThat(unchanged.heldBack()).hasSize(1);
+        Report unchanged = check(example, "1", example.unrelated()).suppressing(baseline);
+        assertThat(unchanged.baselined()).hasSize(1);
         assertThat(unchanged.findings()).isEmpty();
-        assertThat(baseline.applyTo(check(example, "2", ""), path -> true).findings())
-                .hasSize(1);
+        assertThat(check(example, "2", "").suppressing(baseline).findings()).hasSize(1);
     }
 
     private Report check(Case example, String value, String more) throws IOException {

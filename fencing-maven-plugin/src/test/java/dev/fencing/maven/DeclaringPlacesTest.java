@@ -14,8 +14,8 @@ class DeclaringPlacesTest {
     @Test
     void aJarThatCannotBeHadStopsTheCheck() {
         assertThat(DeclaringPlaces.unknown(List.of(dependency("shop", "tables", "compile")), Set.of("shop:orders")))
-                .contains("Nobody knows which tables shop:tables declares, because no jar of it can be had: build it"
-                        + " first, with mvn install or by calling Maven at the root of the build.");
+                .contains(
+                        "Cannot resolve shop:tables, which may declare tables: run mvn install there, or start Maven at the root of the build.");
     }
 
     @Test

@@ -3,6 +3,9 @@ package dev.fencing.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.fencing.baseline.Baseline;
+import dev.fencing.baseline.BaselineEntry;
+import dev.fencing.baseline.BaselineFile;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -13,21 +16,22 @@ class BaselineTest {
 
     @Test
     void whatWasThereBeforeIsHeldBackWhereverItMoves() {
-        Baseline baseline = Baseline.of(Reports.of("a.sql", OLD));
+        Baseline baseline = Reports.of("a.sql", OLD).toBaseline();
 
-        Report report = baseline.applyTo(
-                Reports.of("a.sql", "-- moved\r\n\r\n  UPDATE inventory SET\tquantity = 0;"), path -> true);
+        Report report = Reports.of("a.sql", "-- moved\r\n\r\n  UPDATE inventory SET\tquantity = 0;")
+                .suppressing(baseline);
 
         assertThat(report.findings()).isEmpty();
-        assertThat(report.heldBack()).hasSize(1);
+        assertThat(report.baselined()).hasSize(1);
         assertThat(report.stale()).isEmpty();
     }
 
     @Test
     void anotherViolationIsNotHeldBackInThePlaceOfAnOldOne() {
-        Baseline baseline = Baseline.of(Reports.of("a.sql", OLD));
+        Baseline baseline = Reports.of("a.sql", OLD).toBaseline();
 
-        Report report = baseline.applyTo(Reports.of("a.sql", "UPDATE inventory\n   SET quantity = 1;\n"), path -> true);
+        Report report =
+                Reports.of("a.sql", "UPDATE inventory\n   SET quantity = 1;\n").suppressing(baseline);
 
         assertThat(report.findings()).hasSize(1);
         assertThat(report.stale()).hasSize(1);
@@ -35,19 +39,19 @@ class BaselineTest {
 
     @Test
     void aSecondEqualViolationIsNotHeldBack() {
-        Baseline baseline = Baseline.of(Reports.of("a.sql", OLD));
+        Baseline baseline = Reports.of("a.sql", OLD).toBaseline();
 
-        Report report = baseline.applyTo(Reports.of("a.sql", OLD + OLD), path -> true);
+        Report report = Reports.of("a.sql", OLD + OLD).suppressing(baseline);
 
-        assertThat(report.heldBack()).hasSize(1);
+        assertThat(report.baselined()).hasSize(1);
         assertThat(report.findings()).hasSize(1);
     }
 
     @Test
     void anEqualViolationInAnotherFileIsNotHeldBack() {
-        Baseline baseline = Baseline.of(Reports.of("a.sql", OLD));
+        Baseline baseline = Reports.of("a.sql", OLD).toBaseline();
 
-        Report report = baseline.applyTo(Reports.of(Map.of("a.sql", "", "b.sql", OLD)), path -> true);
+        Report report = Reports.of(Map.of("a.sql", "", "b.sql", OLD)).suppressing(baseline);
 
         assertThat(report.findings()).hasSize(1);
         assertThat(report.stale()).hasSize(1);
@@ -55,16 +59,18 @@ class BaselineTest {
 
     @Test
     void entriesOfFilesThatWereNotCheckedAreNotStale() {
-        Baseline baseline = Baseline.of(Reports.of("other/a.sql", OLD));
+        Baseline baseline = Reports.of("other/a.sql", OLD).toBaseline();
 
-        Report report = baseline.applyTo(Reports.of("a.sql", ""), path -> !path.startsWith("other/"));
+        Report report = Reports.of("a.sql", "")
+                .suppressing(baseline)
+                .withStaleOnly(entry -> !entry.path().startsWith("other/"));
 
         assertThat(report.stale()).isEmpty();
     }
 
     @Test
     void aFileIsReadAsItWasWritten() {
-        Baseline baseline = Baseline.of(Reports.of(Map.of("b.sql", OLD + OLD, "a.sql", OLD)));
+        Baseline baseline = Reports.of(Map.of("b.sql", OLD + OLD, "a.sql", OLD)).toBaseline();
 
         assertThat(BaselineFile.read(BaselineFile.write(baseline))).isEqualTo(baseline);
     }
@@ -89,13 +95,14 @@ class BaselineTest {
         """.formatted("e8200e302f8d813934b438813f3a7e8b"));
         Report both = Reports.of(Map.of("a/a.sql", OLD, "b/b.sql", OLD));
 
-        Baseline mixed = BaselineFile.read(BaselineFile.write(
-                old.replaced(path -> path.startsWith("a/"), Baseline.of(Reports.of("a/a.sql", OLD)))));
+        Baseline mixed = BaselineFile.read(BaselineFile.write(old.replaced(
+                entry -> entry.path().startsWith("a/"),
+                Reports.of("a/a.sql", OLD).toBaseline())));
 
-        assertThat(old.applyTo(both, path -> true).heldBack()).hasSize(2);
+        assertThat(both.suppressing(old).baselined()).hasSize(2);
         assertThat(mixed.entries()).extracting(BaselineEntry::version).containsExactly(2, 1);
-        assertThat(mixed.applyTo(both, path -> true).heldBack()).hasSize(2);
-        assertThat(mixed.applyTo(both, path -> true).stale()).isEmpty();
+        assertThat(both.suppressing(mixed).baselined()).hasSize(2);
+        assertThat(both.suppressing(mixed).stale()).isEmpty();
         assertThat(SarifReport.of(both, "1"))
                 .contains("fencingStatement/v1", "e8200e302f8d813934b438813f3a7e8b:1", "fencingStatement/v2");
     }
@@ -103,7 +110,7 @@ class BaselineTest {
     @Test
     void aNewerVersionIsRefused() {
         assertThatThrownBy(() -> BaselineFile.read("{\"version\":3,\"findings\":[]}"))
-                .hasMessageContaining("upgrade the plugin");
+                .hasMessageContaining("upgrade Fencing");
     }
 
     @Test
@@ -111,6 +118,7 @@ class BaselineTest {
         Baseline found = new Baseline(List.of(
                 new BaselineEntry("db/V2.sql", "UnfencedWrite", "a", 1, "TRUNCATE stock", BaselineEntry.CURRENT)));
 
-        assertThat(found.replaced(path -> path.startsWith("app/"), found)).isEqualTo(found);
+        assertThat(found.replaced(entry -> entry.path().startsWith("app/"), found))
+                .isEqualTo(found);
     }
 }

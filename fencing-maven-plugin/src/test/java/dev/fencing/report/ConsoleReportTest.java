@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fencing.report.ConsoleReport.Message;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class ConsoleReportTest {
@@ -34,8 +35,7 @@ class ConsoleReportTest {
         List<Message> messages = ConsoleReport.of(Reports.of("a.sql", "UPDATE c"));
 
         assertThat(messages.get(messages.size() - 1).text())
-                .isEqualTo("Scanned 1 SQL script: 1 write to 1 declared table (0 fenced, 0 allowed, 1 violating)."
-                        + " Findings, in writes and elsewhere: 1 error.");
+                .isEqualTo("Scanned 1 SQL script: 1 write to 1 declared table (1 violating); 1 error.");
     }
 
     @Test
@@ -45,28 +45,33 @@ class ConsoleReportTest {
 
         List<Message> messages = ConsoleReport.of(heldBack);
         assertThat(messages.get(messages.size() - 1).text())
-                .endsWith("1 violating); no findings but the 1 that the baseline holds back.");
+                .endsWith("(1 baselined); no new findings, 1 in the baseline.");
     }
 
     @Test
     void whatCouldNotBeLookedIntoIsCountedWithWhatCouldNotBeRead() {
         Report nothing = Reports.of("a.sql", "SELECT 1");
-        Coverage coverage =
-                new Coverage(List.of("inventory"), 0, 0, 1, 1, 0, 0, 1, List.of("B.kt: not read"), List.of("A note."));
+        Coverage coverage = new Coverage(
+                List.of("inventory"),
+                Set.of(),
+                Map.of(Coverage.Kind.SCRIPT, 1, Coverage.Kind.MAPPER, 1),
+                1,
+                List.of("B.kt: not read"),
+                List.of("A note."),
+                List.of(),
+                Overrides.NONE);
         Report report = new Report(List.of(), List.of(), List.of(), List.of(), coverage);
 
         assertThat(ConsoleReport.of(nothing))
                 .extracting(Message::text)
-                .containsExactly(
-                        "Scanned 1 SQL script: no writes to 1 declared table (0 fenced, 0 allowed, 0 violating); no findings.");
+                .containsExactly("Scanned 1 SQL script: no writes to 1 declared table; no findings.");
         assertThat(ConsoleReport.of(report))
                 .containsExactly(
                         new Message(ConsoleReport.Level.WARNING, "B.kt: not read"),
                         new Message(ConsoleReport.Level.WARNING, "A note."),
                         new Message(
                                 ConsoleReport.Level.INFO,
-                                "Scanned 1 SQL script and 1 mapper file: no writes to 1 declared table (0 fenced, 0 allowed,"
-                                        + " 0 violating); no findings. Could not look into 2 files."));
+                                "Scanned 1 SQL script and 1 mapper file: no writes to 1 declared table; no findings. Could not fully read 2 files."));
     }
 
     @Test
@@ -85,5 +90,18 @@ class ConsoleReportTest {
         Report report = Reports.of("a.sql", "\u001b[31mUPDATE c \u202E \uD800");
 
         assertThat(ConsoleReport.of(report).get(0).text()).doesNotContain("\u001b", "\u202E", "\uD800");
+    }
+
+    @Test
+    void groupsRepeatedFindingsOfOneFile() {
+        List<Message> messages = ConsoleReport.of(
+                Reports.of(Map.of("data.sql", "UPDATE a;\n".repeat(26), "fix.sql", "UPDATE a;\nUPDATE b;")));
+
+        assertThat(messages).hasSize(4);
+        assertThat(messages.get(0).text())
+                .startsWith("data.sql:1:1: error")
+                .endsWith(
+                        "also: 25 more MissingEpochPredicate findings for inventory in this file, on lines 2, 3, 4, 5, 6, 7, 8, 9, 10, 11 and 15 more");
+        assertThat(messages.get(3).text()).endsWith("28 errors.");
     }
 }

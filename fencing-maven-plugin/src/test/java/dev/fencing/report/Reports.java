@@ -19,7 +19,7 @@ final class Reports {
     private Reports() {}
 
     static Coverage coverage() {
-        return new Coverage(List.of("inventory"), 0, 0, 1, 0, 0, 0, 0, List.of(), List.of());
+        return Coverage.of(List.of("inventory"), Map.of(Coverage.Kind.SCRIPT, 1));
     }
 
     static Report of(String path, String text) {

@@ -8,16 +8,21 @@ import com.networknt.schema.InputFormat;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
+import dev.fencing.baseline.Baseline;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class SarifReportTest {
+
+    private static final SarifReport.Options EVERYTHING = new SarifReport.Options(true, "./backend/");
 
     @Test
     void aFindingHasItsRuleLevelAndRegion() throws IOException {
@@ -64,18 +69,58 @@ class SarifReportTest {
     @Test
     void aReportKeepsToTheSchema() throws IOException {
         Report report = Reports.of(Map.of("a.sql", "UPDATE a;\nUPDATE a;\n\tUPDATE \u0000 \uD800", "b.sql", ""));
-        Baseline first = Baseline.of(Reports.of("a.sql", "UPDATE a;"));
+        Baseline first = Reports.of("a.sql", "UPDATE a;").toBaseline();
 
         assertKeepsToTheSchema(report);
-        assertKeepsToTheSchema(first.applyTo(report, path -> true));
+        assertKeepsToTheSchema(report.suppressing(first));
         assertKeepsToTheSchema(Reports.of("a.sql", ""));
+    }
+
+    @Test
+    void baselinedFindingsAreLeftOutUnlessRequested() throws IOException {
+        Report found = Reports.of("a.sql", "UPDATE a;");
+        Report report = found.suppressing(found.toBaseline());
+
+        JsonNode run = new JsonMapper()
+                .readTree(SarifReport.of(withFailedModule(report), "1", EVERYTHING))
+                .at("/runs/0");
+
+        assertThat(sarif(report).at("/runs/0/results")).isEmpty();
+        assertThat(sarif(found).at("/runs/0/results/0").has("suppressions")).isFalse();
+        assertThat(run.at("/results/0/suppressions/0/kind").asText()).isEqualTo("external");
+        assertThat(run.at("/results").findValuesAsText("uri")).containsExactly("backend/a.sql");
+        assertThat(run.at("/invocations/0/executionSuccessful").asText()).isEqualTo("false");
+    }
+
+    @Test
+    void truncationKeepsErrorsAndSaysSo() throws IOException {
+        List<Finding> findings = new ArrayList<>();
+        IntStream.range(0, 25_001)
+                .forEach(i -> findings.add(Reports.finding(
+                        i < 25_000 ? Rule.UnusedAllowance : Rule.UnfencedWrite, "a.sql", i * 8, "message")));
+        Report report = Report.of(
+                new CheckResult(findings, List.of()), Map.of("a.sql", "UPDATE;\n".repeat(25_001)), Reports.coverage());
+
+        JsonNode run = sarif(report).at("/runs/0");
+
+        assertThat(run.at("/results").findValuesAsText("level")).hasSize(25_000).contains("error");
+        assertThat(run.at("/invocations").toString()).contains("25000 of the 25001 findings, errors first");
+        assertThat(ConsoleReport.of(report)).anyMatch(message -> message.text().contains("25000 of the 25001"));
+    }
+
+    private static BuildReport withFailedModule(Report report) {
+        return new BuildReport(
+                "shop",
+                List.of(
+                        ModuleReport.of("app", report, path -> path),
+                        ModuleReport.missing("db", ModuleReport.State.FAILED, "Bad option.")));
     }
 
     private static void assertKeepsToTheSchema(Report report) throws IOException {
         try (InputStream text = SarifReportTest.class.getResourceAsStream("/schema/sarif-schema-2.1.0.json")) {
             Schema schema = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7)
                     .getSchema(text);
-            assertThat(schema.validate(SarifReport.of(report, "1"), InputFormat.JSON))
+            assertThat(schema.validate(SarifReport.of(withFailedModule(report), "1", EVERYTHING), InputFormat.JSON))
                     .isEmpty();
         }
     }

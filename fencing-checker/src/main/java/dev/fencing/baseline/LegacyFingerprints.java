@@ -1,4 +1,4 @@
-package dev.fencing.report;
+package dev.fencing.baseline;
 
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;

@@ -1,4 +1,4 @@
-package dev.fencing.report;
+package dev.fencing.baseline;
 
 import dev.fencing.rule.Finding;
 import dev.fencing.sql.Chars;
@@ -13,24 +13,27 @@ import java.util.stream.Stream;
  * Computes the version 2 fingerprints of the findings in one file: a hash of the rule, the table and exactly the
  * statement. Equal statements share a fingerprint, so callers must count them.
  */
-final class Fingerprints {
+public final class Fingerprints {
 
     private static final Pattern WORD = Pattern.compile("\\S{1,1000}");
 
     private final Chars text;
     private final Optional<JavaTokens> java;
 
-    Fingerprints(String path, Chars text) {
+    public Fingerprints(String path, Chars text) {
         this.text = text;
         this.java = path.endsWith(".java") ? Optional.of(new JavaTokens(text)) : Optional.empty();
     }
 
-    String of(Finding finding) {
+    public Fingerprint of(Finding finding) {
         Stream<String> head = Stream.of(
                 finding.rule().id(),
                 finding.table().orElse(""),
                 finding.statement().map(StatementDigest::hash).orElse(""));
-        return StatementDigest.of(Stream.concat(head, source(finding))).hash();
+        return new Fingerprint(
+                finding,
+                text,
+                StatementDigest.of(Stream.concat(head, source(finding))).hash());
     }
 
     /** Returns the source that identifies the finding where its SQL does not. */

@@ -1,0 +1,53 @@
+package dev.fencing.baseline;
+
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.Rule;
+import dev.fencing.sql.Chars;
+import java.util.Map;
+
+/** Identifies a finding in each baseline version. Version 1 is computed on demand, because few runs need it. */
+public final class Fingerprint {
+
+    private final Finding finding;
+    private final Chars text;
+    private final String current;
+
+    Fingerprint(Finding finding, Chars text, String current) {
+        this.finding = finding;
+        this.text = text;
+        this.current = current;
+    }
+
+    /** Returns the version 2 hash. */
+    public String current() {
+        return current;
+    }
+
+    /** Returns the version 1 hash. */
+    public String legacy() {
+        return LegacyFingerprints.of(finding, text);
+    }
+
+    Rule rule() {
+        return finding.rule();
+    }
+
+    Map<String, Rule> legacyCandidates() {
+        return LegacyFingerprints.candidates(finding, text);
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Fingerprint fingerprint && current.equals(fingerprint.current);
+    }
+
+    @Override
+    public int hashCode() {
+        return current.hashCode();
+    }
+
+    @Override
+    public String toString() {
+        return current;
+    }
+}

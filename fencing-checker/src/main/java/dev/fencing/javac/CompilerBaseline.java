@@ -1,0 +1,124 @@
+package dev.fencing.javac;
+
+import dev.fencing.baseline.Baseline;
+import dev.fencing.baseline.BaselineEntry;
+import dev.fencing.baseline.BaselineException;
+import dev.fencing.baseline.BaselineFile;
+import dev.fencing.baseline.BaselineMatcher;
+import dev.fencing.baseline.Fingerprints;
+import dev.fencing.rule.Finding;
+import dev.fencing.sql.Chars;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The baseline of one compilation. javac does not know the root of the build, so the file is looked up in the folders
+ * above the sources, and its paths in the folders above the file.
+ */
+final class CompilerBaseline {
+
+    private final BaselineMatcher matcher;
+
+    /** The path that the baseline uses for each source file. */
+    private final Map<Path, String> paths = new HashMap<>();
+
+    private CompilerBaseline(Baseline baseline, List<Path> roots) {
+        this.matcher = baseline.matcher();
+        baseline.entries().stream()
+                .map(BaselineEntry::path)
+                .filter(path -> path.endsWith(".java"))
+                .distinct()
+                .forEach(path -> find(path, roots)
+                        .flatMap(CompilerBaseline::realPath)
+                        .ifPresent(file -> paths.putIfAbsent(file, path)));
+    }
+
+    static CompilerBaseline none() {
+        return new CompilerBaseline(Baseline.empty(), List.of());
+    }
+
+    /**
+     * Loads the configured baseline, or else the nearest default one.
+     *
+     * @throws BaselineException if a configured file is missing, or the baseline is malformed
+     */
+    static CompilerBaseline load(Optional<String> configured, Optional<String> root, List<URI> sources) {
+        List<Path> folders = new ArrayList<>(sources.stream()
+                .flatMap(source -> file(source).stream())
+                .flatMap(CompilerBaseline::ancestors)
+                .distinct()
+                .sorted(Comparator.comparingInt(Path::getNameCount).reversed().thenComparing(Path::toString))
+                .toList());
+        Path workingDirectory = Path.of("").toAbsolutePath();
+        if (configured.isPresent()) {
+            folders.add(workingDirectory);
+        }
+        Optional<List<Path>> roots = root.map(name -> List.of(require(Options.ROOT, name, List.of(workingDirectory))));
+        return configured
+                .map(name -> require(Options.BASELINE, name, folders))
+                .or(() -> find(BaselineFile.DEFAULT_NAME, folders))
+                .map(file -> new CompilerBaseline(
+                        BaselineFile.load(file),
+                        roots.orElseGet(() -> ancestors(file).toList())))
+                .orElseGet(CompilerBaseline::none);
+    }
+
+    /** Returns the findings that the baseline does not suppress. Each finding must be passed only once. */
+    List<Finding> newFindings(URI source, CharSequence text, List<Finding> findings) {
+        Optional<String> path = file(source).flatMap(CompilerBaseline::realPath).map(paths::get);
+        if (path.isEmpty()) {
+            return findings;
+        }
+        Fingerprints fingerprints = new Fingerprints(path.get(), Chars.of(text.toString()));
+        return findings.stream()
+                .filter(finding -> !matcher.suppress(path.get(), fingerprints.of(finding)))
+                .toList();
+    }
+
+    private static Path require(String option, String name, List<Path> folders) {
+        return find(name, folders)
+                .filter(found -> !name.isBlank())
+                .orElseThrow(() -> new BaselineException("-XepOpt:" + option + " names '" + name
+                        + "', which does not exist. Correct the path or remove the option."));
+    }
+
+    private static Optional<Path> find(String name, List<Path> folders) {
+        try {
+            return folders.stream()
+                    .map(folder -> folder.resolve(name).normalize())
+                    .filter(Files::exists)
+                    .findFirst();
+        } catch (InvalidPathException notOnThisSystem) {
+            return Optional.empty();
+        }
+    }
+
+    private static Stream<Path> ancestors(Path file) {
+        return Stream.iterate(file.getParent(), Objects::nonNull, Path::getParent);
+    }
+
+    private static Optional<Path> file(URI source) {
+        return "file".equals(source.getScheme()) && !source.isOpaque()
+                ? Optional.of(Path.of(source).normalize())
+                : Optional.empty();
+    }
+
+    private static Optional<Path> realPath(Path file) {
+        try {
+            return Optional.of(file.toRealPath());
+        } catch (IOException notOnDisk) {
+            return Optional.empty();
+        }
+    }
+}

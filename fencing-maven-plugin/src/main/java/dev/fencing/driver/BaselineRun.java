@@ -1,0 +1,87 @@
+package dev.fencing.driver;
+
+import dev.fencing.baseline.Baseline;
+import dev.fencing.baseline.BaselineEntry;
+import dev.fencing.baseline.BaselineFile;
+import dev.fencing.baseline.BaselineMatcher;
+import dev.fencing.report.Counted;
+import dev.fencing.report.Report;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** Creates and prunes baseline files. */
+public final class BaselineRun {
+
+    /** Modules that are built in parallel share one file. */
+    private static final Object WRITING = new Object();
+
+    private BaselineRun() {}
+
+    /** Replaces the entries of the checked files with their current findings, and returns a sentence for the log. */
+    public static String write(CheckConfig config, Consumer<String> progress) {
+        Path file = Baselines.target(config);
+        Report report = CheckRun.withoutBaseline(config, progress);
+        Baseline found = report.toBaseline();
+        BaselineScope scope = new BaselineScope(config, report.suppressing(found));
+        synchronized (WRITING) {
+            Outputs.write(file, BaselineFile.write(Baselines.read(file).replaced(scope::owns, found)));
+        }
+        return "Recorded " + Counted.of(found.size(), "finding") + " in " + file + ".";
+    }
+
+    /**
+     * Removes the entries whose findings are gone, never adds one, and returns a sentence for each baseline file.
+     *
+     * @param modules the modules to check; an entry stays if any of them matches it
+     * @throws ConfigurationException if there is no baseline
+     */
+    public static String prune(List<CheckConfig> modules, Consumer<String> progress) {
+        Map<Path, List<CheckConfig>> byFile =
+                modules.stream().collect(Collectors.groupingBy(Baselines::source, TreeMap::new, Collectors.toList()));
+        if (byFile.keySet().stream().noneMatch(Files::exists)) {
+            throw new ConfigurationException("There is no " + BaselineFile.DEFAULT_NAME
+                    + " to prune: create it first, or name the file with fencing.baseline.");
+        }
+        synchronized (WRITING) {
+            return byFile.entrySet().stream()
+                    .filter(each -> Files.exists(each.getKey()))
+                    .map(each -> prune(each.getKey(), each.getValue(), progress))
+                    .collect(Collectors.joining(" "));
+        }
+    }
+
+    private static String prune(Path file, List<CheckConfig> modules, Consumer<String> progress) {
+        Baseline before = Baselines.read(file);
+        Map<BaselineEntry, Integer> matched = new HashMap<>();
+        Set<BaselineEntry> checked = new HashSet<>();
+        for (CheckConfig module : modules) {
+            Report report = CheckRun.withoutBaseline(module, progress);
+            BaselineMatcher matcher = before.matcher();
+            report.findings().forEach(each -> matcher.suppress(each.finding().path(), each.fingerprint()));
+            before.entries().forEach(entry -> matched.merge(entry, entry.count() - matcher.unused(entry), Math::max));
+            before.entries().stream()
+                    .filter(new BaselineScope(module, report.suppressing(before))::checked)
+                    .forEach(checked::add);
+        }
+        Baseline after = new Baseline(before.entries().stream()
+                .map(entry -> checked.contains(entry) ? entry.withCount(matched.getOrDefault(entry, 0)) : entry)
+                .toList());
+        if (!after.equals(before)) {
+            Outputs.write(file, BaselineFile.write(after));
+        }
+        long unchecked = before.entries().stream()
+                .filter(entry -> !checked.contains(entry))
+                .mapToLong(BaselineEntry::count)
+                .sum();
+        return "Removed " + Counted.of(before.size() - after.size(), "fixed finding") + " from " + file + " and kept "
+                + after.size() + (unchecked == 0 ? "." : ", of which this run did not fully check " + unchecked + ".");
+    }
+}

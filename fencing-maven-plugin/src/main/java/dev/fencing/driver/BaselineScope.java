@@ -1,0 +1,93 @@
+package dev.fencing.driver;
+
+import dev.fencing.baseline.BaselineEntry;
+import dev.fencing.input.InputReader;
+import dev.fencing.input.file.Location;
+import dev.fencing.report.Coverage;
+import dev.fencing.report.Report;
+import dev.fencing.rule.Rule;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Decides which baseline entries a run has checked. A run says nothing about the others, so they must be kept. */
+final class BaselineScope {
+
+    private static final Set<Rule> UNREAD = Set.of(Rule.UnparsableSql, Rule.UnreadInput);
+
+    private final CheckConfig config;
+    private final List<Path> searched;
+    private final Set<String> read = new HashSet<>();
+    private final Set<String> incomplete = new HashSet<>();
+    private final boolean tablesKnown;
+
+    /** @param report the result with the baseline applied, so that accepted unread parts do not block pruning */
+    BaselineScope(CheckConfig config, Report report) {
+        this.config = config;
+        // A project's folder is searched as a whole. Without a project, only the named paths are.
+        this.searched = config.usual().isEmpty()
+                ? Locations.of(config).stream().map(Location::path).toList()
+                : List.of(config.folder());
+        boolean unreadIsSilent =
+                UNREAD.stream().anyMatch(rule -> config.controls().isOff(rule.id()));
+        for (Coverage.Input input : report.coverage().inputs()) {
+            if (input.status() != Coverage.Status.EXCLUDED || input.reason().equals(InputReader.NO_WRITE_VERB)) {
+                read.add(input.path());
+            }
+            if (input.status() == Coverage.Status.UNREAD && unreadIsSilent) {
+                incomplete.add(input.path());
+            }
+        }
+        report.findings().stream()
+                .filter(each -> UNREAD.contains(each.rule()))
+                .forEach(each -> incomplete.add(each.finding().path()));
+        // A Java file that was not understood may declare the tables that other files write.
+        this.tablesKnown =
+                !report.coverage().tables().isEmpty() && incomplete.stream().noneMatch(path -> path.endsWith(".java"));
+    }
+
+    /** Whether the run would have matched the entry if its finding still existed. */
+    boolean checked(BaselineEntry entry) {
+        return tablesKnown
+                && !config.controls().isOff(entry.rule())
+                && !incomplete.contains(entry.path())
+                && (read.contains(entry.path()) || isDeleted(entry));
+    }
+
+    /** Whether, in addition, no other module is responsible for the entry's file. */
+    boolean owns(BaselineEntry entry) {
+        return checked(entry) && file(entry).filter(this::isInModule).isPresent();
+    }
+
+    private boolean isDeleted(BaselineEntry entry) {
+        return file(entry)
+                .filter(file -> Files.notExists(file)
+                        && isInModule(file)
+                        && searched.stream()
+                                .anyMatch(folder ->
+                                        file.startsWith(folder.toAbsolutePath().normalize())))
+                .isPresent();
+    }
+
+    private boolean isInModule(Path file) {
+        Path folder = config.folder().toAbsolutePath().normalize();
+        return config.complete()
+                || (file.startsWith(folder)
+                        && Stream.iterate(file, at -> !at.equals(folder), Path::getParent)
+                                .noneMatch(at -> Files.exists(at.resolve("pom.xml"))));
+    }
+
+    private Optional<Path> file(BaselineEntry entry) {
+        try {
+            return Optional.of(
+                    config.root().resolve(entry.path()).toAbsolutePath().normalize());
+        } catch (InvalidPathException notOnThisSystem) {
+            return Optional.empty();
+        }
+    }
+}

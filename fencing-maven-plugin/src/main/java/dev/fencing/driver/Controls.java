@@ -1,0 +1,114 @@
+package dev.fencing.driver;
+
+import dev.fencing.input.Inputs;
+import dev.fencing.input.file.Glob;
+import dev.fencing.input.file.ReportPath;
+import dev.fencing.report.Overrides;
+import dev.fencing.rule.Rule;
+import dev.fencing.rule.Severity;
+import dev.fencing.rule.UnreadPart;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * The options that change which findings are reported, and how.
+ *
+ * @param severities the severities that differ from the default, by rule id
+ * @param excludes Ant-style patterns, relative to the module or to the root of the build
+ */
+public record Controls(Map<String, Severity> severities, List<String> excludes) {
+
+    public static final Controls NONE = new Controls(Map.of(), List.of());
+
+    public Controls {
+        severities = Map.copyOf(severities);
+        excludes = List.copyOf(excludes);
+    }
+
+    /**
+     * Parses the options.
+     *
+     * @param severities entries such as {@code UnfencedInsert:error}; the last one for a rule applies
+     * @throws ConfigurationException if a rule or severity is unknown, or an entry is malformed
+     */
+    public static Controls parse(List<String> severities, List<String> excludes) {
+        Map<String, Severity> changed = new HashMap<>();
+        for (String entry : severities) {
+            String[] parts = entry.split("[:=]", -1);
+            if (parts.length != 2) {
+                throw invalid("a malformed entry", entry, "write it like UnfencedInsert:error");
+            }
+            Rule rule = rule(parts[0].strip());
+            changed.put(rule.id(), severity(parts[1].strip()));
+            changed.remove(rule.id(), rule.defaultSeverity());
+        }
+        if (excludes.stream().anyMatch(String::isBlank)) {
+            throw new ConfigurationException(
+                    "The option fencing.excludes has an empty entry: write a pattern such as **/data.sql.");
+        }
+        return new Controls(
+                changed, excludes.stream().map(String::strip).distinct().toList());
+    }
+
+    boolean isOff(String ruleId) {
+        return Stream.of(Rule.values())
+                .anyMatch(rule -> rule.id().equals(ruleId)
+                        && severities.getOrDefault(ruleId, rule.defaultSeverity()) == Severity.OFF);
+    }
+
+    /** Matches the patterns against the inputs of a check. A pattern that matches a folder excludes its contents. */
+    Overrides resolve(Inputs inputs, CheckConfig config) {
+        Map<String, List<String>> excluded = new HashMap<>();
+        for (String pattern : excludes) {
+            Glob file = new Glob(pattern);
+            Glob folder = new Glob(pattern + "/");
+            List<String> matches = Stream.concat(
+                            inputs.analysed().stream(), inputs.unread().stream().map(UnreadPart::path))
+                    .filter(path ->
+                            spellings(path, config).anyMatch(each -> file.matches(each) || folder.matches(each)))
+                    .distinct()
+                    .sorted()
+                    .toList();
+            // A pattern in a parent POM usually matches in only one module.
+            if (config.complete() || !matches.isEmpty()) {
+                excluded.put(pattern, matches);
+            }
+        }
+        return new Overrides(severities, excluded);
+    }
+
+    private static Stream<String> spellings(String path, CheckConfig config) {
+        return Stream.of(path, ReportPath.of(config.folder(), config.root().resolve(path)));
+    }
+
+    private static Rule rule(String id) {
+        return Stream.of(Rule.values())
+                .filter(rule -> rule.id().equalsIgnoreCase(id))
+                .findFirst()
+                .orElseThrow(() -> invalid(
+                        "an unknown rule",
+                        id,
+                        Misspellings.nearest(
+                                        id,
+                                        Stream.of(Rule.values()).map(Rule::id).toList())
+                                .map(near -> "the closest is " + near)
+                                .orElse("use an id that explain lists")));
+    }
+
+    private static Severity severity(String name) {
+        return switch (name.toLowerCase(Locale.ROOT)) {
+            case "error" -> Severity.ERROR;
+            case "warning", "warn" -> Severity.WARNING;
+            case "off" -> Severity.OFF;
+            default -> throw invalid("an unknown severity", name, "use error, warning or off");
+        };
+    }
+
+    private static ConfigurationException invalid(String problem, String value, String fix) {
+        return new ConfigurationException(
+                "The option fencing.severities has " + problem + " '" + Locations.shown(value) + "': " + fix + ".");
+    }
+}

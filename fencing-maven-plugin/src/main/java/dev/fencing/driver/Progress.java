@@ -1,0 +1,46 @@
+package dev.fencing.driver;
+
+import java.time.Duration;
+import java.util.Timer;
+import java.util.TimerTask;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+
+/** Prints what a check is doing at fixed intervals, so that short runs stay quiet and long ones do not seem to hang. */
+final class Progress implements AutoCloseable {
+
+    static final Duration INTERVAL = Duration.ofSeconds(10);
+
+    private final Timer timer = new Timer("fencing-progress", true);
+    private volatile String activity = "reading files";
+
+    Progress(Consumer<String> output, Duration interval) {
+        long start = System.nanoTime();
+        timer.schedule(
+                new TimerTask() {
+                    @Override
+                    public void run() {
+                        output.accept("Still running after "
+                                + Duration.ofNanos(System.nanoTime() - start).toSeconds() + " s: " + activity);
+                    }
+                },
+                interval.toMillis(),
+                interval.toMillis());
+    }
+
+    void now(String what) {
+        activity = what;
+    }
+
+    /** Returns a callback for the start of each of {@code total} files. */
+    Consumer<String> counting(String noun, int total) {
+        AtomicInteger started = new AtomicInteger();
+        return path -> now("checking " + noun + " " + started.incrementAndGet() + " of " + total + " ("
+                + Locations.shown(path) + ")");
+    }
+
+    @Override
+    public void close() {
+        timer.cancel();
+    }
+}

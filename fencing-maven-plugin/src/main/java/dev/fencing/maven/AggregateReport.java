@@ -1,0 +1,142 @@
+package dev.fencing.maven;
+
+import dev.fencing.driver.ConfigurationException;
+import dev.fencing.driver.Outputs;
+import dev.fencing.input.file.ReportPath;
+import dev.fencing.report.BuildReport;
+import dev.fencing.report.ModuleReport;
+import dev.fencing.report.Report;
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.apache.maven.execution.AbstractExecutionListener;
+import org.apache.maven.execution.ExecutionListener;
+import org.apache.maven.execution.MavenSession;
+import org.apache.maven.plugin.logging.Log;
+import org.apache.maven.project.MavenProject;
+
+/**
+ * The report of a whole multi-module build, which replaces the root module's own. It is rewritten after every module,
+ * because any module may be the last one to run. Results come only from this session, never from files.
+ */
+final class AggregateReport {
+
+    private final MavenSession session;
+    private final MavenProject root;
+    private final List<MavenProject> modules;
+    private final String version;
+    private final Log log;
+
+    /** A {@link ModuleReport} by module and execution id. Modules can load that class separately. Also the lock. */
+    private final Map<String, Map<String, Object>> results;
+
+    AggregateReport(MavenSession session, MavenProject root, List<MavenProject> modules, String version, Log log) {
+        this.session = session;
+        this.root = root;
+        this.modules = modules;
+        this.version = version;
+        this.log = log;
+        this.results = SessionState.of(session, "results " + version, HashMap::new);
+    }
+
+    /** Returns the project in which Maven was started, if it has modules. {@code -pl} need not select it. */
+    static Optional<MavenProject> root(MavenSession session) {
+        return session.getAllProjects().stream()
+                .filter(each -> each.getFile() != null && !each.getModules().isEmpty())
+                .filter(each -> each.isExecutionRoot()
+                        || each.getFile().equals(session.getRequest().getPom()))
+                .findFirst();
+    }
+
+    /** Returns the files that the root's POM or the command line configures. */
+    Outputs outputs() {
+        ModulePom pom = new ModulePom(root);
+        return ProjectLayout.of(root, session)
+                .outputs(name -> pom.first(name, session.getUserProperties()), ProjectLayout.SARIF, ProjectLayout.HTML);
+    }
+
+    /** Writes a module's own files and then the merged ones. An absolute path in an option makes them the same. */
+    void add(MavenProject module, String execution, Report report, Outputs own) {
+        Path from = ProjectLayout.of(module, session).root();
+        Path to = ProjectLayout.of(root, session).root();
+        ModuleReport result = ModuleReport.of(
+                module.getArtifactId(), report, path -> from.equals(to) ? path : ReportPath.of(to, from.resolve(path)));
+        synchronized (results) {
+            own.write(report, ProjectLayout.title(module), version);
+            put(module, execution, result);
+        }
+    }
+
+    void addFailure(MavenProject module, String execution, String reason) {
+        synchronized (results) {
+            put(module, execution, ModuleReport.missing(module.getArtifactId(), ModuleReport.State.FAILED, reason));
+        }
+    }
+
+    private void put(MavenProject module, String execution, ModuleReport result) {
+        if (results.isEmpty()) {
+            atSessionEnd(this::finish);
+        }
+        results.computeIfAbsent(Reactor.name(module), name -> new TreeMap<>()).put(execution, result);
+        outputs().write(merged(), version);
+    }
+
+    private void finish() {
+        synchronized (results) {
+            try {
+                BuildReport report = merged();
+                Outputs outputs = outputs();
+                // An aggregator that is not the parent is built last, so its clean phase deletes the files.
+                outputs.write(report, version);
+                log.info("Fencing, all modules: " + report.summary() + ". Report: " + outputs.html());
+            } catch (ConfigurationException unwritable) {
+                log.error(unwritable.getMessage());
+            }
+        }
+    }
+
+    private BuildReport merged() {
+        List<ModuleReport> reports = new ArrayList<>();
+        for (MavenProject module : modules) {
+            Map<String, Object> executions = results.get(Reactor.name(module));
+            boolean configured = module.getPlugin("dev.fencing:fencing-maven-plugin") != null;
+            if (executions != null) {
+                executions.values().forEach(result -> reports.add(ModuleReport.from(result)));
+            } else if (configured || !module.getPackaging().equals("pom")) {
+                reports.add(ModuleReport.missing(
+                        module.getArtifactId(), ModuleReport.State.NOT_CHECKED, reason(module, configured)));
+            }
+        }
+        return new BuildReport(ProjectLayout.title(root), reports);
+    }
+
+    private String reason(MavenProject module, boolean configured) {
+        if (!session.getProjects().contains(module)) {
+            return "It was not selected for this build.";
+        }
+        return configured
+                ? "The check was skipped, or the build stopped before it."
+                : "Its POM does not run the plugin.";
+    }
+
+    /** Maven offers a plugin no callback for the end of a build, so this wraps the listener that logs it. */
+    private void atSessionEnd(Runnable action) {
+        ExecutionListener logger = Objects.requireNonNullElseGet(
+                session.getRequest().getExecutionListener(), AbstractExecutionListener::new);
+        session.getRequest().setExecutionListener((ExecutionListener) Proxy.newProxyInstance(
+                ExecutionListener.class.getClassLoader(),
+                new Class<?>[] {ExecutionListener.class},
+                (proxy, method, arguments) -> {
+                    if (method.getName().equals("sessionEnded")) {
+                        action.run();
+                    }
+                    return method.invoke(logger, arguments);
+                }));
+    }
+}

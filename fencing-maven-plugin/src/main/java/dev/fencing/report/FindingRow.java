@@ -1,0 +1,106 @@
+package dev.fencing.report;
+
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.Rule;
+import dev.fencing.rule.Severity;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** A finding as report files show it. It holds no reference to the text of its file. */
+record FindingRow(
+        String path,
+        int line,
+        int column,
+        int endLine,
+        int endColumn,
+        Rule rule,
+        Severity severity,
+        boolean baselined,
+        String table,
+        String message,
+        String fix,
+        String excerpt,
+        String fingerprint,
+        String legacyFingerprint) {
+
+    static final Comparator<FindingRow> BY_POSITION = Comparator.comparing(FindingRow::path)
+            .thenComparingInt(FindingRow::line)
+            .thenComparingInt(FindingRow::column)
+            .thenComparing(FindingRow::rule)
+            .thenComparing(FindingRow::table)
+            .thenComparing(FindingRow::message);
+
+    /** Errors, then warnings, then baselined findings. */
+    static final Comparator<FindingRow> BY_URGENCY =
+            Comparator.comparing(FindingRow::baselined).thenComparing(row -> row.severity() != Severity.ERROR);
+
+    /** A fix can quote a whole statement, and a statement can be a whole dump. */
+    private static final int MAX_TEXT = 2_000;
+
+    static FindingRow of(ReportedFinding reported, String path, boolean baselined) {
+        Finding finding = reported.finding();
+        Place place = reported.place();
+        return new FindingRow(
+                path,
+                place.line(),
+                place.column(),
+                place.endLine(),
+                place.endColumn(),
+                finding.rule(),
+                reported.severity(),
+                baselined,
+                Printable.clean(finding.table().orElse("")),
+                Printable.shortened(finding.message(), MAX_TEXT),
+                Printable.shortened(finding.remedy().orElse(""), MAX_TEXT),
+                Excerpt.of(path, reported.lines(), finding.start()),
+                reported.fingerprint().current(),
+                reported.fingerprint().legacy());
+    }
+
+    /**
+     * Returns at most {@code limit} rows, by position. The most urgent are kept, and among those every file gets its
+     * turn, so that one seed file cannot crowd out the rest.
+     */
+    static List<FindingRow> mostUrgent(List<FindingRow> rows, int limit, int perFile) {
+        record Ranked(FindingRow row, int inFile) {}
+        Map<String, Integer> seen = new HashMap<>();
+        List<Ranked> ranked = new ArrayList<>();
+        rows.stream()
+                .sorted(BY_URGENCY)
+                .forEachOrdered(row -> ranked.add(new Ranked(row, seen.merge(row.path(), 1, Integer::sum))));
+        return ranked.stream()
+                .filter(each -> each.inFile() <= perFile)
+                .sorted(Comparator.comparing(Ranked::row, BY_URGENCY).thenComparingInt(Ranked::inFile))
+                .limit(limit)
+                .map(Ranked::row)
+                .sorted(BY_POSITION)
+                .toList();
+    }
+
+    /** Counts rows in words. */
+    static String summary(List<FindingRow> rows) {
+        Map<String, Long> counts =
+                rows.stream().collect(Collectors.groupingBy(FindingRow::label, Collectors.counting()));
+        return Counted.findings(
+                counts.getOrDefault("error", 0L),
+                counts.getOrDefault("warning", 0L),
+                counts.getOrDefault("baselined", 0L));
+    }
+
+    String label() {
+        return baselined ? "baselined" : severity.name().toLowerCase(Locale.ROOT);
+    }
+
+    String position() {
+        return Printable.clean(path) + ":" + line + ":" + column;
+    }
+
+    boolean hasFix() {
+        return !fix.isEmpty() && !baselined;
+    }
+}

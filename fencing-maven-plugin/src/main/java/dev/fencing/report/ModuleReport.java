@@ -1,0 +1,97 @@
+package dev.fencing.report;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.util.List;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * One module's part of a build report. It is plain data without source texts, so a large build can keep all of them.
+ *
+ * @param description what was scanned, or why the module was not checked
+ */
+public record ModuleReport(
+        String name,
+        State state,
+        String description,
+        List<FindingRow> findings,
+        List<WriteGroup> writes,
+        List<String> tables,
+        Set<String> withoutEpochColumn,
+        List<String> unread,
+        List<String> overrides,
+        List<String> notes,
+        List<String> stale) {
+
+    /** Whether the check of a module ran to its end. */
+    public enum State {
+        CHECKED,
+        NOT_CHECKED,
+        FAILED
+    }
+
+    /**
+     * Summarises a report.
+     *
+     * @param paths converts the module's paths to those of the build
+     */
+    public static ModuleReport of(String name, Report report, UnaryOperator<String> paths) {
+        Coverage coverage = report.coverage();
+        return new ModuleReport(
+                Printable.clean(name),
+                State.CHECKED,
+                "Scanned " + coverage.scanned() + ".",
+                Stream.concat(
+                                report.findings().stream()
+                                        .map(each -> FindingRow.of(
+                                                each, paths.apply(each.finding().path()), false)),
+                                report.baselined().stream()
+                                        .map(each -> FindingRow.of(
+                                                each, paths.apply(each.finding().path()), true)))
+                        .toList(),
+                WriteGroup.in(report, paths),
+                coverage.tables(),
+                coverage.withoutEpochColumn(),
+                Stream.concat(
+                                coverage.opaque().stream(),
+                                coverage.inputs().stream()
+                                        .filter(input -> input.status() == Coverage.Status.UNREAD)
+                                        .map(input -> paths.apply(input.path()) + ": " + input.reason()))
+                        .toList(),
+                coverage.overrides().sentences(),
+                coverage.notes(),
+                report.stale().stream()
+                        .map(entry -> entry.path() + ": [" + entry.rule() + "] " + entry.text())
+                        .toList());
+    }
+
+    /** Describes a module that has no result. */
+    public static ModuleReport missing(String name, State state, String reason) {
+        return new ModuleReport(
+                Printable.clean(name),
+                state,
+                Printable.clean(reason),
+                List.of(),
+                List.of(),
+                List.of(),
+                Set.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of());
+    }
+
+    /** Accepts an instance of this class from any class loader. Maven uses one for each set of plugin dependencies. */
+    public static ModuleReport from(Object instance) {
+        return instance instanceof ModuleReport own ? own : new JsonMapper().convertValue(instance, ModuleReport.class);
+    }
+
+    boolean checked() {
+        return state == State.CHECKED;
+    }
+
+    String result() {
+        return checked() ? FindingRow.summary(findings) : "not checked";
+    }
+}

@@ -1,0 +1,89 @@
+package dev.fencing.driver;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.fencing.baseline.BaselineFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class BaselineRunTest extends CheckedFolder {
+
+    @BeforeEach
+    void createBaseline() throws IOException {
+        write("db/a.sql", STALE + STALE);
+        write("db/b.sql", STALE);
+        write("db/m.xml", "<mapper namespace='m'><delete id='d'>DELETE FROM inventory</delete></mapper>");
+        BaselineRun.write(config(), line -> {});
+    }
+
+    @Test
+    void pruningRemovesFixedFindingsAndAcceptsNoNewOne() throws IOException {
+        write("db/a.sql", STALE + "TRUNCATE inventory;");
+        Files.delete(folder.resolve("db/b.sql"));
+        assertThat(CheckRun.of(config()).stale()).hasSize(2);
+
+        assertThat(pruned(config())).containsExactly("db/a.sql 1", "db/m.xml 1");
+        assertThat(findings(config())).containsExactly("db/a.sql:2:1 UnfencedWrite");
+        assertThat(CheckRun.of(config()).stale()).isEmpty();
+    }
+
+    @Test
+    void whatWasNotCheckedIsNeitherStaleNorRemoved() throws IOException {
+        write("db/b.sql", "");
+        List<String> before = entries();
+
+        for (CheckConfig partial : List.of(
+                config().withMigrations("db/a.sql"), excludes("db/b.sql"), severities("MissingEpochPredicate:off"))) {
+            assertThat(CheckRun.of(partial).stale()).isEmpty();
+            assertThat(pruned(partial)).isEqualTo(before);
+            BaselineRun.write(partial, line -> {});
+            assertThat(entries()).isEqualTo(before);
+        }
+    }
+
+    @Test
+    void theEntriesOfAFileThatNoLongerParsesAreKept() throws IOException {
+        write("db/m.xml", "<mapper namespace='m'><delete id='d'>DELETE FROM inventory</mapper>");
+
+        assertThat(pruned(config())).contains("db/m.xml 1");
+        assertThat(pruned(severities("UnparsableSql:off"))).contains("db/m.xml 1");
+    }
+
+    @Test
+    void anEntryStaysIfAnyModuleMatchesIt() {
+        assertThat(pruned(config().withTables("other", ""), config())).hasSize(3);
+    }
+
+    @Test
+    void pruningKeepsVersion1Entries() throws IOException {
+        write("fencing-baseline.json", """
+    {"version": 1, "findings": [{"path": "db/b.sql", "rule": "MissingEpochPredicate", "count": 2,
+      "fingerprint": "e8200e302f8d813934b438813f3a7e8b"}]}
+    """);
+
+        assertThat(pruned(config())).containsExactly("db/b.sql 1");
+        assertThat(CheckRun.of(config()).baselined()).hasSize(1);
+    }
+
+    @Test
+    void pruningNeedsABaseline() throws IOException {
+        Files.delete(folder.resolve("fencing-baseline.json"));
+
+        assertThatThrownBy(() -> pruned(config())).hasMessageContaining("no fencing-baseline.json to prune");
+    }
+
+    private List<String> pruned(CheckConfig... modules) {
+        BaselineRun.prune(List.of(modules), line -> {});
+        return entries();
+    }
+
+    private List<String> entries() {
+        return BaselineFile.load(folder.resolve("fencing-baseline.json")).entries().stream()
+                .map(entry -> entry.path() + " " + entry.count())
+                .toList();
+    }
+}

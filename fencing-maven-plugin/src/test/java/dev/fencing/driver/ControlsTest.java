@@ -1,0 +1,94 @@
+package dev.fencing.driver;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.fencing.report.ConsoleReport;
+import dev.fencing.report.HtmlReport;
+import dev.fencing.report.Report;
+import dev.fencing.report.SarifReport;
+import dev.fencing.report.WriteStatus;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ControlsTest extends CheckedFolder {
+
+    @Test
+    void aSeverityDecidesWhetherTheBuildFails() throws IOException {
+        write("db/a.sql", STALE + "-- fencing:allow inventory because it once was needed\n" + FENCED);
+
+        Report lowered = CheckRun.of(severities("MissingEpochPredicate:warning"));
+        Report raised = CheckRun.of(severities("MissingEpochPredicate:off", "UnusedAllowance=ERROR"));
+
+        assertThat(lowered.warnings()).isEqualTo(2);
+        assertThat(FailOn.ERROR.fails(lowered)).isFalse();
+        assertThat(FailOn.ERROR.verdict(raised)).isEqualTo("1 error (1 UnusedAllowance)");
+        assertThat(raised.writes()).isEqualTo(Map.of(WriteStatus.FENCED, 1L, WriteStatus.UNVERIFIED, 1L));
+        assertListed(raised, "Rule MissingEpochPredicate is set to off.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "UnfencedWirte:off, the closest is UnfencedWrite",
+        "Other:off, unknown rule",
+        "UnfencedWrite:info, unknown severity",
+        "UnfencedWrite, malformed entry"
+    })
+    void aBadSeverityIsAnError(String entry, String message) {
+        assertThatThrownBy(() -> severities(entry))
+                .isInstanceOf(ConfigurationException.class)
+                .hasMessageContaining(message);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"**/data.sql", "db/seed", "db/seed/", "./db/*/*.sql", "db\\seed\\**"})
+    void anExcludedFileIsListedAndNotCounted(String pattern) throws IOException {
+        write("db/seed/data.sql", STALE);
+        write("db/seeds.sql", STALE);
+
+        Report report = CheckRun.of(excludes(pattern));
+
+        assertThat(findings(excludes(pattern))).containsExactly("db/seeds.sql:1:1 MissingEpochPredicate");
+        assertThat(report.coverage().scanned()).isEqualTo("1 SQL script");
+        assertListed(report, ": db/seed/data.sql.");
+    }
+
+    @Test
+    void excludedFilesStillDeclareTablesAndViews() throws IOException {
+        write("db/Stock.java", "@dev.fencing.annotations.FencedTable(\"inventory\") class Stock {}");
+        write("db/V1__view.sql", "CREATE VIEW stock AS SELECT * FROM inventory;\n" + STALE);
+        write("db/V2__clear.sql", "DELETE FROM stock;");
+
+        assertThat(findings(excludes("**/V1*", "**/*.java").withTables("", "")))
+                .containsExactly("db/V2__clear.sql:1:1 MissingEpochPredicate");
+    }
+
+    @Test
+    void progressNamesTheCurrentFile() throws InterruptedException {
+        BlockingQueue<String> lines = new LinkedBlockingQueue<>();
+        try (Progress progress = new Progress(lines::add, Duration.ofMillis(5))) {
+            progress.counting("script", 7).accept("db/a.sql");
+            lines.clear();
+            // This line may have been composed before the update.
+            assertThat(lines.poll(1, TimeUnit.MINUTES)).startsWith("Still running after ");
+            assertThat(lines.poll(1, TimeUnit.MINUTES)).endsWith(" s: checking script 1 of 7 (db/a.sql)");
+        }
+    }
+
+    private static void assertListed(Report report, String text) {
+        assertThat(List.of(
+                        ConsoleReport.of(report).toString(),
+                        HtmlReport.of(report, "shop"),
+                        SarifReport.of(report, "1")))
+                .allSatisfy(output -> assertThat(output).contains(text));
+    }
+}

@@ -1,0 +1,61 @@
+package dev.fencing.driver;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fencing.report.WriteStatus;
+import java.io.IOException;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class WriteStatusTest extends CheckedFolder {
+
+    @ParameterizedTest
+    @CsvSource({"schema.sql, upgrade.sql", "V1__create.sql, V2__fence.sql", "schema.sql, V2__fence.sql"})
+    void noWriteIsFencedUntilTheEpochColumnExists(String create, String alter) throws IOException {
+        write("db/" + create, "CREATE TABLE IF NOT EXISTS inventory (sku INT, quantity INT);");
+        write("db/data.sql", "INSERT INTO inventory (sku) VALUES (1);\n" + FENCED);
+        assertThat(CheckRun.of(config()).writes()).isEqualTo(Map.of(WriteStatus.UNVERIFIED, 2L));
+
+        write("db/" + alter, "ALTER TABLE inventory ADD writer_epoch BIGINT NOT NULL DEFAULT 0;");
+        assertThat(CheckRun.of(config()).writes()).isEqualTo(Map.of(WriteStatus.FENCED, 2L));
+    }
+
+    @Test
+    void migrationsBeforeTheEpochColumnHaveNoFencedWrites() throws IOException {
+        write(
+                "db/V1__create.sql",
+                "CREATE TABLE inventory (sku INT, quantity INT);\nINSERT INTO inventory (sku) VALUES (1);\n" + STALE);
+        write("db/V2__fence.sql", "ALTER TABLE inventory ADD writer_epoch BIGINT NOT NULL DEFAULT 0;");
+
+        assertThat(CheckRun.of(config()).writes()).isEmpty();
+    }
+
+    @Test
+    void aWriteIsBaselinedAlsoWhenItsFindingIsAtAConstant() throws IOException {
+        String source = """
+    import dev.fencing.annotations.*;
+    class Stock {
+      private static final String CLEAR = "DELETE FROM inventory";
+      org.springframework.jdbc.core.JdbcTemplate jdbc;
+      @FencedWrite int clear(@FencingEpoch long epoch) { return jdbc.update(CLEAR); }
+    """;
+        write("src/Stock.java", source + "}");
+        BaselineRun.write(sources(), line -> {});
+        write(
+                "src/Stock.java",
+                source
+                        + "@FencedWrite int zero(@FencingEpoch long e) { return jdbc.update(\"UPDATE inventory SET n = 0\"); } }");
+
+        assertThat(CheckRun.of(sources()).writes())
+                .isEqualTo(Map.of(WriteStatus.BASELINED, 1L, WriteStatus.VIOLATING, 1L));
+    }
+
+    @Test
+    void aPropertiesFileIsNotAMapper() throws IOException {
+        write("db/application.properties", "cleanup=DELETE FROM inventory WHERE sku = 1");
+
+        assertThat(CheckRun.of(config()).coverage().scanned()).isEqualTo("1 other file");
+    }
+}

@@ -1,0 +1,64 @@
+package dev.fencing.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.fencing.baseline.Baseline;
+import dev.fencing.baseline.BaselineEntry;
+import dev.fencing.baseline.BaselineFile;
+import java.io.IOException;
+import java.util.List;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Compares the checker's own JSON code with Jackson, which wrote the existing baselines. */
+class BaselineJsonTest {
+
+    @Property(tries = 200, seed = "1")
+    void agreesWithJackson(@ForAll String text) throws IOException {
+        Baseline baseline = new Baseline(List.of(new BaselineEntry("a\\\"/\t\n" + text, "R", "f", 3, text, 1)));
+
+        JsonNode tree = new JsonMapper().readTree(BaselineFile.write(baseline));
+
+        assertThat(tree.at("/findings/0/text").textValue()).isEqualTo(text);
+        assertThat(BaselineFile.read(tree.toString())).isEqualTo(baseline);
+    }
+
+    @Test
+    void keepsTheLayoutOfExistingFiles() throws IOException {
+        String written = BaselineFile.write(
+                Reports.of("a.sql", "UPDATE a;\nUPDATE\t\"b\";").toBaseline());
+
+        assertThat(written)
+                .isEqualToNormalizingNewlines(new JsonMapper().readTree(written).toPrettyString() + "\n");
+    }
+
+    @Test
+    void acceptsUnknownMembersInAnyOrder() {
+        assertThat(BaselineFile.read("""
+    {"findings": [{"why": [null, {"a": -1.5e3}], "fingerprint": "f", "path": "p", "rule": "R"}], "version": 1}
+    """).entries()).containsExactly(new BaselineEntry("p", "R", "f", 1, "", 1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "<<<<<<< HEAD",
+                "[{\"count\": -1}]}",
+                "[{\"count\": 99999999999}]}",
+                "[]} x",
+                "[],}",
+                "[{\"path\": \"\\x\"}]}",
+                "[], \"findings\": []}",
+                "{}}"
+            })
+    void errorsNameTheLine(String rest) {
+        assertThatThrownBy(() -> BaselineFile.read("{\"version\": 2, \"findings\":\n" + rest))
+                .hasMessageContaining("at line 2, column ");
+    }
+}

@@ -1,0 +1,2 @@
+-- fencing:allow inventory because all workers are stopped during stocktaking
+TRUNCATE inventory;
