@@ -1,12 +1,16 @@
 package dev.fencing.code.summary;
 
+import dev.fencing.code.dataflow.EpochFields;
 import dev.fencing.code.library.Libraries;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.library.Persistence;
 import dev.fencing.code.library.QueryDsl;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.value.Callee;
 import java.util.HashMap;
 import java.util.List;
@@ -66,8 +70,12 @@ final class SinkCalls {
                     return true;
                 }
             }
-            // Demand knows the relevant methods among the sources by their names.
-            if (!type.startsWith("java.") && module.type(type).isEmpty()) {
+            Optional<Known> source = module.type(type);
+            if (source.isPresent()) {
+                if (takesClaim(source.get(), method)) {
+                    return true;
+                }
+            } else if (!type.startsWith("java.")) {
                 for (Callee callee : module.outside().methods(type, method, arguments)) {
                     if (callee.answers()
                             || callee.signals()
@@ -80,5 +88,19 @@ final class SinkCalls {
             }
         }
         return !owner.startsWith("java.") && wrapsEntityWrite(method);
+    }
+
+    /** Demand knows the relevant methods of the sources by name, except those that take a claim in a compiled type. */
+    private boolean takesClaim(Known in, String name) {
+        for (Method method : module.methods().of(in, name)) {
+            for (Parameter parameter : method.parameters()) {
+                String type = module.names(in.file())
+                        .qualified(parameter.type(), in.type().qualifiedName());
+                if (module.type(type).isEmpty() && EpochFields.of(module).holdsClaim(type)) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 }
