@@ -547,6 +547,8 @@
                         <compilerArgs>
                             <arg>-Xlint:all,-classfile,-options,-processing,-serial</arg>
                             <arg>${javac.warnings}</arg>
+                            <!-- The checks run in fresh JVMs, where linking each dynamic concatenation is a visible cost. -->
+                            <arg>-XDstringConcat=inline</arg>
                             <!-- Required by Error Prone. -->
                             <arg>-XDcompilePolicy=simple</arg>
                             <arg>--should-stop=ifError=FLOW</arg>

@@ -48,23 +48,23 @@ final class DeclarationNodes {
         this.statements = new StatementNodes(offsets, this);
     }
 
-    static SourceFile sourceFile(CompilationUnit unit, String path, String source) {
+    static SourceFile sourceFile(CompilationUnit unit, String path, CompactSource source) {
         return new DeclarationNodes(new Offsets(source)).file(unit, path, source);
     }
 
-    private SourceFile file(CompilationUnit unit, String path, String source) {
+    private SourceFile file(CompilationUnit unit, String path, CompactSource source) {
         String name =
                 unit.getPackageDeclaration().map(each -> each.getNameAsString()).orElse("");
         List<Annotation> onPackage = unit.getPackageDeclaration()
                 .map(each -> statements.annotations(each.getAnnotations()))
                 .orElse(List.of());
-        List<SourceFile.Import> imports = new ArrayList<>();
+        List<SourceFile.Import> imports = new ArrayList<>(source.imports());
         for (ImportDeclaration each : unit.getImports()) {
             imports.add(new SourceFile.Import(each.getNameAsString(), each.isStatic(), each.isAsterisk()));
         }
         List<TypeDeclaration> types =
                 unit.getTypes().stream().map(each -> type(each, name)).toList();
-        return new SourceFile(path, source, name, onPackage, imports, types);
+        return new SourceFile(path, source.original(), name, onPackage, imports, types);
     }
 
     /** @param around the qualified name of the package or class around it */

@@ -9,12 +9,12 @@ import java.util.Arrays;
 /** JavaParser's lines and columns as offsets into the file. */
 final class Offsets {
 
-    private final String source;
+    private final CompactSource source;
     private final int[] lines;
 
-    Offsets(String source) {
+    Offsets(CompactSource source) {
         this.source = source;
-        this.lines = lines(source);
+        this.lines = lines(source.text());
     }
 
     private static int[] lines(String source) {
@@ -34,13 +34,13 @@ final class Offsets {
     }
 
     String source() {
-        return source;
+        return source.original();
     }
 
     /** The offset of a line and column, both counted from 1. */
     int offset(Position position) {
         int line = Math.max(1, Math.min(position.line, lines.length));
-        return Math.min(source.length(), lines[line - 1] + Math.max(0, position.column - 1));
+        return source.originalOffset(lines[line - 1] + Math.max(0, position.column - 1));
     }
 
     Span span(Node node) {
@@ -48,6 +48,6 @@ final class Offsets {
     }
 
     private Span span(Range range) {
-        return new Span(offset(range.begin), Math.min(source.length(), offset(range.end) + 1));
+        return new Span(offset(range.begin), Math.min(source().length(), offset(range.end) + 1));
     }
 }

@@ -14,6 +14,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -26,6 +29,10 @@ import java.util.stream.Stream;
 final class SourceParser {
 
     private static final long STACK_BYTES = 256L * 1024 * 1024;
+
+    /** Each thread holds the parser's tree of one file, and one core is left to the JVM's compiler. */
+    private static final int THREADS =
+            Math.max(1, Math.min(4, Runtime.getRuntime().availableProcessors() - 1));
 
     /** What became of a file. */
     sealed interface Parsed {
@@ -69,33 +76,38 @@ final class SourceParser {
     }
 
     Parsed parse(JavaFile file) {
-        Parsed[] result = new Parsed[1];
-        Thread thread = new Thread(null, () -> result[0] = parsed(file), "fencing-java", STACK_BYTES);
-        thread.start();
-        boolean interrupted = false;
-        while (true) {
-            try {
-                thread.join();
-                break;
-            } catch (InterruptedException e) {
-                interrupted = true;
-            }
+        return parseAll(List.of(file)).findFirst().orElseThrow();
+    }
+
+    /** Parses files in parallel. The results are in the order of the files, and the stream waits for each. */
+    Stream<Parsed> parseAll(List<JavaFile> files) {
+        ExecutorService pool =
+                Executors.newFixedThreadPool(THREADS, task -> new Thread(null, task, "fencing-java", STACK_BYTES));
+        try {
+            List<CompletableFuture<Parsed>> results = files.stream()
+                    .map(file -> CompletableFuture.supplyAsync(() -> parsed(file), pool))
+                    .toList();
+            return results.stream().map(CompletableFuture::join);
+        } finally {
+            pool.shutdown();
         }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
-        return result[0];
     }
 
     /** Read at the first level that accepts it; if none does, what the first said. */
     private Parsed parsed(JavaFile file) {
         try {
+            CompactSource compact = CompactSource.of(file.text());
+            ParseResult<CompilationUnit> first = new JavaParser(configuration(levels.get(0))).parse(compact.text());
+            if (first.isSuccessful()) {
+                return new Parsed.Read(
+                        DeclarationNodes.sourceFile(first.getResult().orElseThrow(), file.path(), compact));
+            }
             Optional<Parsed> refused = Optional.empty();
             for (LanguageLevel level : levels) {
                 ParseResult<CompilationUnit> result = withLocalEnums(new JavaParser(configuration(level)), file.text());
                 if (result.isSuccessful() && result.getResult().isPresent()) {
-                    return new Parsed.Read(
-                            DeclarationNodes.sourceFile(result.getResult().get(), file.path(), file.text()));
+                    return new Parsed.Read(DeclarationNodes.sourceFile(
+                            result.getResult().get(), file.path(), CompactSource.unchanged(file.text())));
                 }
                 refused = refused.or(() -> Optional.of(
                         unreadable(file, result.getProblems().stream().findFirst())));
@@ -135,7 +147,7 @@ final class SourceParser {
     }
 
     private static Parsed unreadable(JavaFile file, Optional<Problem> problem) {
-        Offsets offsets = new Offsets(file.text());
+        Offsets offsets = new Offsets(CompactSource.unchanged(file.text()));
         int offset = problem.flatMap(Problem::getLocation)
                 .flatMap(TokenRange::toRange)
                 .map(range -> offsets.offset(range.begin))
