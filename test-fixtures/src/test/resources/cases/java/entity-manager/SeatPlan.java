@@ -25,7 +25,7 @@ public class SeatPlan {
     @SQLInsert(sql = "INSERT INTO booking.seat_request (state) VALUES (?)")
     private List<String> requested;
 
-    // expect: none
+    // expect: UnverifiableEpoch
     @ElementCollection
     @SQLUpdate(sql = "UPDATE booking.seat SET holder = ?, writer_epoch = ? WHERE id = ? AND writer_epoch < ?")
     private List<String> held;

@@ -11,8 +11,8 @@ import jakarta.persistence.Table;
 import org.hibernate.annotations.SQLInsert;
 import org.hibernate.annotations.SQLUpdate;
 
-/** What the provider flushes is fenced. */
-// expect: none
+/** The statement has the predicate, but the provider binds whatever the entity holds. */
+// expect: UnverifiableEpoch
 @Entity
 @Table(name = "orders")
 @FencedTable(value = "orders", epochColumn = "epoch")

@@ -38,16 +38,16 @@ public final class Taint implements Analysis<Set<String>> {
     public Map<Edge.Kind, Set<String>> transfer(Node node, Set<String> before) {
         Set<String> after = new HashSet<>(before);
         if (node.instruction() instanceof Instruction.Branch branch) {
-            Trees.forEachExpression(branch.condition(), each -> mark(each, before));
+            mark(branch.condition(), before);
         } else if (node.instruction() instanceof Instruction.EnterLoop enter
                 && enter.loop().over().isPresent()) {
-            Trees.forEachExpression(enter.loop().over().get(), each -> mark(each, before));
+            mark(enter.loop().over().get(), before);
             assign(
                     ((Statement.Local) enter.loop().before().get(0)).name(),
                     enter.loop().over().get(),
                     after);
         } else if (node.instruction() instanceof Instruction.Execute execute) {
-            Trees.forEachExpression(execute.statement(), each -> mark(each, before));
+            mark(execute.statement(), before);
             if (execute.statement() instanceof Statement.Local local) {
                 local.initializer().ifPresent(value -> assign(local.name(), value, after));
             } else if (execute.statement() instanceof Statement.Run run
@@ -59,14 +59,28 @@ public final class Taint implements Analysis<Set<String>> {
         return Stream.of(Edge.Kind.values()).collect(Collectors.toMap(kind -> kind, kind -> after));
     }
 
-    private void mark(Expression expression, Set<String> variables) {
-        if (expression instanceof Expression.Name name && variables.contains(name.name())) {
-            tainted.add(name.span());
-        } else if (expression instanceof Expression.Lambda lambda
-                && lambda.body() instanceof Statement.Block
-                && solved.add(List.of(lambda.span(), variables))) {
-            Solver.solve(ControlFlowGraph.of(lambda.body()), variables, this);
-        }
+    private void mark(Object code, Set<String> variables) {
+        Trees.find(code, Expression.Name.class)
+                .filter(name -> variables.contains(name.name()))
+                .forEach(name -> tainted.add(name.span()));
+        // A callback on a tainted optional or stream receives tainted elements.
+        Set<Span> callbacks = Trees.find(code, Expression.Call.class)
+                .filter(call -> call.receiver()
+                        .map(Expression::span)
+                        .filter(this::reaches)
+                        .isPresent())
+                .flatMap(call -> call.arguments().stream())
+                .map(Expression::span)
+                .collect(Collectors.toSet());
+        Trees.find(code, Expression.Lambda.class).forEach(lambda -> {
+            Set<String> entry = new HashSet<>(variables);
+            if (callbacks.contains(lambda.span())) {
+                lambda.parameters().forEach(parameter -> entry.add(parameter.name()));
+            }
+            if (solved.add(List.of(lambda.span(), entry))) {
+                Solver.solve(ControlFlowGraph.of(lambda.body()), entry, this);
+            }
+        });
     }
 
     private void assign(String variable, Expression value, Set<String> variables) {

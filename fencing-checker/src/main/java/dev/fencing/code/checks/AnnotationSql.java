@@ -1,20 +1,25 @@
 package dev.fencing.code.checks;
 
 import dev.fencing.code.dataflow.ExpressionEvaluator;
+import dev.fencing.code.dataflow.FieldValues;
 import dev.fencing.code.heuristics.MessageNames;
 import dev.fencing.code.library.MyBatis;
 import dev.fencing.code.library.Operation.Language;
 import dev.fencing.code.library.SqlAnnotations;
 import dev.fencing.code.library.SqlAnnotations.Holding;
 import dev.fencing.code.library.SqlAnnotations.Runner;
+import dev.fencing.code.models.jdbc.NamedQueries;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.state.Problem;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Facts;
 import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
 import dev.fencing.rule.JavaPlace.Permission;
@@ -26,6 +31,25 @@ import java.util.Optional;
 
 /** Finds the SQL in annotations. */
 record AnnotationSql(ProgramIndex module, ExpressionEvaluator evaluator) {
+
+    /** Returns the SQL in the annotations of a method, with each binding located at its parameter. */
+    static List<SqlUse> of(ProgramIndex module, Callee callee) {
+        Optional<Method> method =
+                module.methods().declaration(callee).filter(each -> each.body().isEmpty());
+        if (method.isEmpty()) {
+            return List.of();
+        }
+        Known in = module.type(callee.owner()).orElseThrow();
+        AnnotationSql sql = new AnnotationSql(module, new FieldValues(module).evaluator(in));
+        List<SqlUse> uses = method.get().annotations().stream()
+                .flatMap(each ->
+                        each.value("value").stream().flatMap(value -> sql.uses(value, sql.holding(each)).stream()))
+                .filter(SqlUse::isRun)
+                .toList();
+        uses.forEach(
+                use -> new StatementParameters(use, module, in, Parameter::span).bind(callee.epochs(), method.get()));
+        return uses;
+    }
 
     /** The text in annotations of a place, which must be allowed to write what the text writes. */
     void read(List<Annotation> annotations, Optional<Method> method) {
@@ -91,9 +115,13 @@ record AnnotationSql(ProgramIndex module, ExpressionEvaluator evaluator) {
             if (holding.filter(each -> each.runner() != Runner.METHOD).isPresent()) {
                 for (Expression value : annotation.values().values()) {
                     List<SqlUse> uses = uses(value, holding);
-                    uses.forEach(SqlUse.Trait.BOUND_ELSEWHERE::mark);
+
                     if (holding.get().runner() == Runner.PROVIDER) {
                         uses.forEach(SqlUse.Trait.RUN_BY_PROVIDER::mark);
+                    } else if (NamedQueries.of(module)
+                            .isUsed(module.string(
+                                    annotation, "name", evaluator.body().place().in()))) {
+                        uses.forEach(SqlUse.Trait.BOUND_ELSEWHERE::mark);
                     }
                 }
             } else {

@@ -23,6 +23,7 @@ import dev.fencing.write.Target;
 import dev.fencing.write.Write;
 import dev.fencing.write.WriteFinder;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -79,19 +80,25 @@ final class ClaimMethodCheck {
 
     /** A method that a framework implements may have its statement in a mapper file, where it is checked. */
     private boolean mayClaim(Callee callee) {
+        List<SqlUse> annotated = AnnotationSql.of(module, callee);
         return callee.claims()
                 || summaries
                         .body(callee)
                         .map(this::mayClaim)
-                        .orElseGet(() -> module.methods().declaration(callee).isPresent());
+                        .orElseGet(() -> annotated.isEmpty()
+                                ? module.methods().declaration(callee).isPresent()
+                                : mayClaim(annotated));
     }
 
     private boolean mayClaim(MethodState body) {
         return body.calls().values().stream().anyMatch(site -> FencingRuntime.ARBITERS.contains(site.owner()))
-                || body.uses().stream()
-                        .anyMatch(use -> Expansion.of(use.text()).stream()
-                                .anyMatch(
-                                        sql -> (sql.isUnknown() && use.isRun()) || writesClaimTable(sql.atUse(), use)));
+                || mayClaim(body.uses());
+    }
+
+    private boolean mayClaim(List<SqlUse> uses) {
+        return uses.stream()
+                .anyMatch(use -> Expansion.of(use.text()).stream()
+                        .anyMatch(sql -> (sql.isUnknown() && use.isRun()) || writesClaimTable(sql.atUse(), use)));
     }
 
     private boolean writesClaimTable(SqlText sql, SqlUse use) {
@@ -99,6 +106,7 @@ final class ClaimMethodCheck {
         boolean anyTable = declarations.claims().isEmpty() || use.language() == Operation.Language.ENTITIES;
         return MapperSql.isScript(sql)
                 || Statements.split(sql, dialect).stream()
+                        .filter(statement -> !statement.tokens().is(0, "DELETE"))
                         .flatMap(statement -> WriteFinder.writesIn(statement, dialect).stream())
                         .anyMatch(write -> anyTable
                                 || !(write instanceof Write.ToTable toTable

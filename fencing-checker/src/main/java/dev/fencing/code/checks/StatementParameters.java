@@ -9,40 +9,32 @@ import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.state.EnclosingMember;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.Bindings.Source;
 import dev.fencing.rule.JavaPlace.InterfaceMethod;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** What the parameters of a method are to the statement that a library runs for it: an annotation's or a mapper's. */
-public final class StatementParameters {
-
-    private final SqlUse use;
-    private final ProgramIndex module;
-    private final ProgramIndex.Known in;
-    private final Names names;
-    private final BeanProperties properties;
-
-    private StatementParameters(SqlUse use, ProgramIndex module, ProgramIndex.Known in) {
-        this.use = use;
-        this.module = module;
-        this.in = in;
-        this.names = module.names(in.file());
-        this.properties = new BeanProperties(module);
-    }
+public record StatementParameters(
+        SqlUse use, ProgramIndex module, ProgramIndex.Known in, Function<Parameter, Span> location) {
 
     /** {@code epochs} is which parameters carry the epoch. */
     public static void bind(
             SqlUse use, ProgramIndex module, ProgramIndex.Known in, Set<Integer> epochs, Method method) {
-        StatementParameters parameters = new StatementParameters(use, module, in);
+        new StatementParameters(use, module, in, parameter -> use.at()).bind(epochs, method);
+    }
+
+    void bind(Set<Integer> epochs, Method method) {
         boolean alone = method.parameters().size() == 1;
         for (int i = 0; i < method.parameters().size(); i++) {
-            parameters.bind(method.parameters().get(i), i + 1, epochs.contains(i), alone);
+            bind(method.parameters().get(i), i + 1, epochs.contains(i), alone);
         }
-        method.parameters().forEach(parameters::bindEach);
+        method.parameters().forEach(this::bindEach);
     }
 
     /** @param alone whether it is the only parameter, so that the statement may ask it for what it holds */
@@ -52,7 +44,7 @@ public final class StatementParameters {
         String type = qualified(parameter.type());
         boolean token = Names.isToken(type);
         Source source = epoch || token ? new Source.Claim() : new Source.Other(parameter.name());
-        SqlUse.Bound bound = new SqlUse.Bound(source, use.at());
+        SqlUse.Bound bound = new SqlUse.Bound(source, location.apply(parameter));
         use.bind(name, bound);
         use.bind(parameter.name(), bound);
         use.bind("param" + place, bound);
@@ -97,9 +89,9 @@ public final class StatementParameters {
         String holder = parameter.arguments().size() == 1
                 ? qualified(parameter.arguments().get(0))
                 : type;
-        return properties
+        return new BeanProperties(module)
                 .get(holder, path, parameter.name() + "." + path)
-                .map(source -> new SqlUse.Bound(source, use.at()));
+                .map(source -> new SqlUse.Bound(source, location.apply(parameter)));
     }
 
     /** Whether a type is that of one value, which a mapper takes under any name. */
@@ -110,13 +102,13 @@ public final class StatementParameters {
 
     private String qualified(String type) {
         String one = type.endsWith("[]") ? type.substring(0, type.length() - 2) : type;
-        return names.qualified(one, in.type().qualifiedName());
+        return module.qualified(one, in);
     }
 
     /** What an annotation of this kind calls a parameter; empty text if it gives no name. */
     private Optional<String> name(Parameter parameter, Predicate<String> kind) {
         return parameter.annotations().stream()
-                .filter(each -> kind.test(names.qualified(each.type(), "")))
+                .filter(each -> kind.test(qualified(each.type())))
                 .map(each -> module.string(each, "value", in))
                 .findFirst();
     }

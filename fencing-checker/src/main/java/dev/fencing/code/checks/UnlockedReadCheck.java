@@ -1,6 +1,7 @@
 package dev.fencing.code.checks;
 
 import dev.fencing.code.cfg.Taint;
+import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.state.Budget;
 import dev.fencing.code.state.CallSite;
 import dev.fencing.code.state.MethodState;
@@ -8,6 +9,7 @@ import dev.fencing.code.state.Problem;
 import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.code.summary.RowAccess;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.Callee;
@@ -25,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Reports a fenced update that stores a value computed from a read which neither locked nor stamped the row. */
 final class UnlockedReadCheck {
@@ -84,19 +87,26 @@ final class UnlockedReadCheck {
     }
 
     private List<RowAccess> accesses(MethodState body, Expression call, int depth) {
+        if (Optional.ofNullable(body.calls().get(call))
+                .filter(site -> site.owner().equals(FencingRuntime.READ))
+                .isPresent()) {
+            return declarations.fenced().stream()
+                    .map(table -> new RowAccess(table.name(), true, List.of(), List.of()))
+                    .toList();
+        }
         Optional<Callee> callee = Optional.ofNullable(body.calls().get(call)).flatMap(CallSite::callee);
         if (callee.isEmpty() || !body.executedBy(call).isEmpty() || depth >= Budget.MAX_CALL_DEPTH) {
             return direct(body, call);
         }
         if (ofCallees.putIfAbsent(callee.get(), List.of()) == null) {
-            summaries
-                    .body(callee.get())
-                    .ifPresent(inner -> ofCallees.put(
-                            callee.get(),
-                            callsInOrder(inner).stream()
-                                    .flatMap(each -> accesses(inner, each, depth + 1).stream())
-                                    .distinct()
-                                    .toList()));
+            Stream<RowAccess> inCode = summaries.bodies(callee.get()).stream()
+                    .flatMap(inner ->
+                            callsInOrder(inner).stream().flatMap(each -> accesses(inner, each, depth + 1).stream()));
+            ofCallees.put(
+                    callee.get(),
+                    Stream.concat(annotated(body, callee.get()), inCode)
+                            .distinct()
+                            .toList());
         }
         return ofCallees.getOrDefault(callee.get(), List.of());
     }
@@ -105,10 +115,7 @@ final class UnlockedReadCheck {
     private List<Span> stores(MethodState body, Taint taint, TableName table, int depth) {
         return callsInOrder(body).stream()
                 .filter(call -> storesInCallee(body, call, taint, table, depth)
-                        || direct(body, call).stream()
-                                .anyMatch(access -> access.table().equals(table)
-                                        && access.stored().stream().anyMatch(taint::reaches)
-                                        && access.compared().stream().noneMatch(taint::reaches)))
+                        || direct(body, call).stream().anyMatch(access -> access.overwrites(table, taint::reaches)))
                 .map(Expression::span)
                 .toList();
     }
@@ -117,19 +124,35 @@ final class UnlockedReadCheck {
         Optional<Callee> callee = Optional.ofNullable(body.calls().get(expression))
                 .filter(summaries::sharesClaim)
                 .flatMap(CallSite::callee);
-        Optional<MethodState> inner = callee.flatMap(summaries::body);
-        if (inner.isEmpty() || !(expression instanceof Expression.Call call) || depth >= Budget.MAX_CALL_DEPTH) {
+        Optional<Method> method = callee.flatMap(body.module().methods()::declaration);
+        if (method.isEmpty() || !(expression instanceof Expression.Call call) || depth >= Budget.MAX_CALL_DEPTH) {
             return false;
         }
-        List<Parameter> parameters = inner.get().place().method().orElseThrow().parameters();
-        Set<String> tainted = IntStream.range(
+        List<Parameter> parameters = method.get().parameters();
+        List<Integer> tainted = IntStream.range(
                         0, Math.min(parameters.size(), call.arguments().size()))
                 .filter(i -> taint.reaches(call.arguments().get(i).span()))
-                .mapToObj(i -> parameters.get(i).name())
-                .collect(Collectors.toSet());
-        return !tainted.isEmpty()
-                && visited.add(List.of(callee, tainted))
-                && !stores(inner.get(), new Taint(inner.get().code().get(0), tainted, Set.of()), table, depth + 1)
-                        .isEmpty();
+                .boxed()
+                .toList();
+        if (tainted.isEmpty() || !visited.add(List.of(callee, tainted))) {
+            return false;
+        }
+        for (MethodState inner : summaries.bodies(callee.orElseThrow())) {
+            Set<String> names = tainted.stream()
+                    .map(inner.place().method().orElseThrow().parameters()::get)
+                    .map(Parameter::name)
+                    .collect(Collectors.toSet());
+            if (!stores(inner, new Taint(inner.code().get(0), names, Set.of()), table, depth + 1)
+                    .isEmpty()) {
+                return true;
+            }
+        }
+        List<Span> bound = tainted.stream().map(i -> parameters.get(i).span()).toList();
+        return annotated(body, callee.get()).anyMatch(access -> access.overwrites(table, bound::contains));
+    }
+
+    private Stream<RowAccess> annotated(MethodState caller, Callee callee) {
+        return AnnotationSql.of(caller.module(), callee).stream()
+                .flatMap(use -> RowAccess.of(use, declarations).stream());
     }
 }

@@ -45,11 +45,12 @@ record Arguments(MethodState body, ExpressionEvaluator evaluator) {
             boolean kept = Sequences.isList(given)
                     || given instanceof Value.Named
                     || given instanceof Value.Made
+                    || (given instanceof Value.Prepared && first.isEmpty())
                     || given.isClaim();
             return kept ? given : Value.unknown();
         }
         if (argument instanceof Expression.Reference reference) {
-            return new MethodReferences(body, evaluator).read(reference, receiver);
+            return new MethodReferences(body, evaluator).read(reference, receiver, first, made);
         }
         Value value = evaluator.read(argument);
         open(value, argument);

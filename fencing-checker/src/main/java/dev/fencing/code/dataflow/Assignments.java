@@ -5,6 +5,8 @@ import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.tree.WrittenType;
 import dev.fencing.code.value.Indexes;
 import dev.fencing.code.value.Lattice;
 import dev.fencing.code.value.Sequences;
@@ -24,7 +26,9 @@ record Assignments(MethodState body, ExpressionEvaluator evaluator) {
     Value read(Expression.Assignment assignment) {
         Optional<Variable> assigned = body.variables().find(assignment.target());
         Value before = assigned.map(Variable::value).orElseGet(Value::unknown);
-        Value value = evaluator.read(assignment.value());
+        Value value = assigned.map(
+                        each -> evaluator.readAs(new WrittenType(each.type(), each.arguments()), assignment.value()))
+                .orElseGet(() -> evaluator.read(assignment.value()));
         boolean plain = assignment.operator().equals("=");
         Value stored = plain ? value : evaluator.opaque(assignment);
         if (assigned.isEmpty()) {
@@ -84,8 +88,11 @@ record Assignments(MethodState body, ExpressionEvaluator evaluator) {
         return Optional.of(after ? before : next);
     }
 
-    /** Stores a value in a local variable or an array element. */
+    /** Stores a value in a local variable, a field of a tracked object or an array element. */
     void store(Expression target, Value value) {
+        new Beans(body, evaluator)
+                .owner(target)
+                .ifPresent(object -> object.put(Trees.nameOf(target), evaluator.bound(value, target.span())));
         if (target instanceof Expression.Name name) {
             body.variables().find(name.name()).ifPresent(variable -> variable.set(value));
         } else if (target instanceof Expression.Element element) {

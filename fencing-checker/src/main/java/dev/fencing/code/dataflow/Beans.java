@@ -4,7 +4,9 @@ import dev.fencing.code.library.Libraries;
 import dev.fencing.code.library.SpringJdbc;
 import dev.fencing.code.models.jdk.NamedParameterModel;
 import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.state.MethodState;
+import dev.fencing.code.state.Receiver;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Parameter;
@@ -16,10 +18,12 @@ import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.NamedValues;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
+import dev.fencing.code.value.Variable;
 import dev.fencing.rule.Bindings.Source;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Tracks the properties of objects through constructors, setters and builders. */
 record Beans(MethodState body, ExpressionEvaluator evaluator) {
@@ -32,18 +36,86 @@ record Beans(MethodState body, ExpressionEvaluator evaluator) {
             return Optional.empty();
         }
         NamedValues properties = new NamedValues(body.memory());
-        for (int i = 0; i < values.size(); i++) {
-            int at = i;
-            SqlUse.Bound bound =
-                    evaluator.bound(values.get(i), made.arguments().get(i).span());
-            constructor
-                    .flatMap(known -> body.module().parameter(known, at))
-                    .map(Parameter::name)
-                    .ifPresent(name -> properties.put(name, bound));
+        List<String> names = parameterNames(made, constructor);
+        for (int i = 0; i < Math.min(names.size(), values.size()); i++) {
+            properties.put(
+                    names.get(i),
+                    evaluator.bound(values.get(i), made.arguments().get(i).span()));
         }
+        constructor.ifPresent(known -> run(made, known, properties, values));
+        // A compact constructor changes a component by assigning to its parameter.
+        declaration(made).filter(each -> each.kind() == TypeDeclaration.Kind.RECORD).stream()
+                .flatMap(each -> Stream.concat(
+                        each.initializers().stream(),
+                        each.methods().stream().filter(method -> method.name().equals("<init>"))))
+                .flatMap(code -> Trees.find(code, Expression.class))
+                .flatMap(each -> FieldWrites.target(each).stream())
+                .filter(Expression.Name.class::isInstance)
+                .forEach(target -> properties.put(Trees.nameOf(target), evaluator.bound(Value.unknown(), made.span())));
         made.body().ifPresent(own -> getters(own, properties, made.span()));
         others(properties, made, type, values.stream().anyMatch(Value::isClaim));
         return Optional.of(new Value.Made(properties));
+    }
+
+    /** Returns the parameter names of a declared or generated constructor; none if they are unknown. */
+    List<String> parameterNames(Expression.New made, Optional<Callee> constructor) {
+        return constructor
+                .filter(known -> known.owner().equals(body.qualified(made.type())))
+                .flatMap(body.module().methods()::declaration)
+                .map(method -> method.parameters().stream().map(Parameter::name).toList())
+                .or(() -> declaration(made)
+                        .map(type -> GeneratedMethods.components(
+                                type, made.arguments().size())))
+                .orElse(List.of());
+    }
+
+    /** The methods of a local class are not indexed, so it is tracked only if it has none. */
+    private Optional<TypeDeclaration> declaration(Expression.New made) {
+        return evaluator
+                .closures()
+                .localType(made.type())
+                .filter(type -> type.methods().isEmpty())
+                .or(() -> body.module().type(body.qualified(made.type())).map(Known::type));
+    }
+
+    /**
+     * Evaluates a method on an object that holds the epoch, because its name does not prove what it stores or returns.
+     */
+    private Optional<Value> run(Expression call, Callee callee, NamedValues fields, List<Value> arguments) {
+        Optional<Method> method = body.module()
+                .methods()
+                .declaration(callee)
+                .filter(each -> each.body().isPresent() && each.parameters().size() == arguments.size());
+        if (method.isEmpty() || !(fields.hasClaim() || arguments.stream().anyMatch(Value::isClaim))) {
+            return Optional.empty();
+        }
+        if (body.isWithin(method.get()) || !body.mayInline()) {
+            fields.mayReplaceAll(evaluator.bound(Value.unknown(), call.span()));
+            return Optional.of(Value.unknown());
+        }
+        // What the method does to mutable arguments is left to CallInliner, so that it happens once.
+        List<Value> scalars = arguments.stream()
+                .map(each -> each instanceof Value.Plain || each instanceof Value.Made ? each : Value.unknown())
+                .toList();
+        return Optional.of(new Invocations(body, evaluator, new Receiver(Optional.empty(), Optional.of(fields)))
+                .evaluate(
+                        body.module().type(callee.owner()).orElseThrow(),
+                        method.get(),
+                        scalars,
+                        Optional.of(call.span()))
+                .result());
+    }
+
+    /** Returns the tracked object whose field an expression denotes. */
+    Optional<NamedValues> owner(Expression field) {
+        if (field instanceof Expression.Select select
+                && body.variables().find(select.target()).map(Variable::value).orElse(null)
+                        instanceof Value.Made object) {
+            return Optional.of(object.values());
+        }
+        return body.receiver()
+                .fields()
+                .filter(any -> evaluator.types().ownField(field).isPresent());
     }
 
     /** {@code Command.builder()} */
@@ -62,13 +134,11 @@ record Beans(MethodState body, ExpressionEvaluator evaluator) {
     /** @param claim whether the object was given a claim's epoch, wherever it keeps that */
     private void others(NamedValues properties, Expression made, String type, boolean claim) {
         String written = evaluator.written(made.span());
-        properties.others(name -> Optional.of(new SqlUse.Bound(
-                claim
-                        ? new Source.Unknown()
-                        : new BeanProperties(body.module())
-                                .get(type, name, written)
-                                .orElse(new Source.Other(written)),
-                body.seen(made.span()))));
+        properties.others(name -> evaluator
+                .property(type, name, written)
+                .filter(source -> !claim || source instanceof Source.Claim)
+                .or(() -> Optional.of(claim ? new Source.Unknown() : new Source.Other(written)))
+                .map(source -> new SqlUse.Bound(source, body.seen(made.span()))));
     }
 
     /** Records the getters of an anonymous class that can be evaluated without side effects. */
@@ -95,6 +165,14 @@ record Beans(MethodState body, ExpressionEvaluator evaluator) {
      * @param callee the method, if it can be looked at
      */
     Optional<Value> on(Expression.Call call, Value.Made object, Optional<Callee> callee, List<Value> values) {
+        Optional<Value> returned =
+                callee.filter(this::mayExposeEpoch).flatMap(known -> run(call, known, object.values(), values));
+        if (returned.isPresent()
+                && values.isEmpty()
+                && EpochFields.LONGS.contains(callee.orElseThrow().result())
+                && !callee.get().givesEpoch()) {
+            return returned.map(value -> new Value.Plain(evaluator.origin(value, call)));
+        }
         String property = Names.property(call.name());
         boolean sets = callee.filter(known -> !sets(known)).isEmpty();
         if (values.size() == 2 && sets) {
@@ -121,8 +199,14 @@ record Beans(MethodState body, ExpressionEvaluator evaluator) {
         }
         boolean holder = callee.filter(known -> SpringJdbc.PARAMETER_SOURCES.contains(known.result()))
                 .isPresent();
+        if (holder
+                && returned.orElse(null) instanceof Value.Named named
+                && named.values().hasClaim()) {
+            return returned;
+        }
         return object.values()
                 .get(property)
+                .or(() -> object.values().get(call.name()))
                 .<Value>map(bound -> new Value.Plain(bound.source()))
                 .or(() -> Optional.of(object).filter(made -> holder));
     }
@@ -151,5 +235,15 @@ record Beans(MethodState body, ExpressionEvaluator evaluator) {
             Span at = call.arguments().get(0).span();
             body.passEpoch(call.name(), at, values.get(0).origin(evaluator.written(at)));
         }
+    }
+
+    /** Whether a method may return or change an epoch field. */
+    private boolean mayExposeEpoch(Callee callee) {
+        return EpochFields.LONGS.contains(callee.result())
+                || SpringJdbc.PARAMETER_SOURCES.contains(callee.result())
+                || body.module().type(callee.owner()).stream()
+                        .flatMap(type -> body.module().hierarchy(type).stream())
+                        .flatMap(type -> type.type().fields().stream())
+                        .anyMatch(field -> !field.isFinal() && field.type().equalsIgnoreCase("long"));
     }
 }

@@ -77,9 +77,11 @@ record CallInliner(MethodState body, ExpressionEvaluator evaluator) {
                 .filter(each -> each.body().isPresent());
         boolean checkedHere = method.isPresent()
                 && Permissions.of(body.module(), in.orElseThrow()).isCheckedAtCallers(method.get());
-        boolean mutates = values.stream()
-                .anyMatch(value -> value instanceof Value.Prepared
-                        || (value instanceof Value.Text && !value.cells().isEmpty()));
+        boolean mutates = (Overrides.isOnThis(call) && body.receiver().fields().isPresent())
+                || values.stream()
+                        .anyMatch(value -> value instanceof Value.Prepared
+                                || (value instanceof Value.Text
+                                        && !value.cells().isEmpty()));
         if (!text && !checkedHere && !mutates && (callee.isFencedWrite() || callee.claims() || !matters(values))) {
             return Optional.empty();
         }
@@ -108,8 +110,7 @@ record CallInliner(MethodState body, ExpressionEvaluator evaluator) {
                 if (value instanceof Value.Prepared prepared) {
                     prepared.uses().forEach(use -> use.positions().setAnywhere(1, unknown));
                 } else if (value instanceof Value.Named named) {
-                    List.copyOf(named.values().all().keySet())
-                            .forEach(name -> named.values().put(name, unknown));
+                    named.values().mayReplaceAll(unknown);
                 }
             }
             return Optional.of(Value.unknown());

@@ -34,6 +34,7 @@ final class ClosureEvaluator implements Closures {
     private final MethodState body;
     private final ExpressionEvaluator evaluator;
     private final BodyEvaluator code;
+    private final Map<String, TypeDeclaration> localTypes = new HashMap<>();
     private final Set<Variable> reassigned = new HashSet<>();
     private final Map<Variable, Expression> closures = new HashMap<>();
 
@@ -51,6 +52,10 @@ final class ClosureEvaluator implements Closures {
     @Override
     public Value once(Expression.Lambda lambda, Optional<Value> first, Purpose purpose) {
         return evaluate(lambda, first, purpose, ControlFlowGraph.of(lambda.body()));
+    }
+
+    Optional<TypeDeclaration> localType(String name) {
+        return Optional.ofNullable(localTypes.get(name));
     }
 
     /** Notes that a variable holds a closure. */
@@ -110,6 +115,7 @@ final class ClosureEvaluator implements Closures {
     @Override
     public void inner(TypeDeclaration type, Optional<Value> first) {
         body.variables().open();
+        localTypes.put(type.name(), type);
         for (Field field : type.fields()) {
             Value value = field.initializer().map(evaluator::read).orElse(Value.other(field.name()));
             code.declare(

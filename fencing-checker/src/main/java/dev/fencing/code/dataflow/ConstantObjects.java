@@ -1,18 +1,16 @@
 package dev.fencing.code.dataflow;
 
+import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.value.Value;
 import dev.fencing.text.TextExpression;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -87,17 +85,24 @@ record ConstantObjects(MethodState body, ExpressionEvaluator evaluator) {
         Optional<Known> type =
                 created.flatMap(each -> body.module().type(body.module().qualified(each.type(), constant.in())));
         return type.flatMap(field)
-                .flatMap(name -> argument(
-                        type.orElseThrow().type(), created.orElseThrow().arguments(), name))
-                .flatMap(argument -> evaluator.fields().argument(constant, argument, use.start()));
+                .flatMap(name -> body.module().field(type.orElseThrow().type().qualifiedName(), name))
+                .filter(FieldValues::isText)
+                .flatMap(found -> evaluator
+                        .fields()
+                        .component(
+                                constant,
+                                type.orElseThrow(),
+                                created.orElseThrow().arguments(),
+                                found.field().name(),
+                                use.start()));
     }
 
     private Optional<String> returnedField(Known type, String getter) {
         Optional<Method> declared = body.module().methods().of(type, getter).stream()
                 .filter(each -> each.parameters().isEmpty())
                 .findFirst();
-        return declared.isEmpty() && type.type().kind() == TypeDeclaration.Kind.RECORD
-                ? Optional.of(getter)
+        return declared.isEmpty()
+                ? Optional.of(type.type().kind() == TypeDeclaration.Kind.RECORD ? getter : Names.property(getter))
                 : declared.flatMap(Trees::onlyResult).map(ConstantObjects::ownName);
     }
 
@@ -105,37 +110,5 @@ record ConstantObjects(MethodState body, ExpressionEvaluator evaluator) {
         return expression instanceof Expression.Select select && !Trees.isThis(select.target())
                 ? ""
                 : Trees.nameOf(expression);
-    }
-
-    /** Returns the constructor argument that is stored in a final field. */
-    static Optional<Expression> argument(TypeDeclaration type, List<Expression> arguments, String field) {
-        boolean isRecord = type.kind() == TypeDeclaration.Kind.RECORD;
-        List<String> fields = type.fields().stream()
-                .filter(each -> each.initializer().isEmpty() && (isRecord || each.isFinal()))
-                .map(Field::name)
-                .toList();
-        List<Method> constructors = type.methods().stream()
-                .filter(each -> each.name().equals("<init>")
-                        && (isRecord || each.parameters().size() == arguments.size()))
-                .toList();
-        int index = -1;
-        if (isRecord) {
-            index = constructors.isEmpty() && fields.size() == arguments.size() ? fields.indexOf(field) : -1;
-        } else if (fields.contains(field) && constructors.size() == 1) {
-            index = parameter(constructors.get(0), field);
-        }
-        return index < 0 ? Optional.empty() : Optional.of(arguments.get(index));
-    }
-
-    private static int parameter(Method constructor, String field) {
-        List<Expression.Assignment> writes = Trees.find(constructor, Expression.Assignment.class)
-                .filter(each -> ownName(each.target()).equals(field))
-                .toList();
-        return writes.size() == 1 && writes.get(0).value() instanceof Expression.Name value
-                ? constructor.parameters().stream()
-                        .map(Parameter::name)
-                        .toList()
-                        .indexOf(value.name())
-                : -1;
     }
 }

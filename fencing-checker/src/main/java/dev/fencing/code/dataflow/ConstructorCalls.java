@@ -34,6 +34,7 @@ record ConstructorCalls(MethodState body, ExpressionEvaluator evaluator) {
         boolean free =
                 body.module().isThrown(created) || operations.stream().anyMatch(Operation.Tells.class::isInstance);
         Arguments arguments = new Arguments(body, evaluator);
+        List<String> names = new Beans(body, evaluator).parameterNames(made, constructor);
         WrapperArguments passed = new WrapperArguments(body, evaluator, made.arguments());
         List<Value> values = passed.values();
         for (int i = 0; i < made.arguments().size(); i++) {
@@ -47,7 +48,8 @@ record ConstructorCalls(MethodState body, ExpressionEvaluator evaluator) {
                 Optional<Parameter> parameter =
                         constructor.flatMap(taker -> body.module().parameter(taker, at));
 
-                boolean told = MessageNames.isOne(made.type()) || Arguments.isMessage(parameter);
+                boolean told =
+                        MessageNames.isOne(made.type()) || (i < names.size() && MessageNames.isOne(names.get(i)));
                 Value value = arguments.read(
                         argument,
                         new Arguments.Taking(false, false, told),

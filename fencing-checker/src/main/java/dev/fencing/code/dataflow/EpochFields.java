@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -29,7 +30,7 @@ import java.util.stream.Stream;
 /** Finds the fields and getters that hold an epoch for the lifetime of their object. */
 public final class EpochFields {
 
-    private static final Set<String> LONGS = Set.of("long", "java.lang.Long");
+    static final Set<String> LONGS = Set.of("long", "java.lang.Long");
     private static final Set<String> CLAIMS =
             Set.of(FencingRuntime.CLAIM, FencingRuntime.EXECUTION, FencingRuntime.TRANSACTION);
     private static final int MAX_DEPTH = 8;
@@ -65,7 +66,7 @@ public final class EpochFields {
                 .isPresent();
     }
 
-    /** Whether a getter returns the claim's epoch to every caller. */
+    /** Whether a getter, and each override of it among the sources, returns the claim's epoch. */
     boolean returnsEpoch(Callee getter) {
         if (getter.parameters() > 0 || !LONGS.contains(getter.result())) {
             return false;
@@ -74,13 +75,59 @@ public final class EpochFields {
                 answers,
                 getter.owner() + "#" + getter.name(),
                 false,
-                () -> module.methods()
-                        .declaration(getter)
-                        .map(method -> Invocation.of(
-                                        module, module.type(getter.owner()).orElseThrow(), method)
-                                .result()
-                                .isClaim())
+                () -> module.type(getter.owner())
+                        .map(in -> returnsEpoch(in, getter.name()))
                         .orElseGet(() -> holdsEpoch(getter.owner(), Names.property(getter.name()))));
+    }
+
+    private boolean returnsEpoch(Known in, String getter) {
+        Optional<Boolean> own = implementation(in, getter);
+        // A lambda may implement an interface that has one method.
+        if (!own.orElseGet(() -> in.type().methods().stream()
+                        .filter(each -> each.body().isEmpty())
+                        .count()
+                > 1)) {
+            return false;
+        }
+        List<Boolean> all = Stream.concat(
+                        own.stream(),
+                        module.implementations().subclasses(in.type().qualifiedName()).stream()
+                                .flatMap(subclass -> implementation(subclass, getter).stream()))
+                .toList();
+        return !all.isEmpty() && !all.contains(false);
+    }
+
+    /** Returns whether a type's own getter, declared or generated, returns the epoch; nothing if it has none. */
+    private Optional<Boolean> implementation(Known in, String getter) {
+        return in.type().methods().stream()
+                .filter(each -> each.name().equals(getter)
+                        && each.parameters().isEmpty()
+                        && each.body().isPresent())
+                .findFirst()
+                .map(method -> Invocation.of(module, in, method).result().isClaim())
+                .or(() -> in.type().fields().stream()
+                        .filter(field -> field.name().equals(Names.property(getter)))
+                        .findFirst()
+                        .map(field -> holdsEpoch(new KnownField(in, field))));
+    }
+
+    /** Whether a claim can be read from a type, also through a nested record or the getter of an interface. */
+    public boolean leadsToClaim(String type) {
+        return holdsClaim(type)
+                || memoize(
+                        answers,
+                        type + "#",
+                        false,
+                        () -> module.type(type).filter(this::leadsToClaim).isPresent());
+    }
+
+    private boolean leadsToClaim(Known in) {
+        return in.type().kind() == TypeDeclaration.Kind.RECORD
+                ? in.type().fields().stream().anyMatch(field -> leadsToClaim(module.qualified(field.type(), in)))
+                : in.type().methods().stream()
+                        .anyMatch(method -> method.body().isEmpty()
+                                && method.result().equalsIgnoreCase("long")
+                                && returnsEpoch(module.methods().callee(in, method)));
     }
 
     boolean holdsEpoch(String type, String property) {

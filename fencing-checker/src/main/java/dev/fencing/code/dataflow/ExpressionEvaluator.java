@@ -99,7 +99,17 @@ public final class ExpressionEvaluator implements Evaluator {
             Value given = closures.lambda(lambda, Optional.empty(), new LambdaParameters(body, this).ofType(type));
             return supplied(lambda, given);
         }
-        return read(expression);
+        if (expression instanceof Expression.Reference reference) {
+            return new MethodReferences(body, this)
+                    .read(
+                            reference,
+                            Optional.empty(),
+                            Optional.empty(),
+                            () -> new LambdaParameters(body, this).ofType(type));
+        }
+        return expression instanceof Expression.Conditional conditional
+                ? either(conditional, each -> readAs(type, each))
+                : read(expression);
     }
 
     @Override
@@ -124,14 +134,14 @@ public final class ExpressionEvaluator implements Evaluator {
         } else if (expression instanceof Expression.Concatenation concatenation) {
             return concatenation(concatenation);
         } else if (expression instanceof Expression.Conditional conditional) {
-            read(conditional.condition());
-            return either(conditional.whenTrue(), conditional.whenFalse());
+            return either(conditional, this::read);
         } else if (expression instanceof Expression.Switch chosen) {
             return code.switched(chosen);
         } else if (expression instanceof Expression.Lambda lambda) {
             return supplied(lambda, closures.lambda(lambda, Optional.empty(), Purpose.UNKNOWN));
         } else if (expression instanceof Expression.Reference reference) {
-            return new MethodReferences(body, this).read(reference, Optional.empty());
+            return new MethodReferences(body, this)
+                    .read(reference, Optional.empty(), Optional.empty(), () -> Purpose.UNKNOWN);
         } else if (expression instanceof Expression.Assignment assignment) {
             return assignments.read(assignment);
         } else if (expression instanceof Expression.Element element) {
@@ -259,12 +269,15 @@ public final class ExpressionEvaluator implements Evaluator {
         return row;
     }
 
-    private Value either(Expression one, Expression other) {
+    private Value either(Expression.Conditional conditional, Function<Expression, Value> branch) {
+        read(conditional.condition());
+        Expression one = conditional.whenTrue();
+        Expression other = conditional.whenFalse();
         Store before = body.memory().store();
-        Value left = read(one);
+        Value left = branch.apply(one);
         Store afterLeft = body.memory().store();
         body.memory().restore(before);
-        Value right = read(other);
+        Value right = branch.apply(other);
         body.memory().restore(afterLeft.join(body.memory().store()));
         if ((left instanceof Value.Text || right instanceof Value.Text)
                 && left.cells().isEmpty()
@@ -309,7 +322,13 @@ public final class ExpressionEvaluator implements Evaluator {
             } else if (decides) {
                 body.memory().optionally(() -> read(operand));
             } else {
-                read(operand);
+                Optional<Integer> second = read(operand).number();
+                if (operation.operator().equals("-") && operands.size() == 2) {
+                    return new Value.Plain(
+                            new Source.Other(written(operation.span())),
+                            first.number().flatMap(left -> second.map(right -> String.valueOf(left - right))),
+                            Optional.empty());
+                }
             }
         }
         FieldWrites.target(operation).ifPresent(target -> assignments.store(target, opaque(operation)));

@@ -10,21 +10,30 @@ import dev.fencing.code.state.EnclosingMember;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Field;
+import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.GeneratedMethods;
+import dev.fencing.code.value.Lattice;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Value.Fragment;
 import dev.fencing.rule.Bindings.Source;
 import dev.fencing.text.Expansion;
 import dev.fencing.text.TextExpression;
 import dev.fencing.text.TextExpression.Constant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Evaluates constant fields and annotation elements. */
 public final class FieldValues {
@@ -110,12 +119,84 @@ public final class FieldValues {
         return initial(field).flatMap(FieldValues::text);
     }
 
-    /** Evaluates a constructor argument of a constant. If it is a whole write, it is checked at its declaration. */
-    Optional<Value> argument(KnownField constant, Expression argument, int use) {
-        return evaluate(constant, argument)
-                .flatMap(FieldValues::text)
-                .map(text -> new Value.Text(new Constant(constant.qualifiedName(), use, text, false)))
+    /** Returns a final string field of a constant object. A whole write is checked at the constant's declaration. */
+    Optional<Value> component(KnownField constant, Known type, List<Expression> arguments, String field, int use) {
+        return cached(
+                        constant.qualifiedName() + "#" + field,
+                        () -> Optional.of(constructed(
+                                type,
+                                arguments.stream()
+                                        .map(evaluator(constant.in())::read)
+                                        .toList(),
+                                field)))
+                .flatMap(value -> atUse(value, constant.qualifiedName(), use));
+    }
+
+    /** Returns a final string field as the constructors of a subclass initialise it. */
+    Optional<Value> inherited(Known subclass, String field, Span use) {
+        List<Method> constructors = constructors(subclass).toList();
+        Stream<Integer> arities = constructors.isEmpty()
+                ? Stream.of(0)
+                : constructors.stream().map(each -> each.parameters().size());
+        List<Value> values = arities.map(
+                        count -> constructed(subclass, Collections.nCopies(count, Value.unknown()), field))
+                .toList();
+        return atUse(Lattice.joinAll(values, use), subclass.type().qualifiedName() + "." + field, use.start());
+    }
+
+    private static Optional<Value> atUse(Value value, String name, int use) {
+        return text(value)
+                .map(text -> new Value.Text(new Constant(name, use, text, false)))
                 .map(text -> SqlShapes.isWrite(text) ? new Value.Kept(text.text()) : text);
+    }
+
+    private static Stream<Method> constructors(Known type) {
+        return type.type().methods().stream().filter(method -> method.name().equals("<init>"));
+    }
+
+    /** Evaluates the constructors that take these arguments, and returns what they store in a field. */
+    private Value constructed(Known type, List<Value> arguments, String field) {
+        List<Value> stored = new ArrayList<>();
+        if (constructors(type).findAny().isEmpty() && !type.type().name().isEmpty()) {
+            int index =
+                    GeneratedMethods.components(type.type(), arguments.size()).indexOf(field);
+            if (index >= 0) {
+                boolean changed = type.type().initializers().stream()
+                        .flatMap(block -> Trees.find(block, Expression.Assignment.class))
+                        .anyMatch(each -> Trees.nameOf(each.target()).equals(field));
+                return changed ? Value.unknown() : arguments.get(index);
+            }
+            module.hierarchy(type).stream()
+                    .skip(1)
+                    .limit(1)
+                    .forEach(parent -> stored.add(delegated(parent, List.of(), field)));
+        }
+        for (Method constructor : constructors(type)
+                .filter(each -> each.parameters().size() == arguments.size())
+                .toList()) {
+            MethodState body =
+                    new MethodState(module, EnclosingMember.toRead(type, Optional.of(constructor), Set.of()));
+            Invocation.of(body, this, arguments);
+            List<Value> values = body.assigned().stream()
+                    .filter(each -> each.field().isPresent()
+                            && Trees.nameOf(each.at().target()).equals(field))
+                    .map(MethodState.Assigned::value)
+                    .collect(Collectors.toCollection(ArrayList::new));
+            if (values.isEmpty()) {
+                body.delegations()
+                        .forEach((next, passed) -> module.type(next.owner())
+                                .ifPresent(owner -> values.add(delegated(owner, passed, field))));
+            }
+            stored.add(Lattice.joinAll(values, constructor.span()));
+        }
+        return Lattice.joinAll(stored, type.type().span());
+    }
+
+    private Value delegated(Known type, List<Value> arguments, String field) {
+        return guarded(
+                        type.type().qualifiedName() + "/" + arguments.size(),
+                        () -> Optional.of(constructed(type, arguments, field)))
+                .orElseGet(Value::unknown);
     }
 
     /** Whether a field is a final string. */
@@ -139,25 +220,32 @@ public final class FieldValues {
     }
 
     private Optional<Value> cached(KnownField field) {
+        return cached(field.qualifiedName(), () -> evaluate(field));
+    }
+
+    private Optional<Value> cached(String name, Supplier<Optional<Value>> evaluate) {
         Map<String, Optional<Value>> cache =
                 module.shared(Cache.class, "", () -> new Cache(new HashMap<>())).constants();
-        Optional<Value> value =
-                cache.getOrDefault(field.qualifiedName(), Optional.empty()).or(() -> initial(field));
-        cache.put(field.qualifiedName(), value);
+        Optional<Value> value = cache.getOrDefault(name, Optional.empty()).or(() -> guarded(name, evaluate));
+        cache.put(name, value);
         return value;
     }
 
     private Optional<Value> initial(KnownField field) {
-        return field.field().initializer().flatMap(value -> evaluate(field, value));
+        return guarded(field.qualifiedName(), () -> evaluate(field));
     }
 
-    private Optional<Value> evaluate(KnownField field, Expression expression) {
-        if (active.size() > MAX_DEPTH || !active.add(field.qualifiedName())) {
+    private Optional<Value> evaluate(KnownField field) {
+        return field.field().initializer().map(evaluator(field.in())::read);
+    }
+
+    private Optional<Value> guarded(String name, Supplier<Optional<Value>> evaluate) {
+        if (active.size() > MAX_DEPTH || !active.add(name)) {
             return Optional.empty();
         }
-        Value value = evaluator(field.in()).read(expression);
-        active.remove(field.qualifiedName());
-        return Optional.of(value);
+        Optional<Value> value = evaluate.get();
+        active.remove(name);
+        return value;
     }
 
     private static Optional<TextExpression> text(Value value) {

@@ -81,6 +81,13 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
                             || (callee.isEmpty() && Set.of("update", "delete").contains(call.name())))) {
                 built.statements().forEach(each -> body.execute(call, evaluator.use(each), Operation.Outcome.COUNT));
             }
+            if (value instanceof Value.Prepared created
+                    && argument instanceof Expression.Lambda
+                    && operations.stream()
+                            .anyMatch(each ->
+                                    each instanceof Operation.Runs runs && runs.outcome() == Operation.Outcome.COUNT)) {
+                created.uses().forEach(use -> body.execute(call, use, Operation.Outcome.COUNT));
+            }
             Optional<SqlUse> statement = passed.add(value, before);
             if (statement.isPresent()) {
                 SqlUse use = statement.get();
@@ -109,10 +116,10 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
                                 operations,
                                 site != null && site.logs(),
                                 values.stream().anyMatch(Value::isClaim)));
-        evaluator
-                .callees()
-                .constructor(call)
-                .ifPresent(known -> arguments.passed(known, Names.simple(known.owner()), call.arguments(), values));
+        evaluator.callees().constructor(call).ifPresent(known -> {
+            arguments.passed(known, Names.simple(known.owner()), call.arguments(), values);
+            body.delegations().put(known, values);
+        });
         objects.checkGeneratedSetter(call, callee, values);
         Optional<Value> inside = receiver.filter(Value.Made.class::isInstance)
                 .flatMap(object -> objects.on(call, (Value.Made) object, callee, values))
@@ -278,7 +285,11 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
             }
             return;
         }
-        if ((body.place().permission() instanceof Permission.FencedWrite
+        // A field initializer only stores its SQL in an object.
+        boolean stored = body.place().method().isEmpty()
+                && owner.flatMap(body.module()::type).isPresent();
+        if (!stored
+                && (body.place().permission() instanceof Permission.FencedWrite
                         || values.stream().anyMatch(Value::isClaim))
                 && owner.filter(type -> Libraries.ALL.knows(type) || type.startsWith("java."))
                         .isEmpty()) {

@@ -10,12 +10,15 @@ import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Facts;
 import dev.fencing.code.tree.Span;
+import dev.fencing.code.types.LambdaParameters.Purpose;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.Sequences;
 import dev.fencing.code.value.Value;
+import dev.fencing.rule.Bindings.Source;
 import dev.fencing.text.TextExpression;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** Evaluates a method reference as a call on each element. */
@@ -23,13 +26,18 @@ record MethodReferences(MethodState body, ExpressionEvaluator evaluator) {
 
     private static final int MAX_PARAMETERS = 8;
 
-    Value read(Expression.Reference reference, Optional<Expression> receiver) {
+    Value read(
+            Expression.Reference reference,
+            Optional<Expression> receiver,
+            Optional<Value> first,
+            Supplier<Purpose> purpose) {
         Value target = evaluator.read(reference.target());
         Optional<String> owner = evaluator.types().ofReceiver(reference.target());
         Optional<Callee> referenced = owner.flatMap(type -> Methods.first(IntStream.rangeClosed(0, MAX_PARAMETERS)
                 .mapToObj(count -> body.module().methods().method(type, reference.name(), count))
                 .flatMap(Optional::stream)
                 .toList()));
+        referenced.ifPresent(callee -> passEpochs(reference, callee, first, purpose));
         List<Operation> operations = evaluator.callees().operations(owner, reference.name());
         body.calls()
                 .put(
@@ -109,5 +117,25 @@ record MethodReferences(MethodState body, ExpressionEvaluator evaluator) {
 
     private static boolean runsFirst(Operation operation) {
         return operation instanceof Operation.Runs runs && runs.text() == 0 && !runs.overloaded();
+    }
+
+    /**
+     * An epoch parameter receives the claim only from a container of it, or from an interface that marks the parameter
+     * too.
+     */
+    private void passEpochs(
+            Expression.Reference reference, Callee callee, Optional<Value> first, Supplier<Purpose> purpose) {
+        for (int index : callee.epochs()) {
+            boolean claim = (index == 0 && first.filter(Value::isClaim).isPresent())
+                    || (index < callee.parameterTypes().size()
+                            && Names.isToken(callee.parameterTypes().get(index)))
+                    || purpose.get()
+                            .method()
+                            .filter(method ->
+                                    method.epochs().contains(index + method.parameters() - callee.parameters()))
+                            .isPresent();
+            body.passEpoch(
+                    callee.name(), body.seen(reference.span()), claim ? new Source.Claim() : new Source.Unknown());
+        }
     }
 }

@@ -5,6 +5,7 @@ import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Variable;
 import dev.fencing.text.TextExpression;
@@ -19,6 +20,16 @@ record NameEvaluator(MethodState body, ExpressionEvaluator evaluator) {
             variable.get().read();
             evaluator.closures().used(variable.get());
             return variable.get().value();
+        }
+        Optional<SqlUse.Bound> tracked =
+                new Beans(body, evaluator).owner(name).flatMap(object -> object.get(Trees.nameOf(name)));
+        if (tracked.isPresent()
+                && evaluator
+                        .types()
+                        .of(name)
+                        .filter(EpochFields.LONGS::contains)
+                        .isPresent()) {
+            return new Value.Plain(tracked.get().source());
         }
         Optional<KnownField> own = evaluator.types().ownField(name);
         if (own.isPresent()) {

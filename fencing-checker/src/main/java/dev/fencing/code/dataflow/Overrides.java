@@ -2,7 +2,6 @@ package dev.fencing.code.dataflow;
 
 import dev.fencing.code.heuristics.SqlShapes;
 import dev.fencing.code.resolve.Implementations.Implementation;
-import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
@@ -110,25 +109,11 @@ record Overrides(MethodState body, ExpressionEvaluator evaluator) {
                 || body.module().implementations().subclasses(owner).isEmpty()) {
             return Optional.empty();
         }
-        List<ProgramIndex.Known> hierarchy =
-                body.receiver().require().map(body.module()::hierarchy).orElse(List.of());
-        List<Value> values = new ArrayList<>();
-        for (ProgramIndex.Known subclass : hierarchy) {
-            if (subclass.type().supertypes().stream()
-                    .anyMatch(parent -> Names.simple(parent.name()).equals(Names.simple(owner)))) {
-                ProgramIndex.KnownField inherited = new ProgramIndex.KnownField(subclass, field.field());
-                body.module().methods().of(subclass, "<init>").stream()
-                        .flatMap(constructor -> Trees.find(constructor, Expression.Call.class))
-                        .filter(call -> call.name().equals("super"))
-                        .map(call -> ConstantObjects.argument(
-                                field.in().type(),
-                                call.arguments(),
-                                field.field().name()))
-                        .map(argument ->
-                                argument.flatMap(each -> evaluator.fields().argument(inherited, each, use.start())))
-                        .forEach(value -> values.add(value.orElseGet(Value::unknown)));
-            }
-        }
-        return Optional.of(Lattice.joinAll(values, use)).filter(Value.Text.class::isInstance);
+        return body.receiver()
+                .require()
+                .filter(type -> evaluator.fields().assignedStrings(field).isEmpty())
+                .flatMap(
+                        type -> evaluator.fields().inherited(type, field.field().name(), use))
+                .filter(Value.Text.class::isInstance);
     }
 }

@@ -165,7 +165,7 @@ final class ValueFlow implements Analysis<Store> {
 
     private void returns(Expression expression) {
         Optional<Method> method = body.place().method();
-        Value result = expression instanceof Expression.Lambda && method.isPresent()
+        Value result = method.isPresent()
                 ? evaluator.readAs(
                         new WrittenType(method.get().result(), method.get().resultArguments()), expression)
                 : evaluator.read(expression);
@@ -202,10 +202,15 @@ final class ValueFlow implements Analysis<Store> {
             String type = local.type().equals("var")
                     ? evaluator.elementTypes().of(over).stream().findFirst().orElse("")
                     : body.qualified(local.type());
+            List<String> arguments = evaluator.code().arguments(local.arguments());
+            if (local.type().equals("var") && Trees.methodOf(over).equals("entrySet")) {
+                type = "java.util.Map.Entry";
+                arguments = evaluator.elementTypes().of(over);
+            }
             Value element = next.orElseGet(() -> element(iterables.getOrDefault(loop, Value.unknown()), local));
             evaluator
                     .code()
-                    .declare(local.name(), type, evaluator.code().arguments(local.arguments()), local.span(), element)
+                    .declare(local.name(), type, arguments, local.span(), element)
                     .read();
         });
         if (new ClaimLoops(body, evaluator).claimsPerIteration(loop)) {

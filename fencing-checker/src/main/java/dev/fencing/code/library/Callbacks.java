@@ -1,5 +1,7 @@
 package dev.fencing.code.library;
 
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
@@ -44,7 +46,8 @@ public final class Callbacks {
             "LongConsumer",
             "DoubleConsumer",
             "ObjIntConsumer",
-            "ObjLongConsumer");
+            "ObjLongConsumer",
+            "ItemWriter");
     private static final Set<String> STOPPING =
             Set.of("exit", "halt", "fail", "cancel", "abort", "stop", "interrupt", "set", "setRollbackOnly");
     private static final Set<String> LOOKUPS =
@@ -68,7 +71,8 @@ public final class Callbacks {
         of ofNullable asList just completedFuture requireNonNull requireNonNullElse toIntExact call invokeAll
         exceptionally orTimeout toCompletableFuture toFuture block blockOptional blockFirst blockLast timeout
         subscribeOn publishOn retry retryWhen doOnError doFinally onErrorMap onErrorResume onErrorReturn
-        defaultIfEmpty switchIfEmpty single cache as transactional await indefinitely atMost onItem""");
+        defaultIfEmpty switchIfEmpty single cache as transactional await indefinitely atMost onItem
+                parallel sequential sorted distinct checkpoint log doOnSubscribe doOnCancel doOnTerminate contextWrite""");
         define(Flow.AGGREGATE, "sum reduce min max toString format formatted name");
         define(Flow.MAP, """
         submit schedule supplyAsync thenApply thenApplyAsync thenCompose thenComposeAsync map mapToInt mapToLong
@@ -84,7 +88,7 @@ public final class Callbacks {
                 Flow.REPLACE,
                 "then thenMany thenEmpty thenReturn thenRun thenRunAsync ignoreElement ignoreElements replaceWith replaceWithVoid mapEmpty");
         define(Flow.FILTER, "filter");
-        define(Flow.STORE, "add addAll put set offer addAndGet getAndAdd compareAndSet");
+        define(Flow.STORE, "add addAll append put set offer addAndGet getAndAdd compareAndSet");
     }
 
     private Callbacks() {}
@@ -95,6 +99,36 @@ public final class Callbacks {
 
     public static Flow flow(String method) {
         return FLOWS.getOrDefault(method, Flow.UNKNOWN);
+    }
+
+    /** Returns the flow of a call, including the methods whose meaning depends on whether they take a callback. */
+    public static Flow flow(Expression call) {
+        boolean callback = call instanceof Expression.Call invoked
+                && invoked.arguments().stream()
+                        .anyMatch(each -> each instanceof Expression.Lambda || each instanceof Expression.Reference);
+        return switch (Trees.methodOf(call)) {
+            case "handle", "handleAsync" -> callback ? Flow.MAP : Flow.UNKNOWN;
+            case "zip", "zipWith" -> callback ? Flow.UNKNOWN : Flow.AGGREGATE;
+            default -> flow(Trees.methodOf(call));
+        };
+    }
+
+    /** Whether an operator subscribes again after any failure. A policy that is defined elsewhere may have a filter. */
+    public static boolean retriesAnyFailure(Expression.Call call) {
+        return call.name().equals("retry")
+                || (call.name().equals("retryWhen")
+                        && call.arguments().stream()
+                                .allMatch(policy ->
+                                        Trees.nameOf(Trees.root(policy)).equals("Retry")
+                                                && Trees.chain(policy).stream()
+                                                        .noneMatch(step -> Set.of("filter", "from", "withThrowable")
+                                                                .contains(step.name()))));
+    }
+
+    /** Whether an operator passes any failure to its only argument and continues with that callback's result. */
+    public static boolean recovers(Expression.Call call) {
+        return Set.of("exceptionally", "onErrorResume").contains(call.name())
+                && call.arguments().size() == 1;
     }
 
     /** Whether the method takes a {@code Runnable}, although its name does not tell. */

@@ -36,6 +36,9 @@ public final class FencingRuntime {
     /** A statement that is declared once and executed on a connection that the caller passes. */
     public static final String STATEMENT = "dev.fencing.runtime.FencedStatement";
 
+    /** A read that locks or stamps its rows. */
+    public static final String READ = "dev.fencing.runtime.FencedRead";
+
     private static final String BOUND = "dev.fencing.runtime.BoundStatement";
     private static final String BATCH = "dev.fencing.runtime.FencedBatch";
 
@@ -46,12 +49,15 @@ public final class FencingRuntime {
             .method(new Gives(BATCH), "batch")
             .types(BOUND)
             .method(new Gives(BOUND), "set", "expect")
+            .method(new Operation.Binds(new Operation.Values.One()), "set")
             .method(new Answers(), "execute")
             .types(BATCH)
             .method(new Gives(BATCH), "add")
+            .method(new Operation.Binds(new Operation.Values.ByName(0)), "add")
             .method(new Answers(), "execute")
             .types(BOUND, BATCH)
             .method(new Fences(), "execute")
+            .method(new Operation.Executes(Operation.Outcome.ROWS), "execute")
             .types("dev.fencing.runtime.Arbiter")
             .method(new Answers(), "renew", "complete", "fail", "retryLater", "release", "confirm")
             .types(EXECUTION, "dev.fencing.runtime.Arbiter")

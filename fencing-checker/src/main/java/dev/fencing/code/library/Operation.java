@@ -11,6 +11,7 @@ public sealed interface Operation {
                 || this instanceof RunsFiles
                 || this instanceof RunsPart
                 || this instanceof Prepares
+                || this instanceof PreparesNamed
                 || this instanceof Answers
                 || this instanceof Fences
                 || this instanceof BeginsExecution
@@ -63,6 +64,9 @@ public sealed interface Operation {
             this(text, Language.SQL);
         }
     }
+
+    /** Prepares the named query whose name is its first argument. */
+    record PreparesNamed() implements Operation {}
 
     /** Its result says whether the execution has been superseded. */
     record Answers() implements Operation {}

@@ -38,6 +38,12 @@ public final class Persistence {
                     TEMPLATE_3,
                     "org.springframework.boot.test.autoconfigure.orm.jpa.TestEntityManager")
             .method(new Passes("java.sql.Connection"), "doWork", "doReturningWork")
+            .method(
+                    new Operation.PreparesNamed(),
+                    "createNamedQuery",
+                    "createNamedMutationQuery",
+                    "getNamedQuery",
+                    "getNamedNativeQuery")
             .method(new Prepares(0), "createNativeQuery", "createNativeMutationQuery", "createSQLQuery")
             .method(new Prepares(0, Language.ENTITIES), "createQuery", "createMutationQuery", "createSelectionQuery")
             .method(

@@ -1,6 +1,7 @@
 package dev.fencing.code.models;
 
 import dev.fencing.code.models.builders.QueryBuilderModel;
+import dev.fencing.code.models.jdbc.DeclaredStatementModel;
 import dev.fencing.code.models.jdbc.ScriptFileModel;
 import dev.fencing.code.models.jdbc.StatementModel;
 import dev.fencing.code.models.jdk.NamedParameterModel;
@@ -31,6 +32,7 @@ public final class Models {
                 new ValueListModel(body, evaluator),
                 parameters,
                 new ScriptFileModel(body, evaluator),
+                new DeclaredStatementModel(body, evaluator),
                 new SqlBuilderModel(body, evaluator),
                 new DynamicSqlModel(body, evaluator),
                 wrappers,

@@ -43,4 +43,7 @@ public interface CallFacts {
 
     /** Analyses a callee with source code, assuming that the callback passed at {@code index} throws. */
     Optional<ResultAnalysis> withFailingCallback(Expression call, int index, Set<String> thrown);
+
+    /** Whether the body returns a function that has no result, such as a {@code Runnable}. */
+    boolean returnsVoidFunction();
 }

@@ -102,7 +102,7 @@ final class CallTransfer {
                 arguments.equals(Fact.COMPLETION) || (last.equals(Fact.FAILURE) && receiver.equals(Fact.OPAQUE));
         if (receiver.equals(Fact.COMPLETION) || (receiver.isResult() && fails)) {
             rejection.used = true;
-            rejection.retried |= call.name().equals("retry");
+            rejection.retried |= Callbacks.retriesAnyFailure(call);
             rejection.continues |= rejection.retried;
             return Fact.COMPLETION;
         }
@@ -119,14 +119,17 @@ final class CallTransfer {
             return apply(
                     call, new ParameterSummary(true, false, RejectionSummary.throwing(Set.of(Exceptions.FENCED_OUT))));
         }
-        String target = call.receiver().map(PathState::nameOf).orElse("");
+        String target = call.receiver()
+                .map(each -> call.name().equals("append") ? Trees.root(each) : each)
+                .map(PathState::nameOf)
+                .orElse("");
         if (path.reacting
                 && !target.isEmpty()
                 && !calls.hasEffect(call)
                 && path.get(target).dependence() == Dependence.NONE
                 && flow == Flow.STORE) {
             rejection.collected = true;
-            rejection.recorded |= rejection.attempt.isEmpty() || !call.name().startsWith("add");
+            rejection.recorded |= rejection.attempt.isEmpty() || !call.name().matches("add.*|append");
             path.set(target, new Fact(Dependence.CONTROL, ""));
         }
         if (receiver.dependence() == Dependence.CONTROL && !arguments.isResult()) {

@@ -177,7 +177,11 @@ final class RejectionFlow implements Analysis<Map<Phase, Map<String, Fact>>> {
         } else if (statement instanceof Statement.Run run) {
             evaluator.evaluate(run.expression());
         } else if (statement instanceof Statement.Return result) {
-            result.value().ifPresent(value -> returns(evaluator.evaluate(value), path));
+            result.value().ifPresent(value -> {
+                Fact fact = evaluator.evaluate(value);
+                boolean function = value instanceof Expression.Lambda || value instanceof Expression.Reference;
+                returns(function && rejection.calls.returnsVoidFunction() ? Fact.UNRELATED : fact, path);
+            });
         } else if (statement instanceof Statement.Yield result) {
             returns(evaluator.evaluate(result.value()), path);
         } else if (statement instanceof Statement.Declare declare) {

@@ -1,6 +1,7 @@
 package dev.fencing.code.results;
 
 import dev.fencing.code.cfg.ControlFlowGraph;
+import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.results.Rejection.Phase;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
@@ -61,7 +62,10 @@ public final class ResultAnalysis {
         attempts.forEach(attempt -> handlers.put(attempt.span().end(), () -> analysis.handlers(attempt)));
         Trees.forEachExpression(body, each -> {
             if (each instanceof Expression.Call call && !analysis.thrown.isEmpty()) {
-                handlers.put(call.span().end(), () -> analysis.handlersInCallee(call));
+                handlers.put(call.span().end(), () -> {
+                    analysis.handlersInCallee(call);
+                    analysis.errorOperator(call);
+                });
             }
         });
         handlers.values().forEach(Runnable::run);
@@ -156,6 +160,46 @@ public final class ResultAnalysis {
                 }
             });
         }
+    }
+
+    /** An operator of a future or publisher may retry or discard what an earlier stage throws. */
+    private void errorOperator(Expression.Call call) {
+        boolean retries = Callbacks.retriesAnyFailure(call);
+        if (!(retries || (Callbacks.recovers(call) && onlyLogs(call.arguments().get(0))))
+                || call.receiver().isEmpty()) {
+            return;
+        }
+        List<Expression> stages = Trees.expressionsIn(call.receiver().get());
+        if (thrownIn(call.span()).isEmpty()
+                || calls.runsExecution(call.span())
+                || stages.stream().anyMatch(each -> calls.claimsPerIteration(each.span()))
+                || stages.stream()
+                        .map(calls::summary)
+                        .noneMatch(each ->
+                                each.result().isEmpty() && !each.thrown().isEmpty())) {
+            return;
+        }
+        thrown.removeIf(each -> call.span().contains(each.at()));
+        Rejection rejection = new Rejection(calls, call.span());
+        if (!retries) {
+            follow(rejection);
+        }
+        if (retries || rejection.continues) {
+            defects.add(new Defect(retries ? Kind.RETRIED : Kind.CONTINUED, call.span(), call.name()));
+        }
+    }
+
+    /** Whether a handler at most logs, and then returns null or an empty publisher. */
+    private boolean onlyLogs(Expression handler) {
+        return handler instanceof Expression.Lambda
+                && Trees.find(handler, Statement.class)
+                        .allMatch(each -> each instanceof Statement.Block
+                                || (each instanceof Statement.Run run && calls.logs(run.expression()))
+                                || (each instanceof Statement.Return result
+                                        && result.value()
+                                                .filter(value -> Trees.isLiteral(value, "null")
+                                                        || Trees.methodOf(value).equals("empty"))
+                                                .isPresent()));
     }
 
     private void follow(Rejection rejection) {

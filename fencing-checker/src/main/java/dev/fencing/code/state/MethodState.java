@@ -20,6 +20,7 @@ import dev.fencing.rule.Rule;
 import dev.fencing.text.TextExpression;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -73,6 +74,7 @@ public final class MethodState {
     private final List<Statement> code = new ArrayList<>();
     private final List<Passed> passed = new ArrayList<>();
     private final List<Handed> handed = new ArrayList<>();
+    private final Map<Callee, List<Value>> delegations = new HashMap<>();
     private final List<Problem> problems = new ArrayList<>();
     private final List<Assigned> assigned = new ArrayList<>();
     private final Set<Span> effects = new LinkedHashSet<>();
@@ -247,6 +249,11 @@ public final class MethodState {
         return handed;
     }
 
+    /** Returns the arguments of {@code super(...)} or {@code this(...)}. */
+    public Map<Callee, List<Value>> delegations() {
+        return delegations;
+    }
+
     public List<Problem> problems() {
         return problems;
     }
@@ -269,6 +276,14 @@ public final class MethodState {
     /** Whether the budget allows evaluating one more callee. */
     public boolean mayInline() {
         return budget.allowsCall(depth);
+    }
+
+    /** Adds SQL that any method may execute, so that only its bindings are checked here. */
+    public void useDeclared(SqlUse use) {
+        use.mark(SqlUse.Trait.CHECKED_ELSEWHERE);
+        uses.add(use);
+        implementing.put(
+                use, new Permissions.Rights(new Permission.FencedWrite(List.of(), place.className()), false, false));
     }
 
     /** Adds SQL that a callee executes, with the permissions that it has there. */

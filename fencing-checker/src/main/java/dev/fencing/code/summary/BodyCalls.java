@@ -10,6 +10,7 @@ import dev.fencing.code.results.ResultAnalysis;
 import dev.fencing.code.state.CallSite;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Callee;
@@ -147,7 +148,8 @@ public final class BodyCalls implements CallFacts {
                 || (hasEffect(call)
                         && body.calls().keySet().stream()
                                 .anyMatch(other -> earlier.contains(other.span())
-                                        && site(other).callee().isPresent()
+                                        && (site(other).callee().isPresent()
+                                                || site(other).is(Operation.Fences.class))
                                         && body.file().written(other.span()).equals(written)));
     }
 
@@ -185,9 +187,21 @@ public final class BodyCalls implements CallFacts {
 
     @Override
     public Callbacks.Flow flow(Expression call) {
-        return site(call).callee().flatMap(body.module().methods()::declaration).isPresent()
-                ? Callbacks.Flow.UNKNOWN
-                : Callbacks.flow(Trees.methodOf(call));
+        Optional<Callee> callee = site(call)
+                .callee()
+                .filter(each -> body.module().type(each.owner()).isPresent());
+        Optional<Method> method = callee.flatMap(body.module().methods()::declaration);
+        if (callee.isEmpty()) {
+            return Callbacks.flow(call);
+        }
+        // Reading a count from a result object does not test it.
+        boolean getter = callee.get().parameters() == 0
+                && (method.isEmpty()
+                        || !method.flatMap(Trees::onlyResult)
+                                .map(Trees::nameOf)
+                                .orElse("")
+                                .isEmpty());
+        return getter ? Callbacks.Flow.AGGREGATE : Callbacks.Flow.UNKNOWN;
     }
 
     @Override
@@ -204,6 +218,14 @@ public final class BodyCalls implements CallFacts {
                 || callee.filter(each -> index < each.parameterTypes().size()
                                 && returnsNothing(each.parameterTypes().get(index)))
                         .isPresent();
+    }
+
+    @Override
+    public boolean returnsVoidFunction() {
+        return body.place()
+                .method()
+                .filter(method -> returnsNothing(body.qualified(method.result())))
+                .isPresent();
     }
 
     private boolean returnsNothing(String functionalType) {

@@ -59,7 +59,9 @@ public final class MethodSummaries {
     /** Whether the callee works under its caller's claim, rather than under none or under its own. */
     public boolean sharesClaim(CallSite site) {
         return site.callee()
-                .filter(callee -> site.passesClaim() || takesClaim(callee))
+                .filter(callee -> site.passesClaim()
+                        || takesClaim(callee)
+                        || callee.parameterTypes().stream().anyMatch(EpochFields.of(module)::leadsToClaim))
                 .isPresent();
     }
 
@@ -229,6 +231,15 @@ public final class MethodSummaries {
         }
         visited.forEach(each -> known.put(each, false));
         return false;
+    }
+
+    /** Returns the body of a method, or else those of its implementations. */
+    public List<MethodState> bodies(Callee callee) {
+        return body(callee)
+                .map(List::of)
+                .orElseGet(() -> implementations(callee)
+                        .flatMap(each -> body(each).stream())
+                        .toList());
     }
 
     private Stream<Callee> implementations(Callee callee) {

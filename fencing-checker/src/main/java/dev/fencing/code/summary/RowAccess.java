@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * How a statement accesses a fenced table.
@@ -89,5 +90,12 @@ public record RowAccess(TableName table, boolean locks, List<Span> stored, List<
         // Values that are bound together, as one array, cannot be told from the key.
         stored.removeAll(keys);
         return new RowAccess(table, true, stored, compared);
+    }
+
+    /** Whether it stores a tainted value without also comparing one, as a compare-and-set does. */
+    public boolean overwrites(TableName read, Predicate<Span> tainted) {
+        return table.equals(read)
+                && stored.stream().anyMatch(tainted)
+                && compared.stream().noneMatch(tainted);
     }
 }

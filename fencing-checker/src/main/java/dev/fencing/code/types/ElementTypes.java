@@ -8,6 +8,7 @@ import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.Repositories.Rows;
 import dev.fencing.code.value.Callee;
@@ -146,9 +147,12 @@ public record ElementTypes(MethodState body, TypeResolver resolver) {
         if (!classes.isEmpty()) {
             return classes;
         }
-        if (Callbacks.wraps(call.name()) && call.arguments().size() == 1) {
-            Optional<String> content = resolver.types()
-                    .of(call.arguments().get(0))
+        if ((Callbacks.wraps(call.name()) || call.name().equals("map"))
+                && call.arguments().size() == 1) {
+            Expression argument = call.arguments().get(0);
+            Optional<String> content = (call.name().equals("map")
+                            ? resultOf(argument)
+                            : resolver.types().of(argument))
                     .filter(type -> body.module().type(type).isPresent());
             if (content.isPresent()) {
                 return List.of(content.get());
@@ -184,5 +188,18 @@ public record ElementTypes(MethodState body, TypeResolver resolver) {
     private static boolean isMapped(Expression holder) {
         return Trees.find(holder, Expression.Call.class)
                 .anyMatch(call -> Callbacks.flow(call.name()) == Callbacks.Flow.MAP);
+    }
+
+    /** Returns the result type of {@code Job::token} or {@code job -> job.token()}. */
+    private Optional<String> resultOf(Expression function) {
+        if (function instanceof Expression.Reference getter) {
+            return resolver.types()
+                    .named(getter.target())
+                    .flatMap(type -> body.module().methods().method(type, getter.name(), 0))
+                    .map(Callee::result);
+        }
+        return function instanceof Expression.Lambda lambda && lambda.body() instanceof Statement.Return result
+                ? result.value().flatMap(resolver.types()::of)
+                : Optional.empty();
     }
 }

@@ -4,6 +4,9 @@ import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Field;
+import dev.fencing.code.tree.TypeDeclaration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -15,6 +18,12 @@ public record GeneratedMethods(ProgramIndex module, TypeResolver resolver) {
 
     /** The type of what a call gives. */
     public Optional<String> typeOf(Expression.Call call) {
+        if (call.name().startsWith("with") && call.arguments().size() == 1) {
+            return call.receiver()
+                    .flatMap(resolver.types()::of)
+                    .filter(type ->
+                            module.field(type, Names.property(call.name())).isPresent());
+        }
         return built(call).or(() -> field(call).map(resolver.types()::of));
     }
 
@@ -50,5 +59,17 @@ public record GeneratedMethods(ProgramIndex module, TypeResolver resolver) {
                 .filter(type -> type.endsWith("Builder") && type.contains("."))
                 .map(type -> type.substring(0, type.lastIndexOf('.')))
                 .filter(type -> module.signature(type).isPresent());
+    }
+
+    /** Returns the fields that the constructor of a record, or a generated one, assigns from so many arguments. */
+    public static List<String> components(TypeDeclaration type, int arguments) {
+        List<Field> fields = type.fields().stream()
+                .filter(field -> field.initializer().isEmpty())
+                .toList();
+        List<String> names = fields.stream()
+                .filter(field -> fields.size() == arguments || field.isFinal())
+                .map(Field::name)
+                .toList();
+        return names.size() == arguments ? names : List.of();
     }
 }

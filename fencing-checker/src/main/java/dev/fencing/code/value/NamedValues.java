@@ -158,4 +158,20 @@ public final class NamedValues {
     public Map<String, Bound> all() {
         return values;
     }
+
+    /** Whether an entry is the claim's epoch. */
+    public boolean hasClaim() {
+        return values.values().stream().anyMatch(each -> each.source() instanceof Source.Claim);
+    }
+
+    /** Notes that any entry may have been replaced by a value. */
+    public void mayReplaceAll(Bound value) {
+        Stream.concat(Stream.of(this), aliases.stream())
+                .forEach(each -> each.values.replaceAll((name, old) -> old.or(value)));
+    }
+
+    /** Whether entries come from an object whose contents are not tracked. */
+    public boolean hasOthers() {
+        return !others.isEmpty();
+    }
 }

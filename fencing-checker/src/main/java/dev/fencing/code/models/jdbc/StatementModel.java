@@ -367,6 +367,13 @@ public final class StatementModel implements LibraryModel {
             }
             if (operation instanceof Operation.Asks) {
                 use.mark(SqlUse.Trait.COUNT_QUERIED);
+                boolean onlyCount = call.name().endsWith("UpdateCount")
+                        && body.calls().keySet().stream()
+                                .anyMatch(each ->
+                                        body.executedBy(each).contains(new MethodState.Execution(use, Outcome.FLAG)));
+                if (onlyCount) {
+                    body.execute(call, use, Outcome.COUNT);
+                }
                 return evaluator.opaque(call);
             }
         }

@@ -4,15 +4,11 @@ import dev.fencing.code.heuristics.MessageNames;
 import dev.fencing.code.library.Libraries;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.generated.BuilderNames;
-import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.spi.Evaluator;
 import dev.fencing.code.spi.LibraryModel;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.TypeDeclaration;
-import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.NamedValues;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
@@ -34,6 +30,8 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
             "org.springframework.jdbc.core.namedparam.MapSqlParameterSource");
 
     private static final Set<String> PUTTING = Set.of("addValue", "put", "putIfAbsent", "replace");
+
+    private static final Set<String> COMPUTING = Set.of("merge", "compute", "computeIfPresent", "replaceAll");
 
     /** A value with its SQL type before it. */
     private static final String TYPED = "org.springframework.jdbc.core.SqlParameterValue";
@@ -88,7 +86,12 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
         List<Expression> arguments = call.arguments();
         if (puts(call)) {
             int first = body.uses().size();
-            put(named.values(), arguments.get(0), arguments.get(1));
+            Runnable put = () -> put(named.values(), arguments.get(0), arguments.get(1));
+            if (call.name().equals("putIfAbsent") && named.values().hasOthers()) {
+                body.memory().optionally(put);
+            } else {
+                put.run();
+            }
             if (MessageNames.isOne(call.receiver())) {
                 body.usesSince(first).forEach(SqlUse.Trait.MESSAGE::mark);
             }
@@ -106,7 +109,14 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
             arguments.forEach(argument -> take(named.values(), argument));
             return named;
         }
-        arguments.forEach(evaluator::read);
+        List<Value> values = arguments.stream().map(evaluator::read).toList();
+        if (COMPUTING.contains(call.name()) && !values.isEmpty()) {
+            SqlUse.Bound unknown = evaluator.bound(Value.unknown(), call.span());
+            name(values.get(0))
+                    .ifPresentOrElse(
+                            name -> named.values().put(name, unknown),
+                            () -> named.values().mayReplaceAll(unknown));
+        }
         named.values().open();
         return evaluator.opaque(call);
     }
@@ -154,9 +164,7 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
     /** The value that is asked for by its name: {@code values.get("epoch")}, or {@code change.epoch()} of a record. */
     private Optional<SqlUse.Bound> asked(Expression.Call call, NamedValues values) {
         List<Expression> arguments = call.arguments();
-        if (arguments.isEmpty()) {
-            return values.get(call.name());
-        }
+
         if (!Set.of("get", "getValue").contains(call.name()) || arguments.size() != 1) {
             return Optional.empty();
         }
@@ -207,7 +215,11 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
     }
 
     private void take(NamedValues values, Expression other) {
-        values.putAll(named(other, evaluator.read(other)));
+        NamedValues added = named(other, evaluator.read(other));
+        if (added.hasOthers()) {
+            values.mayReplaceAll(evaluator.bound(Value.unknown(), other.span()));
+        }
+        values.putAll(added);
     }
 
     /** A key that is known: text, or a column of a statement that is put together. */
@@ -240,7 +252,7 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
             return Optional.of(new ValueListModel(body, evaluator).made(arguments));
         }
         if (!isMap(type)) {
-            return body.module().type(type).flatMap(known -> components(known, arguments));
+            return Optional.empty();
         }
         NamedValues values = new NamedValues(body.memory());
         if (arguments.size() == 2) {
@@ -257,36 +269,5 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
         boolean inOrder =
                 value instanceof Value.Row row && row.elements().stream().noneMatch(ValueListModel::isRow);
         return inOrder ? value : new Value.Named(named(argument, value));
-    }
-
-    private Optional<Value> components(Known in, List<Expression> arguments) {
-        TypeDeclaration type = in.type();
-        List<Field> fields = type.fields().stream()
-                .filter(field -> field.initializer().isEmpty())
-                .toList();
-        if (type.kind() != TypeDeclaration.Kind.RECORD || fields.size() != arguments.size() || fields.isEmpty()) {
-            return Optional.empty();
-        }
-        Set<Integer> epochs = body.module()
-                .methods()
-                .method(type.qualifiedName(), "<init>", arguments.size())
-                .map(Callee::epochs)
-                .orElse(Set.of());
-        NamedValues values = new NamedValues(body.memory());
-        WrapperArguments passed = new WrapperArguments(body, evaluator, arguments);
-        for (int i = 0; i < arguments.size(); i++) {
-            Expression argument = arguments.get(i);
-            Value value = evaluator.read(argument);
-            int before = body.uses().size();
-            evaluator.consume(value, argument.span(), fields.get(i).name());
-            passed.add(value, before);
-            SqlUse.Bound bound = evaluator.bound(value, argument.span());
-            values.put(fields.get(i).name(), bound);
-            if (epochs.contains(i)) {
-                body.passEpoch(type.name(), argument.span(), bound.source());
-            }
-        }
-        passed.bind(at -> false);
-        return Optional.of(new Value.Named(values));
     }
 }

@@ -20,7 +20,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.IntPredicate;
 
 /** Binds the arguments that follow SQL in a call of an unknown wrapper. */
 public final class WrapperArguments {
@@ -60,21 +59,25 @@ public final class WrapperArguments {
 
     /** Binds the arguments after each SQL string. A parameter without source is assumed to be variadic. */
     public void bind(Optional<Callee> callee) {
-        bind(at -> callee.flatMap(known -> body.module().parameter(known, at))
-                .map(Parameter::many)
-                .orElse(true));
-    }
-
-    void bind(IntPredicate many) {
         statements.forEach((at, use) -> {
             if (at + 1 < values.size()) {
-                bind(use, at + 1, many.test(at + 1));
+                bind(
+                        use,
+                        at + 1,
+                        callee.flatMap(known -> body.module().parameter(known, at + 1))
+                                .map(Parameter::many)
+                                .orElseGet(() -> callee.map(Callee::owner)
+                                        .flatMap(body.module()::type)
+                                        .isEmpty()));
             }
         });
     }
 
     private void bind(SqlUse use, int first, boolean many) {
         Value next = values.get(first);
+        if (next instanceof Value.Made bean) {
+            bean.values().all().forEach(use::bind);
+        }
         if (next instanceof Value.Named named) {
             use.bindAll(named.values());
         } else if (next instanceof Value.Sequence) {
