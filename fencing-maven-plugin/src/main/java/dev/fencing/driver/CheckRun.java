@@ -26,6 +26,7 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -202,7 +203,8 @@ public final class CheckRun {
                 afterwards,
                 progress.counting("script", inputs.scripts().size())));
         progress.now("checking mappers and queries");
-        MapperCheck mappers = new MapperCheck(afterwards, declarations, sources.mapperMethods());
+        MapperCheck mappers = new MapperCheck(
+                afterwards, declarations, inputs.statements().isEmpty() ? Map.of() : sources.mapperMethods());
         results.add(mappers.of(inputs.statements()));
         results.add(sources.checkMappers(
                 inputs.statements().stream().map(MapperStatement::method).collect(Collectors.toSet())));

@@ -5,6 +5,7 @@ import dev.fencing.sql.SqlText;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableName;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -35,9 +36,7 @@ final class UnseenTables {
     private final Collection<Chars> texts;
 
     private UnseenTables(Collection<Chars> texts) {
-        this.texts = texts.stream()
-                .map(text -> SqlText.of(text).replace(ANNOTATION, "").chars())
-                .toList();
+        this.texts = texts;
     }
 
     /**
@@ -86,13 +85,41 @@ final class UnseenTables {
         Set<String> wanted = new HashSet<>();
         unseen.forEach(table -> wanted.add(joined(table.name())));
         for (Chars text : texts) {
-            Matcher word = WORD.matcher(text);
-            while (!wanted.isEmpty() && word.find()) {
-                wanted.remove(joined(word.group()));
+            if (!wordsIn(text, wanted).isEmpty()) {
+                wanted.removeAll(wordsIn(withoutAnnotations(text), wanted));
             }
         }
         unseen.removeIf(table -> !wanted.contains(joined(table.name())));
         return unseen;
+    }
+
+    private static Chars withoutAnnotations(Chars text) {
+        return text.indexOf("@", 0) < 0
+                ? text
+                : SqlText.of(text).replace(ANNOTATION, "").chars();
+    }
+
+    /** Returns the wanted words that occur in a text. Only a word of a wanted length is copied. */
+    private static Set<String> wordsIn(Chars text, Set<String> wanted) {
+        BitSet lengths = new BitSet();
+        wanted.forEach(word -> lengths.set(word.length()));
+        Set<String> found = new HashSet<>();
+        int start = 0;
+        int letters = 0;
+        for (int at = 0; at <= text.length() && found.size() < wanted.size(); at++) {
+            char c = at < text.length() ? text.charAt(at) : ' ';
+            if (Character.isLetter(c) || (at > start && (Character.isDigit(c) || c == '$'))) {
+                letters++;
+            } else if (c != '_') {
+                String word = lengths.get(letters) ? joined(text.substring(start, at)) : "";
+                if (wanted.contains(word)) {
+                    found.add(word);
+                }
+                start = at + 1;
+                letters = 0;
+            }
+        }
+        return found;
     }
 
     /** A class and its table may be called ReportLine and report_line. */
@@ -103,7 +130,7 @@ final class UnseenTables {
     private Set<String> tablesOfTexts() {
         Set<String> tables = new TreeSet<>();
         for (Chars text : texts) {
-            Matcher table = TABLE.matcher(text);
+            Matcher table = TABLE.matcher(withoutAnnotations(text));
             while (table.find()) {
                 tables.add(table.group(1).toLowerCase(Locale.ROOT));
             }

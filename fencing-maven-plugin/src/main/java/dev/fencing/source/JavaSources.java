@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * The Java source files of a module. The types that they use need not be found.
@@ -68,20 +69,22 @@ public final class JavaSources {
             List<MappedClass> mapped,
             OptionalInt release,
             ProjectClassPath classPath) {
-        SourceParser parser = new SourceParser(release);
+        List<JavaFile> sources = Stream.concat(files.stream(), others.stream()).toList();
+        // Loading the parser is a visible part of a run that checks only SQL.
+        List<SourceParser.Parsed> results = sources.isEmpty() ? List.of() : new SourceParser(release).parseAll(sources);
         List<SourceFile> read = new ArrayList<>();
         List<Finding> unreadable = new ArrayList<>();
-        for (JavaFile file : files) {
-            SourceParser.Parsed parsed = parser.parse(file);
+        for (int i = 0; i < files.size(); i++) {
+            SourceParser.Parsed parsed = results.get(i);
             if (parsed instanceof SourceParser.Parsed.Read done) {
                 read.add(done.file());
             } else if (parsed instanceof SourceParser.Parsed.Unreadable not) {
-                unreadable.add(unparsable(file.path(), not.offset(), not.why()));
+                unreadable.add(unparsable(files.get(i).path(), not.offset(), not.why()));
             }
         }
         List<SourceFile> all = new ArrayList<>(read);
-        for (JavaFile other : others) {
-            if (parser.parse(other) instanceof SourceParser.Parsed.Read done) {
+        for (SourceParser.Parsed other : results.subList(files.size(), results.size())) {
+            if (other instanceof SourceParser.Parsed.Read done) {
                 all.add(done.file());
             }
         }

@@ -76,18 +76,18 @@ final class SourceParser {
     }
 
     Parsed parse(JavaFile file) {
-        return parseAll(List.of(file)).findFirst().orElseThrow();
+        return parseAll(List.of(file)).get(0);
     }
 
-    /** Parses files in parallel. The results are in the order of the files, and the stream waits for each. */
-    Stream<Parsed> parseAll(List<JavaFile> files) {
+    /** Parses files in parallel, and returns the results in the order of the files. */
+    List<Parsed> parseAll(List<JavaFile> files) {
         ExecutorService pool =
                 Executors.newFixedThreadPool(THREADS, task -> new Thread(null, task, "fencing-java", STACK_BYTES));
         try {
             List<CompletableFuture<Parsed>> results = files.stream()
                     .map(file -> CompletableFuture.supplyAsync(() -> parsed(file), pool))
                     .toList();
-            return results.stream().map(CompletableFuture::join);
+            return results.stream().map(CompletableFuture::join).toList();
         } finally {
             pool.shutdown();
         }
