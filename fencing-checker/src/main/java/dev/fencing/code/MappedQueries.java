@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Queries in files, which may write entities: whoever asks for one by its name runs it. */
+/** Checks the entity queries in mapping files. Any code can execute them by name. */
 public final class MappedQueries {
 
     private static final JavaPlace ANYWHERE =
@@ -37,21 +37,17 @@ public final class MappedQueries {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** What is wrong with a query, wherever it is run. */
+    /** Checks a query independently of its callers. */
     public CheckResult check(SqlSource query) {
         return queries.check(query, ANYWHERE);
     }
 
-    /**
-     * What is wrong with a text that a program looks up by a name, which may name tables or entities.
-     *
-     * @param asSql what was found in it as SQL
-     */
+    /** Checks a string that may be SQL or an entity query. {@code asSql} is its result as SQL. */
     public CheckResult checkEither(SqlSource text, CheckResult asSql) {
         return queries.inEither(text, ANYWHERE, asSql);
     }
 
-    /** Whether the entities that a query writes are known, so that it can be judged. */
+    /** Whether every entity that a query writes is known. */
     public boolean isKnown(SqlSource query) {
         for (Statement statement : Statements.split(query.text(), query.dialect())) {
             for (Write write : WriteFinder.writesIn(statement, query.dialect())) {

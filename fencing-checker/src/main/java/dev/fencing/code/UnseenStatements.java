@@ -1,9 +1,7 @@
 package dev.fencing.code;
 
 import dev.fencing.code.checks.Suppressions;
-import dev.fencing.code.library.MyBatis;
-import dev.fencing.code.library.MyBatisPlus;
-import dev.fencing.code.library.SqlAnnotations;
+import dev.fencing.code.models.mybatis.MapperInterfaces;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
@@ -18,26 +16,15 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 
-/**
- * MyBatis' mappers whose statements stand in files that are not at hand, as in the jar of another build: nobody can see
- * what they write. One finding says so of a whole interface.
- */
+/** Reports, once per interface, the mappers whose mapper file is missing, for example because it is in another jar. */
 public final class UnseenStatements {
-
-    /** What statements give that write: a count, whether there were rows, or nothing. */
-    private static final Set<String> RESULTS = Set.of("void", "int", "Integer", "long", "Long", "boolean", "Boolean");
-
-    private static final Pattern READS = Pattern.compile(
-            "(?:select|get|find|query|list|count|exist|is|has|search|load|fetch|read|sum|max|min|check|total|page)"
-                    + "(?!\\p{Ll}).*|exists.*");
 
     private final ProgramIndex module;
     private final Set<String> mappers = new HashSet<>();
     private final Set<String> extended = new HashSet<>();
 
-    /** @param statements the methods whose statements were read, by their fully qualified names */
+    /** {@code statements} holds the qualified names of the methods whose SQL was found. */
     public UnseenStatements(Module sources, Set<String> statements) {
         this.module = sources.index();
         statements.forEach(method -> mappers.add(Names.parent(method)));
@@ -47,39 +34,22 @@ public final class UnseenStatements {
                 .forEach(extended::add);
     }
 
-    /** A finding for each mapper in a file that may write what cannot be seen. */
+    /** Reports each mapper in a file that may execute an unknown write. */
     public CheckResult in(SourceFile file) {
+        MapperInterfaces interfaces = new MapperInterfaces(module);
         List<Finding> findings = new ArrayList<>();
         for (Known in : Known.in(file)) {
             TypeDeclaration type = in.type();
             // The statements of a base mapper belong to the mappers that extend it.
             boolean own = !mappers.contains(type.qualifiedName()) && !extended.contains(type.qualifiedName());
-            if (own && type.kind() == TypeDeclaration.Kind.INTERFACE && isMapper(file, type)) {
+            if (own && type.kind() == TypeDeclaration.Kind.INTERFACE && interfaces.isMapper(file, type)) {
                 type.methods().stream()
-                        .filter(method -> isUnseen(file, method))
+                        .filter(method -> interfaces.needsMapperFile(file, method))
                         .findFirst()
                         .ifPresent(method -> findings.add(problem(type, method).in(file)));
             }
         }
         return Suppressions.in(file).apply(new CheckResult(findings, List.of()));
-    }
-
-    private boolean isMapper(SourceFile file, TypeDeclaration type) {
-        Names names = module.names(file);
-        return type.annotations().stream().anyMatch(each -> MyBatis.isMapper(names.qualified(each.type(), "")))
-                || module.withSupertypes(type.qualifiedName()).stream().anyMatch(MyBatis::isMapper);
-    }
-
-    /** Whether a method may write by a statement that does not stand at it, and that no library makes up. */
-    private boolean isUnseen(SourceFile file, Method method) {
-        return method.body().isEmpty()
-                && RESULTS.contains(method.result())
-                && !READS.matcher(method.name()).matches()
-                && !MyBatisPlus.writes(method.name())
-                && method.annotations().stream()
-                        .map(each -> module.names(file).qualified(each.type(), ""))
-                        .noneMatch(each -> MyBatis.isProvider(each)
-                                || SqlAnnotations.holding(each, false).isPresent());
     }
 
     private static Problem problem(TypeDeclaration type, Method method) {

@@ -3,12 +3,12 @@ package dev.fencing.code.checks;
 import dev.fencing.code.dataflow.ExpressionEvaluator;
 import dev.fencing.code.dataflow.FieldValues;
 import dev.fencing.code.heuristics.MessageNames;
-import dev.fencing.code.library.MyBatis;
 import dev.fencing.code.library.Operation.Language;
 import dev.fencing.code.library.SqlAnnotations;
-import dev.fencing.code.library.SqlAnnotations.Holding;
 import dev.fencing.code.library.SqlAnnotations.Runner;
+import dev.fencing.code.library.SqlAnnotations.SqlElement;
 import dev.fencing.code.models.jdbc.NamedQueries;
+import dev.fencing.code.models.mybatis.MapperInterfaces;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
@@ -51,15 +51,15 @@ record AnnotationSql(ProgramIndex module, ExpressionEvaluator evaluator) {
         return uses;
     }
 
-    /** The text in annotations of a place, which must be allowed to write what the text writes. */
+    /** Records the SQL that runs with the permissions of the annotated member. */
     void read(List<Annotation> annotations, Optional<Method> method) {
         for (Annotation annotation : annotations) {
             String type = evaluator.body().qualified(annotation.type());
-            Optional<Holding> holding = holding(annotation);
+            Optional<SqlElement> holding = holding(annotation);
             boolean elsewhere =
                     holding.filter(each -> each.runner() != Runner.METHOD).isPresent();
-            method.filter(declared -> MyBatis.isProvider(type))
-                    .ifPresent(declared -> provided(type, annotation, declared));
+            method.filter(declared -> MapperInterfaces.providesCountedWrite(type))
+                    .ifPresent(declared -> provided(annotation, declared));
             if (SqlAnnotations.isFree(type) || elsewhere) {
                 continue;
             }
@@ -73,10 +73,10 @@ record AnnotationSql(ProgramIndex module, ExpressionEvaluator evaluator) {
                 continue;
             }
             for (Map.Entry<String, Expression> value : annotation.values().entrySet()) {
-                boolean told = holding.isEmpty()
+                boolean message = holding.isEmpty()
                         && (MessageNames.isOne(Names.simple(type)) || MessageNames.isOne(value.getKey()));
                 for (SqlUse use : uses(value.getValue(), holding)) {
-                    if (told) {
+                    if (message) {
                         use.mark(SqlUse.Trait.MESSAGE);
                     }
                     method.ifPresent(declared -> StatementParameters.bind(
@@ -100,18 +100,18 @@ record AnnotationSql(ProgramIndex module, ExpressionEvaluator evaluator) {
                 || text.text().text().strip().contains("\n");
     }
 
-    /** The text that another method gives is judged there; whether the write was fenced out is for this one to say. */
-    private void provided(String provider, Annotation annotation, Method method) {
+    /** The SQL is checked in the provider method, but the mapper method must return the update count. */
+    private void provided(Annotation annotation, Method method) {
         boolean writes = evaluator.body().place().permission() instanceof Permission.FencedWrite;
-        if (writes && method.isVoid() && !MyBatis.givesNoCount(provider)) {
+        if (writes && method.isVoid()) {
             evaluator.body().problems().add(Problem.resultIgnored(annotation.span(), method.name()));
         }
     }
 
-    /** The text that runs wherever it is asked for, or whenever the provider writes: the place allows nothing. */
+    /** Records named queries and custom entity SQL, which run for any caller. */
     void readElsewhere(List<Annotation> annotations) {
         for (Annotation annotation : annotations) {
-            Optional<Holding> holding = holding(annotation);
+            Optional<SqlElement> holding = holding(annotation);
             if (holding.filter(each -> each.runner() != Runner.METHOD).isPresent()) {
                 for (Expression value : annotation.values().values()) {
                     List<SqlUse> uses = uses(value, holding);
@@ -125,20 +125,15 @@ record AnnotationSql(ProgramIndex module, ExpressionEvaluator evaluator) {
                     }
                 }
             } else {
-                annotation.values().values().forEach(this::contained);
+                Trees.find(annotation, Expression.Annotated.class)
+                        .map(Expression.Annotated::annotation)
+                        .filter(inner -> holding(inner).isPresent())
+                        .forEach(inner -> readElsewhere(List.of(inner)));
             }
         }
     }
 
-    private void contained(Expression value) {
-        if (value instanceof Expression.Array array) {
-            array.elements().forEach(this::contained);
-        } else if (value instanceof Expression.Annotated inner) {
-            readElsewhere(List.of(inner.annotation()));
-        }
-    }
-
-    Optional<Holding> holding(Annotation annotation) {
+    Optional<SqlElement> holding(Annotation annotation) {
         boolean isNative = annotation
                 .value("nativeQuery")
                 .filter(value -> Trees.isLiteral(value, "true"))
@@ -146,15 +141,15 @@ record AnnotationSql(ProgramIndex module, ExpressionEvaluator evaluator) {
         return SqlAnnotations.holding(evaluator.body().qualified(annotation.type()), isNative);
     }
 
-    /** The uses of the text in a value. */
-    private List<SqlUse> uses(Expression value, Optional<Holding> holding) {
+    /** Records and returns the strings of an annotation element. */
+    private List<SqlUse> uses(Expression value, Optional<SqlElement> holding) {
         List<Expression> parts =
                 value instanceof Expression.Array array && holding.isEmpty() ? array.elements() : List.of(value);
         List<SqlUse> found = new ArrayList<>();
         for (Expression part : parts) {
             Value read = holding.isPresent() ? joined(part) : evaluator.read(part);
             if (read instanceof Value.Text text) {
-                Language language = holding.map(Holding::language).orElse(Language.UNKNOWN);
+                Language language = holding.map(SqlElement::language).orElse(Language.UNKNOWN);
                 found.add(new SqlUse(text.text(), part.span(), holding.isPresent(), Optional.empty(), language));
             }
         }
@@ -162,7 +157,7 @@ record AnnotationSql(ProgramIndex module, ExpressionEvaluator evaluator) {
         return found;
     }
 
-    /** The lines of an annotation's text are one statement. */
+    /** Joins an array of lines into one statement. */
     private Value joined(Expression value) {
         if (!(value instanceof Expression.Array array)) {
             return evaluator.read(value);

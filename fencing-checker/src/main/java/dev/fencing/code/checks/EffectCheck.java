@@ -22,10 +22,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Effects of a job's handler that the arbiter's database cannot fence, and whether their receiver knows them again.
+ * Reports external calls in a job handler that have no deduplication key or precondition.
  *
- * <p>The key may be given anywhere on the way: in the statement that has the effect, in those that declare what it
- * uses, and in those that call something on that.
+ * <p>The key may be set in the statement of the call, or in any statement that declares or configures a variable it
+ * uses.
  */
 final class EffectCheck {
 
@@ -132,10 +132,10 @@ final class EffectCheck {
     private boolean hasKey(Expression.Call call) {
         boolean named = Effects.isKey(call.name())
                 || call.arguments().stream().flatMap(this::names).anyMatch(Effects::isKey);
-        return named && call.arguments().stream().noneMatch(this::isNewEachTime);
+        return named && call.arguments().stream().noneMatch(this::isNondeterministic);
     }
 
-    /** What an argument may say: its text, or the name of the constant that holds it. */
+    /** Returns the string value of an argument and the name of its constant. */
     private Stream<String> names(Expression argument) {
         if (argument instanceof Expression.Text text) {
             return Stream.of(text.text().text());
@@ -147,7 +147,7 @@ final class EffectCheck {
         return argument instanceof Expression.Select select ? Stream.concat(texts, Stream.of(select.name())) : texts;
     }
 
-    private boolean isNewEachTime(Expression argument) {
+    private boolean isNondeterministic(Expression argument) {
         return makesNew(argument)
                 || Trees.find(argument, Expression.Name.class)
                         .flatMap(name -> declaring.getOrDefault(name.name(), List.of()).stream())
@@ -155,6 +155,6 @@ final class EffectCheck {
     }
 
     private static boolean makesNew(Expression expression) {
-        return Trees.find(expression, Expression.Call.class).anyMatch(call -> Effects.isNewEachTime(call.name()));
+        return Trees.find(expression, Expression.Call.class).anyMatch(call -> Effects.isNondeterministic(call.name()));
     }
 }

@@ -89,7 +89,7 @@ public final class FileEvaluator {
         this.today = today;
     }
 
-    /** What was read in each place. */
+    /** Evaluates and returns the selected members. */
     public List<MethodState> read() {
         for (TypeDeclaration type : file.types()) {
             type(type, List.of());
@@ -129,7 +129,7 @@ public final class FileEvaluator {
                 new EntityCheck(module, declarations)
                         .relation(evaluator.body(), field.annotations(), field.type(), field.arguments());
                 field(evaluator, new KnownField(known, field));
-                MessageLists.tell(words, evaluator.body().uses());
+                MessageLists.markMessage(words, evaluator.body().uses());
             });
         }
         for (Statement.Block block : type.initializers()) {
@@ -162,7 +162,7 @@ public final class FileEvaluator {
         type.types().forEach(inner -> type(inner, here));
     }
 
-    /** What a mapper's method is given is what the text that it runs is given. */
+    /** Binds the parameters of a mapper method to the SQL of its provider. */
     private void provided(SqlUse use, SqlProviders.User user) {
         Set<Integer> epochs = module.methods().callee(user.in(), user.method()).epochs();
         StatementParameters.bind(use, module, user.in(), epochs, user.method());
@@ -245,7 +245,7 @@ public final class FileEvaluator {
         return all;
     }
 
-    /** A constant, and a private field of which all texts are known, is judged for those that use it. */
+    /** Constants, and private fields whose values are all known, are checked where they are used. */
     private void field(ExpressionEvaluator evaluator, KnownField field) {
         if (field.field().initializer().isEmpty()) {
             return;
@@ -275,7 +275,7 @@ public final class FileEvaluator {
         new AnnotationSql(module, evaluator).read(annotations, method);
     }
 
-    /** Reads what a class is mapped to, and the statements that run in its name. */
+    /** Evaluates the entity mapping of a class and the SQL in its annotations. */
     private void mapping(Known known, List<Allowance> here) {
         body(anywhere(known, here), evaluator -> {
             new AnnotationSql(module, evaluator).readElsewhere(known.type().annotations());
@@ -295,14 +295,14 @@ public final class FileEvaluator {
         });
     }
 
-    /** The statements that the provider runs for what a property holds, in place of those that it would make up. */
+    /** Evaluates the custom SQL that replaces the generated statements for a property. */
     private void ofProvider(Known known, List<Annotation> annotations, List<Allowance> here) {
         if (!annotations.isEmpty()) {
             body(anywhere(known, here), evaluator -> new AnnotationSql(module, evaluator).readElsewhere(annotations));
         }
     }
 
-    /** No place is there to be judged: the provider runs it. */
+    /** SQL that the JPA provider executes has no calling method, so it needs no permission. */
     private EnclosingMember anywhere(Known known, List<Allowance> here) {
         Permission all = new Permission.FencedWrite(List.of(), known.type().qualifiedName());
         return place(known, Optional.empty(), new Rights(all, false, false), here);

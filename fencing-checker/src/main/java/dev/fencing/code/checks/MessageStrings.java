@@ -30,7 +30,7 @@ final class MessageStrings {
         this.module = module;
     }
 
-    /** Whether a text that comes from elsewhere is among them. */
+    /** Whether a string that is declared elsewhere was classified as a message. */
     boolean has(Alternative text, MethodState body) {
         if (SqlShapes.hasClause(text)) {
             return false;
@@ -42,12 +42,12 @@ final class MessageStrings {
     }
 
     private static Set<String> in(Collection<SqlUse> uses) {
-        Set<String> told = new HashSet<>();
+        Set<String> message = new HashSet<>();
         uses.stream()
                 .filter(sql -> sql.is(SqlUse.Trait.MESSAGE))
                 .flatMap(use -> Expansion.of(use.text()).stream())
-                .forEach(each -> told.add(each.atUse().text()));
-        return told;
+                .forEach(each -> message.add(each.atUse().text()));
+        return message;
     }
 
     /** @param name of a constant field, or of a method of another file */
@@ -71,7 +71,7 @@ final class MessageStrings {
         MethodState body = evaluator.body();
         evaluator.consume(
                 evaluator.read(initializer), initializer.span(), field.field().name());
-        MessageLists.tell(MessageLists.words(field.in().type()), body.uses());
+        MessageLists.markMessage(MessageLists.words(field.in().type()), body.uses());
         return in(body.uses());
     }
 }

@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** What the parameters of a method are to the statement that a library runs for it: an annotation's or a mapper's. */
+/** Binds the parameters of an interface method to the SQL in its annotation or mapper file. */
 public record StatementParameters(
         SqlUse use, ProgramIndex module, ProgramIndex.Known in, Function<Parameter, Span> location) {
 
@@ -37,7 +37,7 @@ public record StatementParameters(
         method.parameters().forEach(this::bindEach);
     }
 
-    /** @param alone whether it is the only parameter, so that the statement may ask it for what it holds */
+    /** If the parameter is {@code alone}, the statement can name its properties without a prefix. */
     private void bind(Parameter parameter, int place, boolean epoch, boolean alone) {
         Optional<String> given = name(parameter, SqlAnnotations::names);
         String name = given.orElse(parameter.name());
@@ -48,6 +48,7 @@ public record StatementParameters(
         use.bind(name, bound);
         use.bind(parameter.name(), bound);
         use.bind("param" + place, bound);
+        use.bind("arg" + (place - 1), bound);
         use.positions().set(place, bound);
         if (token) {
             use.bind(name + ".epoch", bound);
@@ -71,7 +72,7 @@ public record StatementParameters(
         }
     }
 
-    /** What a loop in the statement calls one of many is for the statement to say. */
+    /** A loop in the statement can give the elements of a list any name. */
     private void bindEach(Parameter parameter) {
         String type = qualified(parameter.type());
         if (isMany(parameter, type)) {
@@ -105,7 +106,7 @@ public record StatementParameters(
         return module.qualified(one, in);
     }
 
-    /** What an annotation of this kind calls a parameter; empty text if it gives no name. */
+    /** Returns the name that an annotation assigns to a parameter, which may be empty. */
     private Optional<String> name(Parameter parameter, Predicate<String> kind) {
         return parameter.annotations().stream()
                 .filter(each -> kind.test(qualified(each.type())))
@@ -113,7 +114,7 @@ public record StatementParameters(
                 .findFirst();
     }
 
-    /** The method of an interface at which code stands: only annotations stand there. */
+    /** Returns the member if it is an abstract interface method. */
     static Optional<InterfaceMethod> at(EnclosingMember place) {
         return place.in().type().kind() == TypeDeclaration.Kind.INTERFACE
                 ? place.method()

@@ -17,6 +17,16 @@ public final class UnprovedWrites {
         return found.isAccepted() && found.sites().stream().anyMatch(site -> site.status() == WriteSite.Status.FENCED);
     }
 
+    /** Whether the update count must be tested: nothing is wrong with the SQL, except perhaps an unknown epoch. */
+    public static boolean countMatters(CheckResult found) {
+        return new CheckResult(
+                        found.findings().stream()
+                                .filter(each -> each.rule() != Rule.UnverifiableEpoch)
+                                .toList(),
+                        List.of())
+                .isAccepted();
+    }
+
     public static CheckResult unknownEpoch(CheckResult found, String fix) {
         return report(
                 found,

@@ -2,13 +2,13 @@ package dev.fencing.code.dataflow;
 
 import dev.fencing.code.heuristics.MessageNames;
 import dev.fencing.code.heuristics.SqlShapes;
-import dev.fencing.code.library.QueryDsl;
+import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.models.jdk.StringListModel;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Span;
-import dev.fencing.code.types.LambdaParameters.Purpose;
+import dev.fencing.code.types.LambdaParameters.LambdaTarget;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.Sequences;
 import dev.fencing.code.value.SqlUse;
@@ -26,17 +26,17 @@ record Arguments(MethodState body, ExpressionEvaluator evaluator) {
      *
      * @param run whether its text is run
      * @param named whether it is called as a statement, so that a verb put before it begins one
-     * @param told whether people read it, by what it is called
+     * @param message whether people read it, by what it is called
      */
-    record Taking(boolean run, boolean named, boolean told) {}
+    record ParameterUse(boolean run, boolean named, boolean message) {}
 
-    /** @param first what a lambda gets, where that is known: the epoch that the receiver holds, a statement */
+    /** {@code first} is the first argument of a callback, if that is a known epoch or statement. */
     Value read(
             Expression argument,
-            Taking taking,
+            ParameterUse taking,
             Optional<Expression> receiver,
             Optional<Value> first,
-            Supplier<Purpose> made) {
+            Supplier<LambdaTarget> made) {
         if (argument instanceof Expression.Lambda lambda) {
             ClosureEvaluator lent = evaluator.closures();
             Value given = first.orElse(null) instanceof Value.Prepared statement
@@ -44,7 +44,7 @@ record Arguments(MethodState body, ExpressionEvaluator evaluator) {
                     : lent.lambda(lambda, first, made.get());
             boolean kept = Sequences.isList(given)
                     || given instanceof Value.Named
-                    || given instanceof Value.Made
+                    || given instanceof Value.Bean
                     || (given instanceof Value.Prepared && first.isEmpty())
                     || given.isClaim();
             return kept ? given : Value.unknown();
@@ -58,33 +58,33 @@ record Arguments(MethodState body, ExpressionEvaluator evaluator) {
             boolean run = taking.run() || (taking.named() && SqlShapes.isVerb(value));
             int before = body.uses().size();
             evaluator.consume(value, argument.span(), run);
-            if (!run && taking.told()) {
+            if (!run && taking.message()) {
                 body.usesSince(before).forEach(SqlUse.Trait.MESSAGE::mark);
             }
-        } else if (taking.run() && (value instanceof Value.Plain || value instanceof Value.Made)) {
+        } else if (taking.run() && (value instanceof Value.Plain || value instanceof Value.Bean)) {
             body.use(evaluator.text(value, argument.span()), argument.span(), true);
         }
         return value;
     }
 
-    /** Whoever is given what gathers values or conditions may put something into it. */
+    /** The callee may add to a mutable collection or builder. */
     private void open(Value value, Expression argument) {
         if (value instanceof Value.Named given) {
             given.values().open();
-        } else if (value instanceof Value.Listed list) {
+        } else if (value instanceof Value.StringList list) {
             evaluator.model(StringListModel.class).open(list, argument);
-        } else if (value instanceof Value.Wrapped gathered) {
-            evaluator.consume(gathered, argument.span(), false);
-            gathered.wrapper().widen();
+        } else if (value instanceof Value.Wrapped collected) {
+            evaluator.consume(collected, argument.span(), false);
+            collected.wrapper().widen();
         } else if (value instanceof Value.Fragment && argument instanceof Expression.Name name) {
             body.variables()
                     .find(name.name())
-                    .filter(variable -> variable.type().equals(QueryDsl.BUILDER))
+                    .filter(variable -> LibraryTypes.isMutableCondition(variable.type()))
                     .ifPresent(variable -> variable.set(Value.Fragment.unknown(argument.span())));
         }
     }
 
-    /** What is passed to parameters that carry the epoch. */
+    /** Records the arguments of epoch parameters. */
     void passed(Callee callee, String name, List<Expression> arguments, List<Value> values) {
         for (int epoch : callee.epochs()) {
             if (epoch < values.size()) {
@@ -96,12 +96,12 @@ record Arguments(MethodState body, ExpressionEvaluator evaluator) {
         }
     }
 
-    /** Whoever is given a map or an object together with the epoch may put that into it. */
+    /** A callee that receives both the epoch and a map or bean may store one in the other. */
     static void mayHoldClaim(Value value, Span at) {
         SqlUse.Bound any = new SqlUse.Bound(new Source.Unknown(), at);
         if (value instanceof Value.Named named) {
             named.values().put(any);
-        } else if (value instanceof Value.Made made) {
+        } else if (value instanceof Value.Bean made) {
             made.values().put(any);
         }
     }

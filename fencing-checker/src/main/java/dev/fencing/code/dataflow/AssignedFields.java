@@ -24,10 +24,10 @@ public final class AssignedFields {
     }
 
     /**
-     * What one field holds.
+     * The state of one field.
      *
-     * @param now a variable, so that each way through the code has its own
-     * @param given what it was given and may still hold, the last first
+     * @param now its value on the current path
+     * @param given the assignments that may still be visible, latest first
      */
     private record Held(KnownField field, Variable now, Deque<Given> given) {}
 
@@ -50,7 +50,7 @@ public final class AssignedFields {
                     evaluator.text(held.now().value(), assignment.target().span());
             now = new Value.Text(
                     before.then(evaluator.text(value, assignment.value().span())));
-            forgetBeginnings(held);
+            dropPrefixes(held);
         }
         held.now().set(now);
         held.given().push(new Given(assignment, now));
@@ -66,7 +66,7 @@ public final class AssignedFields {
         return new Held(field, now, new ArrayDeque<>());
     }
 
-    /** What a builder holds that is a field: what it was made with, to which other code may have put something. */
+    /** Returns a builder field. Other methods may have changed its initial contents. */
     Value builder(KnownField field, Expression use) {
         Variable cell = builders.computeIfAbsent(field.qualifiedName(), name -> {
             TextExpression any = TextExpression.hole(use.span().start());
@@ -78,8 +78,8 @@ public final class AssignedFields {
         return cell.value().in(List.of(cell));
     }
 
-    /** Back to where the text was begun anew. */
-    private void forgetBeginnings(Held held) {
+    /** Drops the prefixes of the string that is being extended. */
+    private void dropPrefixes(Held held) {
         boolean begun = false;
         while (!begun && !held.given().isEmpty()) {
             Given before = held.given().pop();
@@ -91,7 +91,7 @@ public final class AssignedFields {
         }
     }
 
-    /** The code has been read: what the fields hold leaves it, to be judged here or where they are used. */
+    /** Records the final values, and checks those that are not checked where the field is used. */
     public void end() {
         for (Held held : fields.values()) {
             boolean last = true;

@@ -57,8 +57,8 @@ record Assignments(MethodState body, ExpressionEvaluator evaluator) {
 
             return variable.value();
         }
-        boolean isText = Value.Kept.textOf(before).isPresent()
-                || Value.Kept.textOf(value).isPresent();
+        boolean isText = Value.DeclaredText.textOf(before).isPresent()
+                || Value.DeclaredText.textOf(value).isPresent();
         Value result = assignment.operator().equals("+=") && isText
                 ? new Value.Text(evaluator
                         .text(before, assignment.target().span())
@@ -69,7 +69,7 @@ record Assignments(MethodState body, ExpressionEvaluator evaluator) {
         return result;
     }
 
-    /** {@code i++} and {@code ++i} of a number that is known: the place of a parameter is often counted so. */
+    /** Evaluates {@code i++} and {@code ++i} for a known number, which is often a parameter index. */
     Optional<Value> counted(Expression.Operation operation) {
         boolean after = operation.operator().equals("x++");
         if ((!after && !operation.operator().equals("++x"))

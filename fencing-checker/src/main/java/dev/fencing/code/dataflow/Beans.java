@@ -1,7 +1,7 @@
 package dev.fencing.code.dataflow;
 
 import dev.fencing.code.library.Libraries;
-import dev.fencing.code.library.SpringJdbc;
+import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.models.jdk.NamedParameterModel;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex.Known;
@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 /** Tracks the properties of objects through constructors, setters and builders. */
 record Beans(MethodState body, ExpressionEvaluator evaluator) {
 
-    /** {@code new Command(sku, epoch)}: what the constructor calls its parameters, the object calls its properties. */
+    /** Evaluates {@code new Command(sku, epoch)}. The properties are named after the constructor's parameters. */
     Optional<Value> made(Expression.New made, Optional<Callee> constructor, List<Value> values) {
         String type = body.qualified(made.type());
         boolean elsewhere = Libraries.ALL.knows(type) || type.startsWith("java");
@@ -54,7 +54,7 @@ record Beans(MethodState body, ExpressionEvaluator evaluator) {
                 .forEach(target -> properties.put(Trees.nameOf(target), evaluator.bound(Value.unknown(), made.span())));
         made.body().ifPresent(own -> getters(own, properties, made.span()));
         others(properties, made, type, values.stream().anyMatch(Value::isClaim));
-        return Optional.of(new Value.Made(properties));
+        return Optional.of(new Value.Bean(properties));
     }
 
     /** Returns the parameter names of a declared or generated constructor; none if they are unknown. */
@@ -95,7 +95,7 @@ record Beans(MethodState body, ExpressionEvaluator evaluator) {
         }
         // What the method does to mutable arguments is left to CallInliner, so that it happens once.
         List<Value> scalars = arguments.stream()
-                .map(each -> each instanceof Value.Plain || each instanceof Value.Made ? each : Value.unknown())
+                .map(each -> each instanceof Value.Plain || each instanceof Value.Bean ? each : Value.unknown())
                 .toList();
         return Optional.of(new Invocations(body, evaluator, new Receiver(Optional.empty(), Optional.of(fields)))
                 .evaluate(
@@ -110,7 +110,7 @@ record Beans(MethodState body, ExpressionEvaluator evaluator) {
     Optional<NamedValues> owner(Expression field) {
         if (field instanceof Expression.Select select
                 && body.variables().find(select.target()).map(Variable::value).orElse(null)
-                        instanceof Value.Made object) {
+                        instanceof Value.Bean object) {
             return Optional.of(object.values());
         }
         return body.receiver()
@@ -128,10 +128,10 @@ record Beans(MethodState body, ExpressionEvaluator evaluator) {
         }
         NamedValues properties = new NamedValues(body.memory());
         others(properties, call, type.get(), false);
-        return Optional.of(new Value.Made(properties));
+        return Optional.of(new Value.Bean(properties));
     }
 
-    /** @param claim whether the object was given a claim's epoch, wherever it keeps that */
+    /** {@code claim} is whether the constructor received an epoch, which any property may then hold. */
     private void others(NamedValues properties, Expression made, String type, boolean claim) {
         String written = evaluator.written(made.span());
         properties.others(name -> evaluator
@@ -159,12 +159,8 @@ record Beans(MethodState body, ExpressionEvaluator evaluator) {
                 && (!Trees.nameOf(root).isEmpty() || root instanceof Expression.Value);
     }
 
-    /**
-     * A call on such an object: what a setter takes is kept, and given back by its getter.
-     *
-     * @param callee the method, if it can be looked at
-     */
-    Optional<Value> on(Expression.Call call, Value.Made object, Optional<Callee> callee, List<Value> values) {
+    /** Evaluates a setter, getter or builder step of a tracked object. */
+    Optional<Value> on(Expression.Call call, Value.Bean object, Optional<Callee> callee, List<Value> values) {
         Optional<Value> returned =
                 callee.filter(this::mayExposeEpoch).flatMap(known -> run(call, known, object.values(), values));
         if (returned.isPresent()
@@ -197,7 +193,7 @@ record Beans(MethodState body, ExpressionEvaluator evaluator) {
         if (call.name().equals("build") || call.name().equals("toBuilder")) {
             return Optional.of(object);
         }
-        boolean holder = callee.filter(known -> SpringJdbc.PARAMETER_SOURCES.contains(known.result()))
+        boolean holder = callee.filter(known -> LibraryTypes.PARAMETER_SOURCES.contains(known.result()))
                 .isPresent();
         if (holder
                 && returned.orElse(null) instanceof Value.Named named
@@ -211,7 +207,7 @@ record Beans(MethodState body, ExpressionEvaluator evaluator) {
                 .or(() -> Optional.of(object).filter(made -> holder));
     }
 
-    /** Whether a method gives nothing, or the object itself, as far as its type tells. */
+    /** Whether a method has the return type of a setter. */
     private static boolean sets(Callee callee) {
         return callee.isVoid() || callee.result().equals(callee.owner());
     }
@@ -240,7 +236,7 @@ record Beans(MethodState body, ExpressionEvaluator evaluator) {
     /** Whether a method may return or change an epoch field. */
     private boolean mayExposeEpoch(Callee callee) {
         return EpochFields.LONGS.contains(callee.result())
-                || SpringJdbc.PARAMETER_SOURCES.contains(callee.result())
+                || LibraryTypes.PARAMETER_SOURCES.contains(callee.result())
                 || body.module().type(callee.owner()).stream()
                         .flatMap(type -> body.module().hierarchy(type).stream())
                         .flatMap(type -> type.type().fields().stream())

@@ -11,20 +11,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Loops that bind the values of an array or a list one by one. Where these are known, so is each round, and with it
- * which value comes to which parameter:
- *
- * <pre>{@code
- * for (int i = 0; i < values.length; i++) {
- *     statement.setObject(i + 1, values[i]);
- * }
- * }</pre>
+ * Finds the loops that bind a known array or list element by element, as in {@code statement.setObject(i + 1,
+ * values[i])}. They are unrolled, so that each value keeps its position.
  */
 record BindingLoops(MethodState body, ExpressionEvaluator evaluator) {
 
     private static final int MAX_ITERATIONS = 32;
 
-    /** What each round is for, from the first to the last; empty if that is not known, or if the loop binds nothing. */
+    /** Returns the element of each iteration; none if they are unknown or the loop binds nothing. */
     List<Value> elements(Statement.Loop loop) {
         Optional<Expression> all = loop.over().or(() -> loop.condition().flatMap(this::countedTo));
         List<Value> values = all.flatMap(this::value)

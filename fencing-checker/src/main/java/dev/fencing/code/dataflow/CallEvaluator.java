@@ -1,8 +1,8 @@
 package dev.fencing.code.dataflow;
 
 import dev.fencing.code.heuristics.MessageLists;
+import dev.fencing.code.library.NonSqlMethods;
 import dev.fencing.code.library.Operation;
-import dev.fencing.code.library.Prose;
 import dev.fencing.code.models.effects.SentRequests;
 import dev.fencing.code.models.jdk.StringModel;
 import dev.fencing.code.state.CallSite;
@@ -88,7 +88,7 @@ final class CallEvaluator {
             if (StringModel.compares(call.name())
                     && call.receiver().filter(Expression.Call.class::isInstance).isPresent()) {
                 // List.of("clear", "delete from inventory").contains(command)
-                receiver.ifPresent(listed -> MessageLists.tell(listed, body.uses()));
+                receiver.ifPresent(listed -> MessageLists.markMessage(listed, body.uses()));
             }
             boolean outer = logging;
             logging = logs(call, owner);
@@ -109,7 +109,7 @@ final class CallEvaluator {
                 .orElseGet(() -> new MethodCalls(body, evaluator).read(call, receiver, owner, operations));
     }
 
-    /** What is given to a method that runs no text: neither does it run one that a lambda gives it. */
+    /** Evaluates an argument of a method that executes no SQL, not even what a supplier returns. */
     private void free(Expression argument) {
         int before = body.uses().size();
         evaluator.read(argument);
@@ -132,12 +132,12 @@ final class CallEvaluator {
         return asks
                 || ofException
                 || logs(call, owner)
-                || callees.operations(owner, call.name()).stream().anyMatch(Operation.Free.class::isInstance);
+                || callees.operations(owner, call.name()).stream().anyMatch(Operation.IgnoresSql.class::isInstance);
     }
 
     private boolean logs(Expression.Call call, Optional<String> owner) {
         return (call.receiver().orElse(null) instanceof Expression.Name name
-                        && Prose.isLoggerCall(name.name(), call.name()))
-                || callees.operations(owner, call.name()).stream().anyMatch(Operation.Tells.class::isInstance);
+                        && NonSqlMethods.isLoggerCall(name.name(), call.name()))
+                || callees.operations(owner, call.name()).stream().anyMatch(Operation.Logs.class::isInstance);
     }
 }

@@ -28,7 +28,7 @@ record CallInliner(MethodState body, ExpressionEvaluator evaluator) {
 
     private static final Set<String> TEXTS = Set.of("java.lang.String", "java.lang.StringBuilder");
 
-    /** What a method gives for these arguments, as far as that can be told. */
+    /** Returns the callee's result for these arguments, if it can be determined. */
     Optional<Value> read(Expression.Call call, Callee callee, List<Value> values) {
         if (TEXTS.contains(callee.result()) && !body.mayInlineString()) {
             return Optional.empty();
@@ -126,7 +126,7 @@ record CallInliner(MethodState body, ExpressionEvaluator evaluator) {
         Value result = method.get().isPrivate()
                 ? invocation.result()
                 : new Overrides(body, evaluator).join(call, callee, given, invocation.result());
-        if (result instanceof Value.Kept) {
+        if (result instanceof Value.DeclaredText) {
             return Optional.of(result);
         }
         if (result instanceof Value.Text) {
@@ -138,7 +138,7 @@ record CallInliner(MethodState body, ExpressionEvaluator evaluator) {
         return callee.isVoid() ? Optional.empty() : result.returnedFrom(callee.name(), instead);
     }
 
-    /** The text that a method of another file gives is judged there. */
+    /** A string that is returned from another file is checked in that file. */
     private static Optional<Value> kept(Callee callee, Value value, Span call) {
         if (!(value instanceof Value.Text text)) {
             return Optional.of(value);
@@ -146,7 +146,8 @@ record CallInliner(MethodState body, ExpressionEvaluator evaluator) {
         String name = callee.owner() + "." + callee.name();
         return Expansion.of(text.text()).stream().anyMatch(Alternative::isUnknown)
                 ? Optional.empty()
-                : Optional.of(new Value.Kept(new TextExpression.Constant(name, call.start(), text.text(), false)));
+                : Optional.of(
+                        new Value.DeclaredText(new TextExpression.Constant(name, call.start(), text.text(), false)));
     }
 
     /** Whether the callee may handle an epoch. Lists, maps and beans matter only in code that has a claim. */

@@ -5,7 +5,7 @@ import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.LambdaParameters.Purpose;
+import dev.fencing.code.types.LambdaParameters.LambdaTarget;
 import dev.fencing.code.value.Lattice;
 import dev.fencing.code.value.Value;
 import dev.fencing.rule.Bindings.Source;
@@ -18,9 +18,7 @@ import java.util.Set;
 /** Follows the epoch through tokens, optionals and claim methods. */
 record ClaimCalls(MethodState body, ExpressionEvaluator evaluator) {
 
-    /**
-     * How a claim comes by what its statement gives: there the epoch begins, and nothing is there to compare it with.
-     */
+    /** The methods by which a claim method obtains the new epoch from its statement. */
     private static final Set<String> READ_BY_CLAIMS =
             Set.of("getLong", "getObject", "get", "getFirst", "orElse", "orElseThrow", "longValue");
 
@@ -30,7 +28,7 @@ record ClaimCalls(MethodState body, ExpressionEvaluator evaluator) {
             Set.of("filter", "orElseThrow", "stream", "findFirst", "findAny", "join", "block");
     private static final Set<String> OTHERWISE = Set.of("orElse", "orElseGet");
 
-    /** What a call on a claim's token gives, or on what may be one; nothing if it is neither. */
+    /** Evaluates a call on a value that is, or may be, a token. */
     Optional<Value> on(Value receiver, Expression.Call call) {
         if (receiver.isClaim() && KEEPING.contains(call.name())) {
             call.arguments().forEach(evaluator::read);
@@ -46,11 +44,11 @@ record ClaimCalls(MethodState body, ExpressionEvaluator evaluator) {
                 .filter(value -> value instanceof Value.Plain plain && isEpochOfMaybeToken(call, plain));
     }
 
-    /** What is given in place of a claim that may be missing: a value, or what supplies one. */
+    /** Joins a claim with its fallback, which is a value or a supplier. */
     Value orElse(Value claim, Expression otherwise) {
         Value other;
         if (otherwise instanceof Expression.Lambda lambda) {
-            other = evaluator.closures().lambda(lambda, Optional.empty(), Purpose.UNKNOWN);
+            other = evaluator.closures().lambda(lambda, Optional.empty(), LambdaTarget.UNKNOWN);
         } else if (otherwise instanceof Expression.Reference reference) {
             other = evaluator.read(new Expression.Call(
                     reference.span(), Optional.of(reference.target()), reference.name(), List.of(), reference.facts()));
@@ -60,14 +58,14 @@ record ClaimCalls(MethodState body, ExpressionEvaluator evaluator) {
         return Lattice.join(claim, other, otherwise.span());
     }
 
-    /** What is asked of a token: its epoch is the claim's, its job is not. */
+    /** Only some accessors of a token return its epoch. */
     private Value claim(Expression.Call call) {
         boolean same = Set.of("epoch", "getEpoch", "longValue", "get", "getFirst", "getAsLong", "orElseThrow")
                 .contains(call.name());
         return same ? Value.claim() : evaluator.opaque(call);
     }
 
-    /** Looks at what a claim gives for its epoch: what its statement drew, and no clock or random number. */
+    /** Reports a claim method that returns a clock or a random number. */
     void checkResult(Method claim, Expression result) {
         if (!body.place().claims() || !NUMBERS.contains(claim.result())) {
             return;
@@ -75,7 +73,7 @@ record ClaimCalls(MethodState body, ExpressionEvaluator evaluator) {
         if (result instanceof Expression.Conditional either) {
             checkResult(claim, either.whenTrue());
             checkResult(claim, either.whenFalse());
-        } else if (Trees.chain(result).stream().anyMatch(call -> Effects.isNewEachTime(call.name()))) {
+        } else if (Trees.chain(result).stream().anyMatch(call -> Effects.isNondeterministic(call.name()))) {
             body.report(
                     Rule.EpochNotFromClaim,
                     result.span(),
@@ -93,11 +91,11 @@ record ClaimCalls(MethodState body, ExpressionEvaluator evaluator) {
         return receiver.origin() instanceof Source.Unknown
                 && call.name().equals("epoch")
                 && call.receiver().orElseThrow() instanceof Expression.Call asked
-                && isCalledToken(asked);
+                && isTokenGetter(asked);
     }
 
-    /** Where the type cannot be looked at, what is asked for a token may well give one. */
-    static boolean isCalledToken(Expression.Call call) {
+    /** Without type information, a getter with such a name may return a token. */
+    static boolean isTokenGetter(Expression.Call call) {
         return call.arguments().isEmpty()
                 && call.name().toLowerCase(Locale.ROOT).endsWith("token");
     }

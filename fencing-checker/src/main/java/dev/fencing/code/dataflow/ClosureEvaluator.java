@@ -13,7 +13,7 @@ import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.tree.WrittenType;
-import dev.fencing.code.types.LambdaParameters.Purpose;
+import dev.fencing.code.types.LambdaParameters.LambdaTarget;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.Lattice;
 import dev.fencing.code.value.Value;
@@ -45,12 +45,12 @@ final class ClosureEvaluator implements Closures {
     }
 
     @Override
-    public Value lambda(Expression.Lambda lambda, Optional<Value> first, Purpose purpose) {
+    public Value lambda(Expression.Lambda lambda, Optional<Value> first, LambdaTarget purpose) {
         return evaluate(lambda, first, purpose, ControlFlowGraph.repeating(lambda.body()));
     }
 
     @Override
-    public Value once(Expression.Lambda lambda, Optional<Value> first, Purpose purpose) {
+    public Value once(Expression.Lambda lambda, Optional<Value> first, LambdaTarget purpose) {
         return evaluate(lambda, first, purpose, ControlFlowGraph.of(lambda.body()));
     }
 
@@ -86,7 +86,8 @@ final class ClosureEvaluator implements Closures {
         closures.put(variable, closure);
     }
 
-    private Value evaluate(Expression.Lambda lambda, Optional<Value> first, Purpose purpose, ControlFlowGraph graph) {
+    private Value evaluate(
+            Expression.Lambda lambda, Optional<Value> first, LambdaTarget purpose, ControlFlowGraph graph) {
         int firstUse = body.uses().size();
         body.variables().open();
         for (int i = 0; i < lambda.parameters().size(); i++) {
@@ -143,7 +144,7 @@ final class ClosureEvaluator implements Closures {
         code.close();
     }
 
-    /** What a method implements, if that is declared among the sources. */
+    /** Returns the method that a method of a local class overrides. */
     private Optional<Callee> declared(TypeDeclaration type, Method method) {
         return Methods.first(type.supertypes().stream()
                 .flatMap(written -> body
@@ -161,7 +162,7 @@ final class ClosureEvaluator implements Closures {
         return declared.filter(method -> method.epochs().contains(parameter)).isPresent();
     }
 
-    /** What a lambda is given by whoever runs it: a number that is not marked is none of the claim's. */
+    /** Returns the value of a callback parameter. An unannotated number is not the epoch. */
     private Value passed(Parameter parameter, String type) {
         if (Names.isToken(type) || isEpoch(parameter)) {
             return Value.claim();
@@ -174,7 +175,7 @@ final class ClosureEvaluator implements Closures {
     }
 
     @Override
-    public Value bind(Expression.Lambda lambda, Value.Prepared statement, Purpose purpose) {
+    public Value bind(Expression.Lambda lambda, Value.Prepared statement, LambdaTarget purpose) {
         Value result = once(lambda, Optional.of(statement), purpose);
         statement.uses().forEach(use -> use.positions().complete());
         return result;

@@ -68,7 +68,7 @@ record ConstantObjects(MethodState body, ExpressionEvaluator evaluator) {
     private Optional<Value> component(Expression object, Function<Known, Optional<String>> field, Span use) {
         return constant(object)
                 .flatMap(each -> component(each, field, use))
-                .or(() -> Value.Kept.anyOf(evaluator
+                .or(() -> Value.DeclaredText.anyOf(evaluator
                         .types()
                         .of(object)
                         .flatMap(body.module()::type)

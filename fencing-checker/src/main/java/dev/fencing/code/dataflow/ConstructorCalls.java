@@ -32,7 +32,7 @@ record ConstructorCalls(MethodState body, ExpressionEvaluator evaluator) {
             body.effects().add(made.span());
         }
         boolean free =
-                body.module().isThrown(created) || operations.stream().anyMatch(Operation.Tells.class::isInstance);
+                body.module().isThrown(created) || operations.stream().anyMatch(Operation.Logs.class::isInstance);
         Arguments arguments = new Arguments(body, evaluator);
         List<String> names = new Beans(body, evaluator).parameterNames(made, constructor);
         WrapperArguments passed = new WrapperArguments(body, evaluator, made.arguments());
@@ -48,11 +48,11 @@ record ConstructorCalls(MethodState body, ExpressionEvaluator evaluator) {
                 Optional<Parameter> parameter =
                         constructor.flatMap(taker -> body.module().parameter(taker, at));
 
-                boolean told =
+                boolean message =
                         MessageNames.isOne(made.type()) || (i < names.size() && MessageNames.isOne(names.get(i)));
                 Value value = arguments.read(
                         argument,
-                        new Arguments.Taking(false, false, told),
+                        new Arguments.ParameterUse(false, false, message),
                         Optional.empty(),
                         Optional.empty(),
                         () -> new LambdaParameters(body, evaluator).ofParameter(parameter, constructor));
@@ -69,7 +69,7 @@ record ConstructorCalls(MethodState body, ExpressionEvaluator evaluator) {
         return new Beans(body, evaluator).made(made, constructor, values).orElseGet(() -> evaluator.opaque(made));
     }
 
-    /** A token that is made up holds the epoch as its last: that of a claim, or what is to be said of it here. */
+    /** The last argument of a token's constructor must be the claim's epoch. */
     private void token(Expression.New made, List<Value> values) {
         if (!values.isEmpty()) {
             int last = values.size() - 1;

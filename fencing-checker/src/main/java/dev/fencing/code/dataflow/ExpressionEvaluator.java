@@ -17,12 +17,10 @@ import dev.fencing.code.types.Callees;
 import dev.fencing.code.types.ElementTypes;
 import dev.fencing.code.types.ExpressionTypes;
 import dev.fencing.code.types.LambdaParameters;
-import dev.fencing.code.types.LambdaParameters.Purpose;
+import dev.fencing.code.types.LambdaParameters.LambdaTarget;
 import dev.fencing.code.value.BuiltStatement;
-import dev.fencing.code.value.Lattice;
 import dev.fencing.code.value.Sequences;
 import dev.fencing.code.value.SqlUse;
-import dev.fencing.code.value.Store;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Variable;
 import dev.fencing.rule.Bindings.Source;
@@ -39,7 +37,7 @@ public final class ExpressionEvaluator implements Evaluator {
 
     static final Set<String> BUILDERS =
             Set.of("java.lang.StringBuilder", "java.lang.StringBuffer", "java.util.StringJoiner");
-    private static final int LONGEST_QUOTE = 60;
+    private static final int MAX_QUOTE = 60;
 
     private final MethodState body;
     private final FieldValues fields;
@@ -49,7 +47,7 @@ public final class ExpressionEvaluator implements Evaluator {
     private final ClosureEvaluator closures;
     private final ElementTypes elementTypes;
     private final AssignedFields assignedFields;
-    private final Assignments assignments;
+    private final Operators operators;
     private final ExpressionTypes types;
 
     public ExpressionEvaluator(MethodState body, FieldValues fields) {
@@ -62,7 +60,7 @@ public final class ExpressionEvaluator implements Evaluator {
         this.closures = new ClosureEvaluator(body, this, code);
         this.elementTypes = new ElementTypes(body, this);
         this.assignedFields = new AssignedFields(body, this);
-        this.assignments = new Assignments(body, this);
+        this.operators = new Operators(body, this);
     }
 
     @Override
@@ -92,7 +90,7 @@ public final class ExpressionEvaluator implements Evaluator {
         return types;
     }
 
-    /** Reads what is kept in a variable or field of a type, as written. */
+    /** Evaluates an expression with a target type, which determines the parameters of a lambda. */
     public Value readAs(WrittenType type, Expression expression) {
 
         if (expression instanceof Expression.Lambda lambda) {
@@ -108,7 +106,7 @@ public final class ExpressionEvaluator implements Evaluator {
                             () -> new LambdaParameters(body, this).ofType(type));
         }
         return expression instanceof Expression.Conditional conditional
-                ? either(conditional, each -> readAs(type, each))
+                ? operators.either(conditional, each -> readAs(type, each))
                 : read(expression);
     }
 
@@ -132,24 +130,24 @@ public final class ExpressionEvaluator implements Evaluator {
         } else if (expression instanceof Expression.Array array) {
             return row(array.elements());
         } else if (expression instanceof Expression.Concatenation concatenation) {
-            return concatenation(concatenation);
+            return operators.concatenation(concatenation);
         } else if (expression instanceof Expression.Conditional conditional) {
-            return either(conditional, this::read);
+            return operators.either(conditional, this::read);
         } else if (expression instanceof Expression.Switch chosen) {
             return code.switched(chosen);
         } else if (expression instanceof Expression.Lambda lambda) {
-            return supplied(lambda, closures.lambda(lambda, Optional.empty(), Purpose.UNKNOWN));
+            return supplied(lambda, closures.lambda(lambda, Optional.empty(), LambdaTarget.UNKNOWN));
         } else if (expression instanceof Expression.Reference reference) {
             return new MethodReferences(body, this)
-                    .read(reference, Optional.empty(), Optional.empty(), () -> Purpose.UNKNOWN);
+                    .read(reference, Optional.empty(), Optional.empty(), () -> LambdaTarget.UNKNOWN);
         } else if (expression instanceof Expression.Assignment assignment) {
-            return assignments.read(assignment);
+            return new Assignments(body, this).read(assignment);
         } else if (expression instanceof Expression.Element element) {
-            return element(element);
+            return operators.element(element);
         } else if (expression instanceof Expression.Cast cast) {
             return readAs(new WrittenType(cast.type(), List.of()), cast.value());
         } else if (expression instanceof Expression.Operation operation) {
-            return operation(operation);
+            return operators.operation(operation);
         } else if (expression instanceof Expression.TypePattern pattern) {
             code.declare(pattern, Value.other(pattern.name()));
         } else if (expression instanceof Expression.TooDeep) {
@@ -162,13 +160,13 @@ public final class ExpressionEvaluator implements Evaluator {
         return Value.other(written(expression.span()));
     }
 
-    /** A supplier of a text keeps it as a list of one does. What supplies the epoch is asked for it as the token is. */
+    /** A supplier of a string is modelled as a list of one element, and a supplier of the epoch as a token. */
     private static Value supplied(Expression.Lambda lambda, Value given) {
         if (given.isClaim()) {
             return given;
         }
         return lambda.parameters().isEmpty() && given instanceof Value.Text text
-                ? new Value.Row(List.of(new Value.Kept(text.text())))
+                ? new Value.Row(List.of(new Value.DeclaredText(text.text())))
                 : Value.unknown();
     }
 
@@ -176,14 +174,14 @@ public final class ExpressionEvaluator implements Evaluator {
     public String written(Span span) {
         String source = body.file().text();
         StringBuilder text = new StringBuilder();
-        for (int i = span.start(); i < Math.min(span.end(), source.length()) && text.length() <= LONGEST_QUOTE; i++) {
+        for (int i = span.start(); i < Math.min(span.end(), source.length()) && text.length() <= MAX_QUOTE; i++) {
             if (source.charAt(i) > ' ') {
                 text.append(source.charAt(i));
             } else if (i == span.start() || source.charAt(i - 1) > ' ') {
                 text.append(' ');
             }
         }
-        return text.length() <= LONGEST_QUOTE ? text.toString() : text.substring(0, LONGEST_QUOTE) + "…";
+        return text.length() <= MAX_QUOTE ? text.toString() : text.substring(0, MAX_QUOTE) + "…";
     }
 
     @Override
@@ -197,10 +195,10 @@ public final class ExpressionEvaluator implements Evaluator {
         if (value instanceof Value.Text text) {
             return text.text();
         }
-        if (value instanceof Value.Kept kept) {
+        if (value instanceof Value.DeclaredText kept) {
             return kept.text();
         }
-        if (value instanceof Value.Listed list && !list.around().isEmpty()) {
+        if (value instanceof Value.StringList list && !list.around().isEmpty()) {
             return text(
                     model(StringListModel.class)
                             .joined(list, list.around(), list.around().get(0)),
@@ -238,18 +236,18 @@ public final class ExpressionEvaluator implements Evaluator {
     @Override
     public void consume(Value value, Span at, String into) {
         if (MessageNames.isOne(into)) {
-            tell(value, at);
+            markMessage(value, at);
         } else {
             consume(value, at, false);
         }
     }
 
     @Override
-    public void tell(Value value, Span at) {
+    public void markMessage(Value value, Span at) {
         int first = body.uses().size();
         consume(value, at, false);
         body.usesSince(first).forEach(SqlUse.Trait.MESSAGE::mark);
-        MessageLists.tell(value, body.uses());
+        MessageLists.markMessage(value, body.uses());
     }
 
     @Override
@@ -263,97 +261,17 @@ public final class ExpressionEvaluator implements Evaluator {
             values.add(value);
         }
         Value row = new Value.Row(values);
-        if (MessageLists.areWords(elements)) {
-            MessageLists.tell(row, body.uses());
+        if (MessageLists.areMessages(elements)) {
+            MessageLists.markMessage(row, body.uses());
         }
         return row;
-    }
-
-    private Value either(Expression.Conditional conditional, Function<Expression, Value> branch) {
-        read(conditional.condition());
-        Expression one = conditional.whenTrue();
-        Expression other = conditional.whenFalse();
-        Store before = body.memory().store();
-        Value left = branch.apply(one);
-        Store afterLeft = body.memory().store();
-        body.memory().restore(before);
-        Value right = branch.apply(other);
-        body.memory().restore(afterLeft.join(body.memory().store()));
-        if ((left instanceof Value.Text || right instanceof Value.Text)
-                && left.cells().isEmpty()
-                && right.cells().isEmpty()) {
-            return new Value.Text(TextExpression.either(text(left, one.span()), text(right, other.span())));
-        }
-        return Lattice.join(left, right, other.span());
-    }
-
-    private Value concatenation(Expression.Concatenation concatenation) {
-        TextExpression joined = new TextExpression.Nothing();
-        boolean isText = false;
-        Optional<Integer> sum = Optional.of(0);
-        ConstantObjects constants = new ConstantObjects(body, this);
-        for (Expression part : concatenation.parts()) {
-            Value value = constants.asString(part).orElseGet(() -> read(part));
-            sum = sum.flatMap(before -> value.number().map(next -> before + next));
-            isText |= value instanceof Value.Text
-                    || value instanceof Value.Kept
-                    || types.of(part).filter("java.lang.String"::equals).isPresent();
-            joined = joined.then(text(value, part.span()));
-        }
-        return isText
-                ? new Value.Text(joined)
-                : new Value.Plain(
-                        new Source.Other(written(concatenation.span())), sum.map(String::valueOf), Optional.empty());
-    }
-
-    private Value operation(Expression.Operation operation) {
-        Optional<Value> counted = assignments.counted(operation);
-        if (counted.isPresent()) {
-            return counted.get();
-        }
-        // Whether the second condition is looked at is for the first to decide.
-        boolean decides =
-                operation.operator().equals("&&") || operation.operator().equals("||");
-        List<Expression> operands = operation.operands();
-        Value first = operands.isEmpty() ? Value.unknown() : read(operands.get(0));
-        for (Expression operand : operands.subList(Math.min(1, operands.size()), operands.size())) {
-            if (operand instanceof Expression.TypePattern pattern) {
-                code.declare(pattern, first);
-            } else if (decides) {
-                body.memory().optionally(() -> read(operand));
-            } else {
-                Optional<Integer> second = read(operand).number();
-                if (operation.operator().equals("-") && operands.size() == 2) {
-                    return new Value.Plain(
-                            new Source.Other(written(operation.span())),
-                            first.number().flatMap(left -> second.map(right -> String.valueOf(left - right))),
-                            Optional.empty());
-                }
-            }
-        }
-        FieldWrites.target(operation).ifPresent(target -> assignments.store(target, opaque(operation)));
-        return Value.other(written(operation.span()));
-    }
-
-    private Value element(Expression.Element element) {
-        Value array = read(element.array());
-        Value index = read(element.index());
-        if (array instanceof Value.Row row
-                && index.number().filter(at -> at < row.elements().size()).isPresent()) {
-            return row.elements().get(index.number().get());
-        }
-        if (array instanceof Value.Row row && Value.Kept.anyOf(row.elements()).isPresent()) {
-            return Value.Kept.anyOf(row.elements()).orElseThrow();
-        }
-        boolean any = !(Sequences.of(array).any() instanceof Source.Other);
-        return any ? Value.unknown() : Value.other(written(element.span()));
     }
 
     @Override
     public Value kept(Value value, Variable variable) {
         boolean mutable = value instanceof Value.Text
                 ? BUILDERS.contains(variable.type())
-                : value instanceof Value.Clauses || value instanceof Value.Listed || Sequences.isList(value);
+                : value instanceof Value.Clauses || value instanceof Value.StringList || Sequences.isList(value);
         return mutable && value.cells().isEmpty()
                 ? value.in(List.of(body.memory().allocate(value, variable.declared())))
                 : value;

@@ -1,7 +1,7 @@
 package dev.fencing.code.dataflow;
 
 import dev.fencing.code.heuristics.SqlShapes;
-import dev.fencing.code.library.Jooq;
+import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
@@ -73,7 +73,7 @@ public final class FieldValues {
                     .map(number -> new Value.Plain(
                             new Source.Other(field.name()), Optional.of(number.toString()), Optional.empty()));
         }
-        if (Jooq.isOwn(module.qualified(field.type(), known.in()))
+        if (LibraryTypes.mayBeFragment(module.qualified(field.type(), known.in()))
                 && cached(known).orElse(null) instanceof Fragment part) {
             return Optional.of(new Fragment(
                     atUse.apply(part.text()),
@@ -94,11 +94,11 @@ public final class FieldValues {
             return Optional.of(named);
         }
         return container instanceof Value.Row row
-                        && Value.Kept.anyOf(row.elements()).isPresent()
+                        && Value.DeclaredText.anyOf(row.elements()).isPresent()
                 ? Optional.of(new Value.Row(row.elements().stream()
-                        .flatMap(each -> Value.Kept.textOf(each).stream())
+                        .flatMap(each -> Value.DeclaredText.textOf(each).stream())
                         .map(atUse)
-                        .<Value>map(Value.Kept::new)
+                        .<Value>map(Value.DeclaredText::new)
                         .toList()))
                 : Optional.empty();
     }
@@ -147,7 +147,7 @@ public final class FieldValues {
     private static Optional<Value> atUse(Value value, String name, int use) {
         return text(value)
                 .map(text -> new Value.Text(new Constant(name, use, text, false)))
-                .map(text -> SqlShapes.isWrite(text) ? new Value.Kept(text.text()) : text);
+                .map(text -> SqlShapes.isWrite(text) ? new Value.DeclaredText(text.text()) : text);
     }
 
     private static Stream<Method> constructors(Known type) {
@@ -175,7 +175,7 @@ public final class FieldValues {
                 .filter(each -> each.parameters().size() == arguments.size())
                 .toList()) {
             MethodState body =
-                    new MethodState(module, EnclosingMember.toRead(type, Optional.of(constructor), Set.of()));
+                    new MethodState(module, EnclosingMember.unchecked(type, Optional.of(constructor), Set.of()));
             Invocation.of(body, this, arguments);
             List<Value> values = body.assigned().stream()
                     .filter(each -> each.field().isPresent()
@@ -216,7 +216,7 @@ public final class FieldValues {
     /** Returns an evaluator for the initializers of a type. */
     public ExpressionEvaluator evaluator(Known in) {
         return new ExpressionEvaluator(
-                new MethodState(module, EnclosingMember.toRead(in, Optional.empty(), Set.of())), this);
+                new MethodState(module, EnclosingMember.unchecked(in, Optional.empty(), Set.of())), this);
     }
 
     private Optional<Value> cached(KnownField field) {

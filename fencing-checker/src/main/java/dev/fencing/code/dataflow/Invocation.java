@@ -20,7 +20,7 @@ public record Invocation(MethodState body, List<Value> results) {
 
     /** Evaluates a method independently of its callers. */
     public static Invocation of(ProgramIndex module, Known in, Method method) {
-        EnclosingMember place = EnclosingMember.toRead(
+        EnclosingMember place = EnclosingMember.unchecked(
                 in, Optional.of(method), module.methods().callee(in, method).epochs());
         return of(module, place, parameters(module, place));
     }

@@ -75,7 +75,7 @@ record Invocations(MethodState caller, ExpressionEvaluator evaluator, Receiver r
                 continue;
             }
             List<Value> parts = arguments.stream()
-                    .filter(each -> Value.Kept.textOf(each)
+                    .filter(each -> Value.DeclaredText.textOf(each)
                             .filter(text ->
                                     TextExpression.growth(text, use.text()).isPresent()
                                             || SqlShapes.isPart(text, use.text()))

@@ -18,7 +18,7 @@ import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.GeneratedMethods;
 import dev.fencing.code.types.LambdaParameters;
-import dev.fencing.code.types.LambdaParameters.Purpose;
+import dev.fencing.code.types.LambdaParameters.LambdaTarget;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.Sequences;
 import dev.fencing.code.value.SqlUse;
@@ -39,13 +39,7 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
     private static final String STATEMENT = "java.sql.PreparedStatement";
     private static final Pattern KEEPING = Pattern.compile("put|set|add|with");
 
-    /**
-     * What a call gives.
-     *
-     * @param receiver what it is made on, as far as that is known
-     * @param owner the type that declares the method
-     * @param operations what libraries say of the method
-     */
+    /** Evaluates a call of a method that {@code owner} declares. */
     Value read(Expression.Call call, Optional<Value> receiver, Optional<String> owner, List<Operation> operations) {
         Optional<Callee> callee = evaluator.callees().callee(call, owner);
         Arguments arguments = new Arguments(body, evaluator);
@@ -66,13 +60,14 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
                                     .executed()
                                     .contains(at))
                             .isEmpty();
-            Arguments.Taking how = new Arguments.Taking(
+            Arguments.ParameterUse how = new Arguments.ParameterUse(
                     run,
-                    parameter.map(Parameter::name).filter(SqlShapes::isNamedSo).isPresent(),
+                    parameter.map(Parameter::name).filter(SqlShapes::isSqlName).isPresent(),
                     message);
             int before = body.uses().size();
             Expression argument = call.arguments().get(i);
-            Supplier<Purpose> made = () -> lambdas.ofArgument(call, lambdas.ofParameter(parameter, callee), operations);
+            Supplier<LambdaTarget> made =
+                    () -> lambdas.ofArgument(call, lambdas.ofParameter(parameter, callee), operations);
             Optional<Value> first = receiver.filter(Value::isClaim).or(() -> bound(argument, made, texts));
             boundByCallback |= first.filter(Value.Prepared.class::isInstance).isPresent();
             Value value = arguments.read(argument, how, call.receiver(), first, made);
@@ -121,8 +116,8 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
             body.delegations().put(known, values);
         });
         objects.checkGeneratedSetter(call, callee, values);
-        Optional<Value> inside = receiver.filter(Value.Made.class::isInstance)
-                .flatMap(object -> objects.on(call, (Value.Made) object, callee, values))
+        Optional<Value> inside = receiver.filter(Value.Bean.class::isInstance)
+                .flatMap(object -> objects.on(call, (Value.Bean) object, callee, values))
                 .or(() -> objects.builder(call))
                 .or(() -> new ValueListModel(body, evaluator).mapped(call, values))
                 .or(() -> callee.flatMap(known -> new CallInliner(body, evaluator).read(call, known, values)));
@@ -140,7 +135,7 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
         }
         afterCall(call, owner, values, texts);
         if (inside.filter(value -> !SqlShapes.isUnknown(value)).isPresent()) {
-            inside.flatMap(Value.Kept::textOf).ifPresent(whole -> checkAsPartOf(whole, parts));
+            inside.flatMap(Value.DeclaredText::textOf).ifPresent(whole -> checkAsPartOf(whole, parts));
             return inside.get();
         }
         if (inside.isEmpty()
@@ -156,8 +151,8 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
         return mayHoldClaim && result.origin("") instanceof Source.Other ? Value.unknown() : result;
     }
 
-    /** What a lambda gets that takes JDBC's statement: it binds the values of the text that is passed before it. */
-    private static Optional<Value> bound(Expression argument, Supplier<Purpose> made, List<SqlUse> texts) {
+    /** A lambda that takes a prepared statement binds the SQL that precedes it in the arguments. */
+    private static Optional<Value> bound(Expression argument, Supplier<LambdaTarget> made, List<SqlUse> texts) {
         boolean binds = argument instanceof Expression.Lambda
                 && !texts.isEmpty()
                 && made.get().types().stream()
@@ -188,15 +183,14 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
                 .isPresent();
     }
 
-    /** What is passed in to be a part of what comes out is judged with the rest of it. */
+    /** An argument that becomes part of the result is checked with the result. */
     private static void checkAsPartOf(TextExpression whole, List<SqlUse> parts) {
         parts.stream().filter(use -> SqlShapes.isPart(use.text(), whole)).forEach(SqlUse.Trait.CHECKED_ELSEWHERE::mark);
     }
 
     /**
-     * What a method gives by its type and by what it is given.
-     *
-     * @param unknown a text of which nothing is known, if its code gives one
+     * Derives a result from the return type and the arguments. {@code unknown} is the callee's own result, if that is
+     * an unknown string.
      */
     private Value result(
             Expression.Call call,
@@ -224,7 +218,7 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
         if (generatedGetter || wrapsClaim || type.filter(Names::isToken).isPresent()) {
             return Value.claim();
         }
-        boolean maybeToken = type.isEmpty() && callee.isEmpty() && ClaimCalls.isCalledToken(call);
+        boolean maybeToken = type.isEmpty() && callee.isEmpty() && ClaimCalls.isTokenGetter(call);
         return maybeToken || new ClaimCalls(body, evaluator).isReadByClaim(call)
                 ? Value.unknown()
                 : evaluator.opaque(call);
@@ -237,9 +231,8 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
     }
 
     /**
-     * What a method makes of one whole statement, as by putting a prefix to its tables, is that statement. A query is
-     * still one only if the method can be looked at and makes nothing else of what it is given: of a query, a method
-     * could make a write.
+     * Assumes that a method which transforms one statement, such as by prefixing its tables, returns that statement. A
+     * query could be turned into a write, so it requires source code that adds nothing.
      */
     private Optional<Value> onlyStatement(Optional<Callee> callee, List<Value> values) {
         List<Value> statements = values.stream().filter(SqlShapes::isWhole).toList();

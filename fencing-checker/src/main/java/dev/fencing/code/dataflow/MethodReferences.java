@@ -10,7 +10,7 @@ import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Facts;
 import dev.fencing.code.tree.Span;
-import dev.fencing.code.types.LambdaParameters.Purpose;
+import dev.fencing.code.types.LambdaParameters.LambdaTarget;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.Sequences;
 import dev.fencing.code.value.Value;
@@ -30,7 +30,7 @@ record MethodReferences(MethodState body, ExpressionEvaluator evaluator) {
             Expression.Reference reference,
             Optional<Expression> receiver,
             Optional<Value> first,
-            Supplier<Purpose> purpose) {
+            Supplier<LambdaTarget> purpose) {
         Value target = evaluator.read(reference.target());
         Optional<String> owner = evaluator.types().ofReceiver(reference.target());
         Optional<Callee> referenced = owner.flatMap(type -> Methods.first(IntStream.rangeClosed(0, MAX_PARAMETERS)
@@ -46,7 +46,7 @@ record MethodReferences(MethodState body, ExpressionEvaluator evaluator) {
                                 owner.orElse(""),
                                 referenced,
                                 operations,
-                                operations.stream().anyMatch(Operation.Tells.class::isInstance),
+                                operations.stream().anyMatch(Operation.Logs.class::isInstance),
                                 false));
         if (target instanceof Value.Text text) {
             text.update(new Value.Text(
@@ -61,7 +61,7 @@ record MethodReferences(MethodState body, ExpressionEvaluator evaluator) {
             Optional<String> passed = receiver.flatMap(
                     from -> evaluator.elementTypes().of(from).stream().findFirst());
             Expression element = of(passed, reference.span());
-            // What Type::method is given first is the receiver.
+            // The first argument of Type::method is the receiver.
             boolean ofElements = passed.isPresent()
                     && evaluator.types().named(reference.target()).isPresent();
             Optional<String> erased = passed.map(
@@ -86,7 +86,7 @@ record MethodReferences(MethodState body, ExpressionEvaluator evaluator) {
                 : owner.flatMap(type -> made(reference, type)).orElseGet(Value::unknown);
     }
 
-    /** The values that a method makes of one element, or that the element makes of itself. */
+    /** Returns the bind values or epoch that the referenced method returns for one element. */
     private Optional<Value> made(Expression.Reference reference, String owner) {
         Expression element = new Expression.Name(reference.span(), "", Facts.NONE);
         for (List<Expression> arguments : List.of(List.of(element), List.<Expression>of())) {
@@ -124,7 +124,7 @@ record MethodReferences(MethodState body, ExpressionEvaluator evaluator) {
      * too.
      */
     private void passEpochs(
-            Expression.Reference reference, Callee callee, Optional<Value> first, Supplier<Purpose> purpose) {
+            Expression.Reference reference, Callee callee, Optional<Value> first, Supplier<LambdaTarget> purpose) {
         for (int index : callee.epochs()) {
             boolean claim = (index == 0 && first.filter(Value::isClaim).isPresent())
                     || (index < callee.parameterTypes().size()

@@ -31,7 +31,9 @@ record Overrides(MethodState body, ExpressionEvaluator evaluator) {
             }
             given.add(text.get());
         }
-        return Value.Kept.anyOf(given).flatMap(Value.Kept::textOf).map(text -> new Value.Kept(text, true));
+        return Value.DeclaredText.anyOf(given)
+                .flatMap(Value.DeclaredText::textOf)
+                .map(text -> new Value.DeclaredText(text, true));
     }
 
     private Optional<Value> text(Implementation each, Span call) {
@@ -42,9 +44,9 @@ record Overrides(MethodState body, ExpressionEvaluator evaluator) {
         return Optional.of(new Invocations(body, evaluator, false)
                         .evaluate(each.in(), each.method(), parameters, Optional.of(call))
                         .result())
-                .flatMap(Value.Kept::textOf)
+                .flatMap(Value.DeclaredText::textOf)
                 .filter(text -> Expansion.of(text).stream().noneMatch(Alternative::isUnknown))
-                .map(text -> new Value.Kept(new TextExpression.Constant(name, call.start(), text, false)));
+                .map(text -> new Value.DeclaredText(new TextExpression.Constant(name, call.start(), text, false)));
     }
 
     static boolean isOnThis(Expression.Call call) {

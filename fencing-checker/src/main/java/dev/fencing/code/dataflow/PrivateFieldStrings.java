@@ -115,7 +115,7 @@ final class PrivateFieldStrings {
                         : Value.unknown())
                 .toList();
         List<Assigned> assigned = Invocation.of(
-                        module, EnclosingMember.toRead(in, Optional.of(method), Set.of()), arguments)
+                        module, EnclosingMember.unchecked(in, Optional.of(method), Set.of()), arguments)
                 .body()
                 .assigned();
         return isAllowed(method.annotations())

@@ -128,7 +128,7 @@ final class ValueFlow implements Analysis<Store> {
         }
     }
 
-    /** Whether a statement goes on with what a variable holds, which is judged when it leaves the variable. */
+    /** Whether a statement continues a builder in a variable, which is checked when it escapes. */
     private boolean isBuilding(Expression expression, Value value) {
         if (value instanceof Value.Wrapped) {
             return true;
@@ -159,7 +159,7 @@ final class ValueFlow implements Analysis<Store> {
         StringListModel.begun(initializer, variable).ifPresent(list -> variable.set(evaluator.kept(list, variable)));
         evaluator.closures().remember(variable, initializer);
         if (!(value instanceof Value.Text) && MessageNames.isOne(local.name())) {
-            MessageLists.tell(value, body.uses());
+            MessageLists.markMessage(value, body.uses());
         }
     }
 
@@ -223,7 +223,7 @@ final class ValueFlow implements Analysis<Store> {
         if (iterable instanceof Value.Row row && !row.elements().isEmpty()) {
             return Lattice.joinAll(row.elements(), local.span());
         }
-        if (iterable instanceof Value.Listed list) {
+        if (iterable instanceof Value.StringList list) {
             return StringListModel.element(list).orElse(Value.other(local.name()));
         }
         Source origin = Sequences.of(iterable).any();

@@ -14,15 +14,14 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * The table that a method gives when it puts a schema, a prefix or quotes around a name: {@code getTableName("stock")}.
- *
- * <p>What the method does is often beyond the sources. Its name or its parameter's then says that it takes a table.
+ * Recognises methods that add a schema, prefix or quotes to a table name, such as {@code getTableName("stock")}. They
+ * often have no source, so the names of the method and its parameters decide.
  */
 public record DecoratedTables(ProgramIndex module) {
 
     private static final Pattern NAME = Pattern.compile("[\\p{L}_][\\p{L}\\d_$]*");
 
-    /** The name that a call is given, or that name behind a prefix; nothing if the call gives something else. */
+    /** Returns the table name with an optional prefix, if the call decorates one. */
     public Optional<Value> of(Expression.Call call, Optional<Callee> callee, List<Value> values) {
         List<Integer> names = IntStream.range(0, values.size())
                 .filter(i -> isName(values.get(i)))

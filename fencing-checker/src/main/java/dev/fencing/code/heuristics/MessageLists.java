@@ -20,13 +20,13 @@ import java.util.stream.Collectors;
 /** Treats a string as a message if its neighbours in a list or enum are sentences. */
 public final class MessageLists {
 
-    /** The texts of a list may differ in what they are for: a task's name, then its statement. */
+    /** One sentence is not enough: a list may hold a task's description and then its SQL. */
     private static final int SENTENCES_IN_A_LIST = 2;
 
     private MessageLists() {}
 
-    /** Whether the elements of an array or a list are there for people. */
-    public static boolean areWords(List<Expression> elements) {
+    /** Whether the elements of an array or list are messages. */
+    public static boolean areMessages(List<Expression> elements) {
         return elements.stream()
                         .filter(MessageLists::isSentence)
                         .limit(SENTENCES_IN_A_LIST)
@@ -34,7 +34,7 @@ public final class MessageLists {
                 == SENTENCES_IN_A_LIST;
     }
 
-    /** The texts of an enum's constants that are there for people: those which others have in their place. */
+    /** Returns the arguments of enum constants at whose position some constant has a sentence. */
     public static Set<Span> words(TypeDeclaration type) {
         List<List<Expression>> places = new ArrayList<>();
         for (Field constant : type.fields()) {
@@ -56,20 +56,20 @@ public final class MessageLists {
                 .collect(Collectors.toSet());
     }
 
-    /** Marks the texts at these places. */
-    public static void tell(Set<Span> words, List<SqlUse> uses) {
+    /** Marks the strings at these positions as messages. */
+    public static void markMessage(Set<Span> words, List<SqlUse> uses) {
         uses.stream().filter(use -> words.contains(use.at()) && !use.isRun()).forEach(SqlUse.Trait.MESSAGE::mark);
     }
 
-    /** Marks the texts that an array, a list or a map holds. */
-    public static void tell(Value holder, List<SqlUse> uses) {
+    /** Marks the strings in an array, list or map as messages. */
+    public static void markMessage(Value holder, List<SqlUse> uses) {
         Set<TextExpression> texts = Collections.newSetFromMap(new IdentityHashMap<>());
         Deque<Value> rest = new ArrayDeque<>(List.of(holder));
         while (!rest.isEmpty()) {
             Value next = rest.pop();
             if (next instanceof Value.Row row) {
                 for (Value each : row.elements()) {
-                    Value.Kept.textOf(each).ifPresent(texts::add);
+                    Value.DeclaredText.textOf(each).ifPresent(texts::add);
                     rest.push(each);
                 }
             } else if (next instanceof Value.Named named) {

@@ -20,13 +20,11 @@ public final class MessageNames {
             prompts subject subjects question questions confirmation comment comments remark remarks reason reasons why permission permissions
             tag tags metric metrics counter timer gauge attribute attributes""");
 
-    /**
-     * What the JDK calls the methods by which objects describe themselves, and a {@code ListResourceBundle} its texts.
-     */
-    private static final Set<String> TELLING = Set.of("toString", "getContents");
+    /** Methods of {@code Object} and {@code ListResourceBundle} that return messages. */
+    private static final Set<String> DESCRIBING = Set.of("toString", "getContents");
 
-    /** They only say that it is text, or one of several: a menu's items, a button's text. */
-    private static final Set<String> OF_ANYTHING = words("text texts string strings item items entry entries key keys");
+    /** Suffixes that reveal nothing, as in {@code menuItems} and {@code buttonText}. */
+    private static final Set<String> NEUTRAL = words("text texts string strings item items entry entries key keys");
 
     private MessageNames() {}
 
@@ -35,22 +33,22 @@ public final class MessageNames {
     }
 
     public static boolean isOne(String name) {
-        if (SqlShapes.isNamedSo(name)) {
+        if (SqlShapes.isSqlName(name)) {
             return false;
         }
-        // The last word says what it is: an attribute's query is a query.
+        // The last word decides: attributeQuery is a query.
         String last = "";
         Matcher words = WORD.matcher(name);
         while (words.find()) {
             String word = words.group().toLowerCase(Locale.ROOT);
-            last = OF_ANYTHING.contains(word) ? last : word;
+            last = NEUTRAL.contains(word) ? last : word;
         }
-        return WORDS.contains(last) || TELLING.contains(name);
+        return WORDS.contains(last) || DESCRIBING.contains(name);
     }
 
-    /** Whether a key names what people read, in any of its parts: {@code menu.stock.clear}, {@code clear_label}. */
+    /** Whether any part of a key suggests a message: {@code menu.stock.clear}, {@code clear_label}. */
     public static boolean isKey(String key) {
-        return !SqlShapes.isNamedSo(key) && Stream.of(key.split("[^\\p{L}]")).anyMatch(MessageNames::isOne);
+        return !SqlShapes.isSqlName(key) && Stream.of(key.split("[^\\p{L}]")).anyMatch(MessageNames::isOne);
     }
 
     /** Whether a variable, a field or a call's receiver is named so. */

@@ -47,12 +47,12 @@ public final class SqlShapes {
                 && Expansion.of(text.text()).stream().allMatch(Alternative::isUnknown);
     }
 
-    /** Whether a text has a clause of a statement in it, and so is none that people say: "DELETE FROM " + table. */
+    /** Whether a string contains a SQL clause, and so cannot be an English phrase. */
     public static boolean hasClause(Alternative text) {
         return CLAUSE.matcher(text.atUse().text()).find();
     }
 
-    /** Whether one text stands in another. */
+    /** Whether one string is contained in another. */
     public static boolean isPart(TextExpression part, TextExpression whole) {
         List<Alternative> all = Expansion.of(whole);
         return Expansion.of(part).stream()
@@ -62,12 +62,12 @@ public final class SqlShapes {
     }
 
     /** Whether a parameter of this name takes a statement. */
-    public static boolean isNamedSo(String parameter) {
+    public static boolean isSqlName(String parameter) {
         return STATEMENT.matcher(parameter).matches();
     }
 
     private static boolean isAll(Value value, Pattern pattern) {
-        if (value instanceof Value.Kept kept) {
+        if (value instanceof Value.DeclaredText kept) {
             return isAll(new Value.Text(kept.text()), pattern);
         }
         if (!(value instanceof Value.Text text)) {

@@ -1,9 +1,9 @@
 package dev.fencing.code.library;
 
-import dev.fencing.code.library.Operation.Free;
 import dev.fencing.code.library.Operation.Gives;
+import dev.fencing.code.library.Operation.IgnoresSql;
 
-/** Test frameworks: statements that they are given are compared with those that were run, or name a test. */
+/** Test frameworks. They compare or display strings and never execute them. */
 final class Assertions {
 
     private static final String ASSERTJ = "org.assertj.core.api.";
@@ -25,7 +25,7 @@ final class Assertions {
                     "org.hamcrest.Matchers",
                     "org.mockito.ArgumentMatchers",
                     "org.mockito.AdditionalMatchers")
-            .method(new Free(), "*")
+            .method(new IgnoresSql(), "*")
             .types(
                     ASSERTJ + "Assertions",
                     ASSERTJ + "AssertionsForClassTypes",
@@ -38,10 +38,10 @@ final class Assertions {
                     ASSERTJ + "Descriptable",
                     ASSERTJ + "ThrowableTypeAssert",
                     ASSERT)
-            .method(new Free(), "*")
+            .method(new IgnoresSql(), "*")
             .method(new Gives(ASSERT), "*")
             .types(TRUTH + "Truth", TRUTH + "StandardSubjectBuilder", TRUTH + "Subject")
-            .method(new Free(), "*")
+            .method(new IgnoresSql(), "*")
             .method(new Gives(TRUTH + "Subject"), "*")
             .build();
 

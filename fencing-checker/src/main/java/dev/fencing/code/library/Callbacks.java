@@ -1,7 +1,5 @@
 package dev.fencing.code.library;
 
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
@@ -99,36 +97,6 @@ public final class Callbacks {
 
     public static Flow flow(String method) {
         return FLOWS.getOrDefault(method, Flow.UNKNOWN);
-    }
-
-    /** Returns the flow of a call, including the methods whose meaning depends on whether they take a callback. */
-    public static Flow flow(Expression call) {
-        boolean callback = call instanceof Expression.Call invoked
-                && invoked.arguments().stream()
-                        .anyMatch(each -> each instanceof Expression.Lambda || each instanceof Expression.Reference);
-        return switch (Trees.methodOf(call)) {
-            case "handle", "handleAsync" -> callback ? Flow.MAP : Flow.UNKNOWN;
-            case "zip", "zipWith" -> callback ? Flow.UNKNOWN : Flow.AGGREGATE;
-            default -> flow(Trees.methodOf(call));
-        };
-    }
-
-    /** Whether an operator subscribes again after any failure. A policy that is defined elsewhere may have a filter. */
-    public static boolean retriesAnyFailure(Expression.Call call) {
-        return call.name().equals("retry")
-                || (call.name().equals("retryWhen")
-                        && call.arguments().stream()
-                                .allMatch(policy ->
-                                        Trees.nameOf(Trees.root(policy)).equals("Retry")
-                                                && Trees.chain(policy).stream()
-                                                        .noneMatch(step -> Set.of("filter", "from", "withThrowable")
-                                                                .contains(step.name()))));
-    }
-
-    /** Whether an operator passes any failure to its only argument and continues with that callback's result. */
-    public static boolean recovers(Expression.Call call) {
-        return Set.of("exceptionally", "onErrorResume").contains(call.name())
-                && call.arguments().size() == 1;
     }
 
     /** Whether the method takes a {@code Runnable}, although its name does not tell. */

@@ -3,7 +3,7 @@ package dev.fencing.code.library;
 import dev.fencing.code.library.Operation.WritesOwn;
 import java.util.Set;
 
-/** {@code tk.mybatis}, and {@code io.mybatis} after it: mappers whose statements the library makes up. */
+/** {@code tk.mybatis} and its successor {@code io.mybatis}: mappers with generated SQL. */
 final class CommonMapper {
 
     private static final String TK = "tk.mybatis.mapper.common.";

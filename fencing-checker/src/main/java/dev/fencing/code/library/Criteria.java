@@ -7,9 +7,9 @@ import dev.fencing.code.library.Operation.Compares;
 import dev.fencing.code.library.Operation.Executes;
 import dev.fencing.code.library.Operation.Gives;
 import dev.fencing.code.library.Operation.Joins;
-import dev.fencing.code.library.Operation.Keeps;
 import dev.fencing.code.library.Operation.Names;
 import dev.fencing.code.library.Operation.Negates;
+import dev.fencing.code.library.Operation.NoEffect;
 import dev.fencing.code.library.Operation.Outcome;
 import dev.fencing.code.library.Operation.Restricts;
 import dev.fencing.code.library.Operation.Same;
@@ -51,7 +51,7 @@ final class Criteria {
                     JAVAX + "CriteriaDelete")
             .method(new Assigns(), "set")
             .method(new Joins(), "from", "getRoot")
-            .method(new Keeps(), "getRestriction", "subquery", "getParameters", "getResultType")
+            .method(new NoEffect(), "getRestriction", "subquery", "getParameters", "getResultType")
             .method(new Restricts(""), "where")
             .method(new Executes(Outcome.COUNT), "executeUpdate")
             .parts(

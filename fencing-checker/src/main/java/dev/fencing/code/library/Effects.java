@@ -5,10 +5,7 @@ import dev.fencing.code.library.Operation.Sends;
 import java.util.Locale;
 import java.util.Set;
 
-/**
- * What reaches beyond the arbiter's database: requests, messages, mails and objects, and how a receiver knows them
- * again.
- */
+/** Effects outside the database (requests, messages, mail and object stores) and their deduplication keys. */
 public final class Effects {
 
     private static final String REQUEST = "java.net.http.HttpRequest";
@@ -98,7 +95,7 @@ public final class Effects {
             "clienttoken",
             "clientrequesttoken");
 
-    private static final Set<String> NEW_EACH_TIME = Set.of(
+    private static final Set<String> NONDETERMINISTIC = Set.of(
             "randomUUID",
             "random",
             "nextInt",
@@ -118,13 +115,13 @@ public final class Effects {
         return KEYS.contains(bare) || bare.contains("idempoten") || bare.contains("deduplication");
     }
 
-    /** Whether a method of this name sends what was prepared before. */
+    /** Whether a method sends a prepared request. */
     public static boolean isSent(String method) {
         return method.startsWith("send") || method.startsWith("execute") || method.equals("exchange");
     }
 
-    /** Whether a method of this name gives something else at each attempt, which no receiver knows again. */
-    public static boolean isNewEachTime(String method) {
-        return NEW_EACH_TIME.contains(method);
+    /** Whether a method returns a different value on each attempt. */
+    public static boolean isNondeterministic(String method) {
+        return NONDETERMINISTIC.contains(method);
     }
 }

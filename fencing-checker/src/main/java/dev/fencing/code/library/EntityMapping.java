@@ -44,7 +44,7 @@ public final class EntityMapping {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** Whether the provider keeps track of objects of the class and writes what changed in them. */
+    /** Whether the annotated class is subject to dirty checking. */
     public static boolean isEntity(String type) {
         return ENTITY.contains(type);
     }
@@ -59,7 +59,7 @@ public final class EntityMapping {
         return SECONDARY_TABLE.contains(type);
     }
 
-    /** Whether it says how the tables of a class and of those that extend it belong together. */
+    /** Whether the annotation selects an inheritance strategy. */
     public static boolean isInheritance(String type) {
         return INHERITANCE.contains(type);
     }
@@ -78,12 +78,12 @@ public final class EntityMapping {
         return COLUMN.contains(type);
     }
 
-    /** Whether the field refers to another entity, and may pass on what is done to its own. */
+    /** Whether the annotation declares an association, which may cascade. */
     public static boolean isRelation(String type) {
         return RELATION.contains(type);
     }
 
-    /** Whether it says beside a relation what that passes on. */
+    /** Whether it is Hibernate's own cascade annotation. */
     public static boolean isCascade(String type) {
         return CASCADE.equals(type);
     }
@@ -93,12 +93,12 @@ public final class EntityMapping {
         return READ_ONLY.contains(type);
     }
 
-    /** Whether a class that extends it names tables and columns in a way of its own. */
+    /** Whether a subclass of the type changes the names of tables and columns. */
     public static boolean isNamingStrategy(String type) {
         return NAMING_STRATEGY.matcher(type).matches();
     }
 
-    /** Whether it says anything of how a class is mapped. */
+    /** Whether it is any mapping annotation. */
     public static boolean isKnown(String type) {
         return isEntity(type)
                 || isTable(type)

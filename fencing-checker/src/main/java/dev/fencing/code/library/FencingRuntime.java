@@ -1,13 +1,13 @@
 package dev.fencing.code.library;
 
-import dev.fencing.code.library.Operation.Answers;
 import dev.fencing.code.library.Operation.BeginsExecution;
 import dev.fencing.code.library.Operation.Fences;
 import dev.fencing.code.library.Operation.Gives;
 import dev.fencing.code.library.Operation.Passes;
+import dev.fencing.code.library.Operation.ReturnsOutcome;
 import java.util.Set;
 
-/** {@code fencing-runtime-core}: its answers must be looked at. */
+/** {@code fencing-runtime-core}, whose outcomes must be tested. */
 public final class FencingRuntime {
 
     /** The proof of a claim, whose epoch is the one to write with. */
@@ -23,13 +23,13 @@ public final class FencingRuntime {
     public static final Set<String> ARBITERS = Set.of(
             "dev.fencing.runtime.Arbiter", "dev.fencing.runtime.NamedLeases", "dev.fencing.runtime.MessageClaims");
 
-    /** A job in hand. */
+    /** A claimed job. */
     public static final String CLAIM = "dev.fencing.runtime.Claim";
 
     /** The exceptions that end a superseded execution, by their simple names. */
     public static final Set<String> SIGNALS = Set.of("FencedOutException", "ExecutionCancelledException");
 
-    /** What becomes of a fenced write, and the job table's answer to the holder of a claim. */
+    /** The outcomes of a fenced write and of an acknowledgement. */
     public static final Set<String> ANSWERS =
             Set.of("dev.fencing.runtime.WriteOutcome", "dev.fencing.runtime.Acknowledgement");
 
@@ -50,16 +50,16 @@ public final class FencingRuntime {
             .types(BOUND)
             .method(new Gives(BOUND), "set", "expect")
             .method(new Operation.Binds(new Operation.Values.One()), "set")
-            .method(new Answers(), "execute")
+            .method(new ReturnsOutcome(), "execute")
             .types(BATCH)
             .method(new Gives(BATCH), "add")
             .method(new Operation.Binds(new Operation.Values.ByName(0)), "add")
-            .method(new Answers(), "execute")
+            .method(new ReturnsOutcome(), "execute")
             .types(BOUND, BATCH)
             .method(new Fences(), "execute")
             .method(new Operation.Executes(Operation.Outcome.ROWS), "execute")
             .types("dev.fencing.runtime.Arbiter")
-            .method(new Answers(), "renew", "complete", "fail", "retryLater", "release", "confirm")
+            .method(new ReturnsOutcome(), "renew", "complete", "fail", "retryLater", "release", "confirm")
             .types(EXECUTION, "dev.fencing.runtime.Arbiter")
             .method(new Passes(TRANSACTION), "inTransaction", "runInTransaction")
             .types(TRANSACTION)

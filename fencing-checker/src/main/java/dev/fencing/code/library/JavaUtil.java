@@ -3,8 +3,8 @@ package dev.fencing.code.library;
 import dev.fencing.code.library.Operation.Gives;
 
 /**
- * {@code java.util}, as far as values of statements are kept in it: its names are known to imports of all of them. And
- * text, as far as more text is made of it.
+ * The JDK collections that hold bind values, listed so that wildcard imports resolve, and the methods that return
+ * strings.
  */
 final class JavaUtil {
 

@@ -2,7 +2,7 @@ package dev.fencing.code.library;
 
 import dev.fencing.code.library.Operation.WritesEntity;
 
-/** jBPM's commands, which are made with the entities that somebody else then hands to the provider. */
+/** The commands of jBPM, which pass their constructor argument to the JPA provider. */
 final class Jbpm {
 
     private static final String COMMANDS = "org.jbpm.shared.services.impl.commands.";

@@ -1,9 +1,9 @@
 package dev.fencing.code.library;
 
-import dev.fencing.code.library.Operation.Asks;
 import dev.fencing.code.library.Operation.Batches;
 import dev.fencing.code.library.Operation.Binds;
 import dev.fencing.code.library.Operation.Executes;
+import dev.fencing.code.library.Operation.FetchesResult;
 import dev.fencing.code.library.Operation.Gives;
 import dev.fencing.code.library.Operation.Outcome;
 import dev.fencing.code.library.Operation.Prepares;
@@ -32,7 +32,7 @@ final class Jdbc {
             .method(new Executes(Outcome.FLAG), "execute")
             .method(new Runs(0, new Values.None(), Outcome.LATER), "addBatch")
             .method(new Batches(), "addBatch")
-            .method(new Asks(), "getUpdateCount", "getLargeUpdateCount", "getResultSet", "getMoreResults")
+            .method(new FetchesResult(), "getUpdateCount", "getLargeUpdateCount", "getResultSet", "getMoreResults")
             .method(new Binds(new Values.One()), "set*")
             .types(
                     "java.sql.ResultSet",

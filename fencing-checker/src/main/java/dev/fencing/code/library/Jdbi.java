@@ -8,7 +8,7 @@ import dev.fencing.code.library.Operation.Prepares;
 import dev.fencing.code.library.Operation.Runs;
 import dev.fencing.code.library.Operation.Values;
 
-/** {@code org.jdbi.v3}, and {@code org.skife.jdbi.v2} before it: handles and the statements that they make. */
+/** {@code org.jdbi.v3} and {@code org.skife.jdbi.v2}: handles and their statements. */
 final class Jdbi {
 
     private static final String CORE = "org.jdbi.v3.core.";

@@ -7,23 +7,23 @@ import dev.fencing.code.library.Operation.BeginsRow;
 import dev.fencing.code.library.Operation.Builds;
 import dev.fencing.code.library.Operation.Combines;
 import dev.fencing.code.library.Operation.Compares;
+import dev.fencing.code.library.Operation.ConstantFragment;
 import dev.fencing.code.library.Operation.Executes;
 import dev.fencing.code.library.Operation.Gives;
-import dev.fencing.code.library.Operation.GivesRecord;
-import dev.fencing.code.library.Operation.GivesRecords;
 import dev.fencing.code.library.Operation.Joins;
-import dev.fencing.code.library.Operation.Keeps;
 import dev.fencing.code.library.Operation.Names;
 import dev.fencing.code.library.Operation.Narrows;
 import dev.fencing.code.library.Operation.Negates;
+import dev.fencing.code.library.Operation.NoEffect;
 import dev.fencing.code.library.Operation.OnExisting;
 import dev.fencing.code.library.Operation.Outcome;
 import dev.fencing.code.library.Operation.Passes;
 import dev.fencing.code.library.Operation.Prepares;
 import dev.fencing.code.library.Operation.Restricts;
+import dev.fencing.code.library.Operation.ReturnsRecord;
+import dev.fencing.code.library.Operation.ReturnsRecords;
 import dev.fencing.code.library.Operation.Runs;
 import dev.fencing.code.library.Operation.Same;
-import dev.fencing.code.library.Operation.Says;
 import dev.fencing.code.library.Operation.Values;
 import dev.fencing.code.library.Operation.Verb;
 import dev.fencing.code.library.Operation.Writes;
@@ -32,7 +32,7 @@ import dev.fencing.code.library.Operation.WritesOwn;
 import dev.fencing.code.library.Operation.WritesTable;
 import java.util.List;
 
-/** {@code org.jooq}: plain text, statements that are built call by call, and records that store themselves. */
+/** {@code org.jooq}: plain SQL, the query builder and updatable records. */
 public final class Jooq {
 
     private static final String CONTEXT = "org.jooq.DSLContext";
@@ -48,9 +48,9 @@ public final class Jooq {
             .method(new Runs(0, new Values.InOrder(1), Outcome.ROWS, true), RECORD)
             .method(new Runs(0, new Values.InOrder(1), Outcome.ROWS, true), "fetch", "fetchOptional")
             .method(new Passes("java.sql.Connection"), "connection", "connectionResult")
-            .method(new GivesRecord(), RECORD)
-            .method(new GivesRecord(), "newRecord")
-            .method(new GivesRecords(), "selectFrom", "fetch", "fetchOptional")
+            .method(new ReturnsRecord(), RECORD)
+            .method(new ReturnsRecord(), "newRecord")
+            .method(new ReturnsRecords(), "selectFrom", "fetch", "fetchOptional")
             .method(new Prepares(0, new Values.InOrder(1)), "query")
             .method(new Passes(CONFIGURATION), "transaction", "transactionResult", "transactionAsync")
             .method(
@@ -77,8 +77,8 @@ public final class Jooq {
             .method(new Names("EXCLUDED."), "excluded")
             .method(new Same(), "val", "value", "inline")
             .method(new Writes(), "condition", "sql")
-            .method(new Says("TRUE"), "trueCondition", "noCondition")
-            .method(new Says("FALSE"), "falseCondition")
+            .method(new ConstantFragment("TRUE"), "trueCondition", "noCondition")
+            .method(new ConstantFragment("FALSE"), "falseCondition")
             .method(new Combines("AND"), "and")
             .method(new Combines("OR"), "or")
             .method(new Negates(), "not")
@@ -92,7 +92,7 @@ public final class Jooq {
             .method(new Joins(), "from", "using", "addFrom")
             .method(new Narrows(), "whereExists", "whereNotExists", "andNot", "andExists", "andNotExists")
             .method(
-                    new Keeps(),
+                    new NoEffect(),
                     "onConflict",
                     "onConflictOnConstraint",
                     "onConstraint",
@@ -155,12 +155,8 @@ public final class Jooq {
 
     private Jooq() {}
 
-    /** What a method does on a context, for calls on what has not been looked at. */
+    /** Returns the operations of a {@code DSLContext} method, for receivers of unknown type. */
     public static List<Operation> onContext(String method) {
         return LIBRARY.operations(CONTEXT, method);
-    }
-
-    public static boolean isOwn(String type) {
-        return type.startsWith("org.jooq.");
     }
 }

@@ -38,7 +38,7 @@ public record Libraries(List<Library> all, Map<String, List<Library>> byType) {
             QueryDsl.LIBRARY,
             JavaUtil.LIBRARY,
             Effects.LIBRARY,
-            Prose.LIBRARY,
+            NonSqlMethods.LIBRARY,
             Assertions.LIBRARY));
 
     public Libraries {
@@ -70,7 +70,7 @@ public record Libraries(List<Library> all, Map<String, List<Library>> byType) {
                 .findFirst();
     }
 
-    /** What a method does on a part of a statement, whatever library it is of. */
+    /** Returns the operations of a method on a column or condition of any library. */
     public List<Operation> onPart(String method) {
         return Stream.of("org.jooq.Condition", "jakarta.persistence.criteria.Path", QueryDsl.EXPRESSION)
                 .flatMap(type -> operations(type, method).stream())
@@ -86,7 +86,7 @@ public record Libraries(List<Library> all, Map<String, List<Library>> byType) {
                 || EntityMapping.isKnown(qualifiedType);
     }
 
-    /** Whether what extends a type is a repository: it has an entity among its type arguments, whose rows it writes. */
+    /** Whether subtypes are repositories of the entity in their type arguments. */
     public static boolean isRepository(String qualifiedType) {
         return SpringData.isRepository(qualifiedType) || MyBatis.isGeneric(qualifiedType);
     }
@@ -102,12 +102,12 @@ public record Libraries(List<Library> all, Map<String, List<Library>> byType) {
         return all.stream().anyMatch(each -> each.parts().contains(qualifiedType));
     }
 
-    /** Whether objects of a type write rows without any text: repositories, sessions, records. */
+    /** Whether instances write with generated SQL: repositories, sessions, records. */
     public boolean isWriter(String qualifiedType) {
         return all.stream().anyMatch(each -> each.writers().contains(qualifiedType));
     }
 
-    /** What a method does, by the qualified name of the class that declares it. */
+    /** Returns the operations of a method of a type. */
     public List<Operation> operations(String qualifiedType, String method) {
         for (Library each : byType.getOrDefault(qualifiedType, List.of())) {
             List<Operation> found = each.operations(qualifiedType, method);

@@ -9,12 +9,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * One library.
+ * The description of one library.
  *
- * @param parts the types whose objects are parts of statements: columns, conditions
- * @param writers the types whose objects write rows without any text
- * @param operations by qualified type and method, {@code java.sql.Connection#prepareStatement}; a method that ends in a
- *     star stands for all that begin so, and one of {@code *} for all of the type
+ * @param parts the types of columns and conditions
+ * @param writers the types that write with generated SQL
+ * @param operations by type and method, as in {@code java.sql.Connection#prepareStatement}; a final star is a wildcard
  */
 public record Library(
         String name,
@@ -91,7 +90,7 @@ public record Library(
         }
     }
 
-    /** What a method does on a statement that this library puts together call by call. */
+    /** Returns the operations of a method of this library's query builder. */
     public List<Operation> ofSteps(String method) {
         return Stream.of(
                         "org.jooq.Query",
@@ -103,7 +102,7 @@ public record Library(
                 .toList();
     }
 
-    /** What a method does on any of the statements that this library prepares. */
+    /** Returns the operations of a method of this library's prepared statements. */
     public List<Operation> ofStatements(String method) {
         return types.stream()
                 .sorted()
@@ -111,7 +110,7 @@ public record Library(
                 .filter(each -> each instanceof Operation.Binds
                         || each instanceof Operation.Executes
                         || each instanceof Operation.Batches
-                        || each instanceof Operation.Asks)
+                        || each instanceof Operation.FetchesResult)
                 .distinct()
                 .toList();
     }

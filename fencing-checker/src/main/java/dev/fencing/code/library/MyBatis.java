@@ -5,12 +5,12 @@ import dev.fencing.code.library.Operation.BeginsClauses;
 import dev.fencing.code.library.Operation.BeginsRow;
 import dev.fencing.code.library.Operation.Clause;
 import dev.fencing.code.library.Operation.EndsGroup;
-import dev.fencing.code.library.Operation.GivesText;
-import dev.fencing.code.library.Operation.Keeps;
+import dev.fencing.code.library.Operation.NoEffect;
+import dev.fencing.code.library.Operation.Renders;
 import java.util.List;
 import java.util.Set;
 
-/** {@code org.apache.ibatis}: its builder of SQL, and the annotations that name the method which gives the text. */
+/** {@code org.apache.ibatis}: the SQL builder and the provider annotations. */
 public final class MyBatis {
 
     private static final String JDBC = "org.apache.ibatis.jdbc.";
@@ -44,7 +44,7 @@ public final class MyBatis {
             .method(new EndsGroup("AND"), "AND")
             .method(new EndsGroup("OR"), "OR")
             .method(
-                    new Keeps(),
+                    new NoEffect(),
                     "getSelf",
                     "GROUP_BY",
                     "HAVING",
@@ -53,12 +53,12 @@ public final class MyBatis {
                     "OFFSET",
                     "OFFSET_ROWS",
                     "FETCH_FIRST_ROWS_ONLY")
-            .method(new GivesText(), "toString")
+            .method(new Renders(), "toString")
             .build();
 
     private MyBatis() {}
 
-    /** What a method does on a statement whose clauses are given one by one. */
+    /** Returns the operations of a method of the SQL builder. */
     public static List<Operation> step(String method) {
         return LIBRARY.operations(JDBC + "SQL", method);
     }
@@ -68,18 +68,13 @@ public final class MyBatis {
         return type.equals(ANNOTATIONS + "Mapper") || isGeneric(type);
     }
 
-    /** Whether a type is that of mappers whose statements a library on top of MyBatis makes up for their entity. */
+    /** Whether a type is a base mapper whose SQL an extension of MyBatis generates. */
     static boolean isGeneric(String type) {
         return MyBatisPlus.isRepository(type) || MyBatisFlex.isRepository(type) || CommonMapper.isRepository(type);
     }
 
-    /** Whether an annotation names the method which gives the text that the annotated method runs. */
+    /** Whether an annotation names a method that returns the SQL. */
     public static boolean isProvider(String type) {
         return PROVIDERS.contains(type);
-    }
-
-    /** Whether what comes of that text is the rows of a query, or of an insert, which works or throws. */
-    public static boolean givesNoCount(String provider) {
-        return provider.endsWith("SelectProvider") || provider.endsWith("InsertProvider");
     }
 }

@@ -4,7 +4,7 @@ import dev.fencing.code.library.Operation.WritesEntity;
 import dev.fencing.code.library.Operation.WritesOwn;
 import java.util.Set;
 
-/** {@code com.mybatisflex}: mappers and services whose statements the library makes up. */
+/** {@code com.mybatisflex}: mappers and services with generated SQL. */
 final class MyBatisFlex {
 
     private static final String FLEX = "com.mybatisflex.";

@@ -2,9 +2,9 @@ package dev.fencing.code.library;
 
 import dev.fencing.code.library.Operation.Assigns;
 import dev.fencing.code.library.Operation.Compares;
-import dev.fencing.code.library.Operation.Gathers;
-import dev.fencing.code.library.Operation.Keeps;
+import dev.fencing.code.library.Operation.CreatesWrapper;
 import dev.fencing.code.library.Operation.Narrows;
+import dev.fencing.code.library.Operation.NoEffect;
 import dev.fencing.code.library.Operation.Restricts;
 import dev.fencing.code.library.Operation.RunsPart;
 import dev.fencing.code.library.Operation.Verb;
@@ -14,17 +14,17 @@ import dev.fencing.code.library.Operation.WritesOwn;
 import java.util.List;
 import java.util.Set;
 
-/** {@code com.baomidou.mybatisplus}: mappers, services and rows whose statements the library makes up. */
+/** {@code com.baomidou.mybatisplus}: mappers, services and active records with generated SQL. */
 public final class MyBatisPlus {
 
     private static final String EXTENSION = "com.baomidou.mybatisplus.extension.";
     private static final String CORE = "com.baomidou.mybatisplus.core.";
     private static final String MAPPER = CORE + "mapper.BaseMapper";
 
-    /** What gathers conditions and assignments. */
+    /** The base class of condition wrappers. */
     static final String WRAPPER = CORE + "conditions.AbstractWrapper";
 
-    private static final Set<String> SERVICES = Set.of(
+    static final Set<String> SERVICES = Set.of(
             EXTENSION + "service.IService",
             EXTENSION + "service.impl.ServiceImpl",
             EXTENSION + "repository.IRepository",
@@ -49,32 +49,32 @@ public final class MyBatisPlus {
             .method(new RunsPart(Verb.DELETE), "delete")
             .types(OTHERS.toArray(String[]::new))
             .method(new WritesOwn(), OF_MAPPERS.toArray(String[]::new))
-            // The mapper of a service is taken for the service, see isFieldOfItself.
+            // The mapper of a service counts as the service; see LibraryTypes.isFieldOfItself.
             .types(SERVICES.toArray(String[]::new))
-            .method(new Gathers(true), "update", "lambdaUpdate")
+            .method(new CreatesWrapper(true), "update", "lambdaUpdate")
             .method(new RunsPart(Verb.UPDATE), "update")
             .method(new RunsPart(Verb.DELETE), "delete", "remove")
             .method(new WritesOwn(), OF_MAPPERS.toArray(String[]::new))
             .method(new WritesOwn(), "remove", "save*", "remove*", "updateBatchById", "lambdaUpdate")
             .types(EXTENSION + "toolkit.Db")
-            .method(new Gathers(true), "update", "lambdaUpdate")
+            .method(new CreatesWrapper(true), "update", "lambdaUpdate")
             .method(new RunsPart(Verb.UPDATE), "update")
             .method(new RunsPart(Verb.DELETE), "remove")
             .method(new WritesEntity(0), "update", "remove", "save*", "update*", "removeById")
             .types(EXTENSION + "toolkit.ChainWrappers")
-            .method(new Gathers(true), "updateChain", "lambdaUpdateChain")
+            .method(new CreatesWrapper(true), "updateChain", "lambdaUpdateChain")
             .types(
                     EXTENSION + "conditions.update.UpdateChainWrapper",
                     EXTENSION + "conditions.update.LambdaUpdateChainWrapper")
-            .method(new Gathers(true), "<init>")
+            .method(new CreatesWrapper(true), "<init>")
             .types(CORE + "toolkit.Wrappers")
-            .method(new Gathers(false), "update", "lambdaUpdate", "query", "lambdaQuery", "emptyWrapper")
+            .method(new CreatesWrapper(false), "update", "lambdaUpdate", "query", "lambdaQuery", "emptyWrapper")
             .types(
                     CORE + "conditions.update.UpdateWrapper",
                     CORE + "conditions.update.LambdaUpdateWrapper",
                     CORE + "conditions.query.QueryWrapper",
                     CORE + "conditions.query.LambdaQueryWrapper")
-            .method(new Gathers(false), "<init>")
+            .method(new CreatesWrapper(false), "<init>")
             .types(WRAPPER)
             .method(new Assigns(), "set")
             .method(new Writes(), "setSql")
@@ -91,8 +91,8 @@ public final class MyBatisPlus {
             .method(new Narrows(), "in", "notIn", "between", "notBetween", "like*", "notLike*", "exists", "notExists")
             .method(new Narrows(), "allEq", "not", "setEntity", "eqSql", "inSql", "notInSql")
             .method(new Narrows(), "gtSql", "geSql", "ltSql", "leSql")
-            .method(new Keeps(), "lambda", "select", "orderBy*", "groupBy", "having", "first", "last", "comment")
-            .method(new Keeps(), "setEntityClass", "getSql*", "checkSqlInjection", "getWrapper", "toString")
+            .method(new NoEffect(), "lambda", "select", "orderBy*", "groupBy", "having", "first", "last", "comment")
+            .method(new NoEffect(), "setEntityClass", "getSql*", "checkSqlInjection", "getWrapper", "toString")
             .method(new RunsPart(Verb.UPDATE), "update")
             .method(new RunsPart(Verb.DELETE), "remove")
             .build();
@@ -107,10 +107,5 @@ public final class MyBatisPlus {
     /** Whether a mapper that declares a method of this name anew means the library's own, and it writes. */
     public static boolean writes(String method) {
         return OF_MAPPERS.contains(method);
-    }
-
-    /** Whether a field or getter that a service inherits writes the rows of the service's own entity. */
-    public static boolean isFieldOfItself(String qualifiedType, String field) {
-        return SERVICES.contains(qualifiedType) && (field.equals("baseMapper") || field.equals("getBaseMapper"));
     }
 }

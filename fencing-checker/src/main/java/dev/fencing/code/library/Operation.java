@@ -12,11 +12,11 @@ public sealed interface Operation {
                 || this instanceof RunsPart
                 || this instanceof Prepares
                 || this instanceof PreparesNamed
-                || this instanceof Answers
+                || this instanceof ReturnsOutcome
                 || this instanceof Fences
                 || this instanceof BeginsExecution
                 || this instanceof Builds
-                || this instanceof Gathers
+                || this instanceof CreatesWrapper
                 || this instanceof BeginsClauses
                 || this instanceof AddsClause
                 || this instanceof WritesTable
@@ -26,31 +26,23 @@ public sealed interface Operation {
                 || this instanceof WritesTypeArgument;
     }
 
-    /**
-     * It runs the text that is its argument.
-     *
-     * @param overloaded whether methods of that name take other things than text as well
-     */
+    /** Executes a SQL argument. {@code overloaded} is set if overloads take other types in its place. */
     record Runs(int text, Values values, Outcome outcome, boolean overloaded) implements Operation {
         Runs(int text, Values values, Outcome outcome) {
             this(text, values, outcome, false);
         }
     }
 
-    /** It runs the files that its arguments stand for, of those {@code from} one on and before {@code to}. */
+    /** Executes the script files in the arguments from {@code from} up to, but excluding, {@code to}. */
     record RunsFiles(int from, int to) implements Operation {}
 
-    /** It stands for the file that its first argument names, or for the same one as that argument. */
+    /** Returns the resource that its first argument names or wraps. */
     record Opens(boolean byName) implements Operation {}
 
-    /** It passes an object of this type to the code that it is given; more than one in the order of its parameters. */
+    /** Passes an instance of this type to its callback. Several are listed in parameter order. */
     record Passes(String type) implements Operation {}
 
-    /**
-     * It makes a statement of the text that is its argument, which is run later.
-     *
-     * @param values what is bound at once; more may be bound until then
-     */
+    /** Prepares a SQL argument for later execution, and binds {@code values} at once. */
     record Prepares(int text, Language language, Values values) implements Operation {
         Prepares(int text, Language language) {
             this(text, language, new Values.None());
@@ -68,104 +60,93 @@ public sealed interface Operation {
     /** Prepares the named query whose name is its first argument. */
     record PreparesNamed() implements Operation {}
 
-    /** Its result says whether the execution has been superseded. */
-    record Answers() implements Operation {}
+    /** Returns an outcome that shows whether the claim was lost. */
+    record ReturnsOutcome() implements Operation {}
 
-    /** It writes a fenced table, with the epoch of the claim. */
+    /** Writes a fenced table with the claim's epoch. */
     record Fences() implements Operation {}
 
-    /** It runs an execution from its beginning to its end: being fenced out there is over when it returns. */
+    /** Runs a whole execution, so a lost claim does not concern its caller. */
     record BeginsExecution() implements Operation {}
 
-    /** It binds values to a prepared statement, and gives that statement back. */
+    /** Binds values to a prepared statement and returns the statement. */
     record Binds(Values values) implements Operation {}
 
-    /** It runs a prepared statement, and may bind values to it at the same time. */
+    /** Executes a prepared statement, and may also bind values. */
     record Executes(Outcome outcome, Values values) implements Operation {
         Executes(Outcome outcome) {
             this(outcome, new Values.None());
         }
     }
 
-    /** It makes a list of its arguments, to be bound one after the other. */
+    /** Returns its arguments as a list of positional values. */
     record Lists() implements Operation {}
 
-    /** It hands on the values that are in its argument, by their names. */
-    record Hands() implements Operation {}
+    /** Wraps the bind values in its argument. */
+    record WrapsValues() implements Operation {}
 
-    /** It adds a statement to a batch: one that is prepared, or one that is put together and begins anew then. */
+    /** Adds the current statement to a batch. A builder then starts a new one. */
     record Batches() implements Operation {}
 
-    /** It asks a prepared statement what came of it. */
-    record Asks() implements Operation {}
+    /** Fetches the result of an executed statement. */
+    record FetchesResult() implements Operation {}
 
-    /** It writes the table that its argument names, by a statement that it makes up. */
+    /** Writes the table that an argument names, with generated SQL. */
     record WritesTable(int table) implements Operation {}
 
-    /** It begins a statement of the table or entity that is an argument; others behind it are columns of an insert. */
+    /** Starts a builder for a table or entity. Later arguments are the columns of an insert. */
     record Builds(Verb verb, int table) implements Operation {
         Builds(Verb verb) {
             this(verb, 0);
         }
     }
 
-    /** It adds an assignment to a statement: the column, then the value. */
+    /** Adds an assignment: the column, then the value. */
     record Assigns() implements Operation {}
 
-    /** It adds columns to an insert. */
+    /** Adds columns to an insert. */
     record AddsColumns() implements Operation {}
 
-    /** It adds a row of values to an insert. */
+    /** Adds a row of values to an insert. */
     record AddsValues() implements Operation {}
 
-    /** It begins another row of an insert. */
+    /** Starts another row of an insert. */
     record BeginsRow() implements Operation {}
 
-    /**
-     * It adds conditions to a statement.
-     *
-     * @param joiner {@code AND} or {@code OR} joins them to the ones before; empty, they take the place of those
-     */
+    /** Adds conditions with {@code AND} or {@code OR}. An empty joiner replaces the earlier ones. */
     record Restricts(String joiner) implements Operation {}
 
-    /** It adds a condition that is not looked at, joined by {@code AND}. */
+    /** Adds, with {@code AND}, a condition that proves nothing. */
     record Narrows() implements Operation {}
 
     /**
-     * It begins to gather conditions and assignments, for rows of which somebody else says later whose they are.
-     *
-     * @param own whether they are of what it is given or called on: then what it gives runs them as well
+     * Creates a condition wrapper. If {@code own} is set, its receiver or argument determines the table, and the
+     * wrapper can execute itself.
      */
-    record Gathers(boolean own) implements Operation {}
+    record CreatesWrapper(boolean own) implements Operation {}
 
-    /** It begins a statement whose clauses are given one by one, as text and in any order. */
+    /** Starts a builder that takes clauses as strings, in any order. */
     record BeginsClauses() implements Operation {}
 
-    /** It adds its arguments to a clause. */
+    /** Adds its arguments to a clause. */
     record AddsClause(Clause clause) implements Operation {}
 
-    /**
-     * It ends a group of conditions.
-     *
-     * @param joiner {@code AND} or {@code OR} joins it to the next
-     */
+    /** Ends a group of conditions, and joins it to the next with {@code AND} or {@code OR}. */
     record EndsGroup(String joiner) implements Operation {}
 
-    /** It gives the statement as text. */
-    record GivesText() implements Operation {}
+    /** Renders the statement as a string. */
+    record Renders() implements Operation {}
 
-    /** It changes neither what a statement writes nor which rows. */
-    record Keeps() implements Operation {}
+    /** Changes neither the columns nor the rows that are written. */
+    record NoEffect() implements Operation {}
 
-    /** It joins other tables to a statement; without an argument, it gives the one that is written. */
+    /** Joins another table. Without an argument, it returns the target table. */
     record Joins() implements Operation {}
 
-    /** It says what an insert does with a row that is there: nothing, or what the statement goes on to say. */
+    /** Selects whether an insert updates or ignores a conflicting row. */
     record OnExisting(boolean updates) implements Operation {}
 
-    /**
-     * It gives the condition that its operands compare so: the receiver, if it is a part itself, then the arguments.
-     */
+    /** Compares its operands: the receiver if it is a fragment, then the arguments. */
     record Compares(String operator) implements Operation {
 
         /** How many operands it takes. */
@@ -174,56 +155,46 @@ public sealed interface Operation {
         }
     }
 
-    /**
-     * It gives conditions joined by {@code AND} or {@code OR}: the receiver, if it is a part itself, then the
-     * arguments.
-     */
+    /** Joins its operands with {@code AND} or {@code OR}: the receiver if it is a fragment, then the arguments. */
     record Combines(String joiner) implements Operation {}
 
-    /** It gives the part that is its first argument as text, with the others where that has parameters. */
+    /** Returns a fragment of plain SQL, with the remaining arguments as its parameters. */
     record Writes() implements Operation {}
 
-    /** It gives a part that is always the same. */
-    record Says(String text) implements Operation {}
+    /** Returns a constant fragment. */
+    record ConstantFragment(String text) implements Operation {}
 
-    /** It gives the opposite of a condition. */
+    /** Negates a condition. */
     record Negates() implements Operation {}
 
-    /** It gives the table or column of this name, behind {@code prefix}. */
+    /** Returns the named table or column, after {@code prefix}. */
     record Names(String prefix) implements Operation {}
 
-    /** It gives its argument, as a value to bind. */
+    /** Returns its argument as a bind value. */
     record Same() implements Operation {}
 
-    /** It gives what statements are begun with. */
+    /** Returns this type, which matters when the library is not on the class path. */
     record Gives(String type) implements Operation {}
 
-    /** It gives a record of the table that is its argument, or of the one that its receiver reads. */
-    record GivesRecord() implements Operation {}
+    /** Returns a record of the table that is its argument or that its receiver queries. */
+    record ReturnsRecord() implements Operation {}
 
-    /** It gives records of the table that is its argument, one after the other. */
-    record GivesRecords() implements Operation {}
+    /** Returns the records of the table that is its argument. */
+    record ReturnsRecords() implements Operation {}
 
-    /** It writes the entity that is its argument, by a statement that it makes up. */
+    /** Writes an entity argument with generated SQL. */
     record WritesEntity(int entity) implements Operation {}
 
-    /** It writes what its receiver is for, by a statement that it makes up: a repository's entity, a record's table. */
+    /** Writes the table of its receiver, a repository or record, with generated SQL. */
     record WritesOwn() implements Operation {}
 
     /** Creates a writer for the entity that is its type argument. */
     record WritesTypeArgument() implements Operation {}
 
-    /**
-     * It updates or deletes rows of what its receiver is for, as the part of a query says that is its first argument,
-     * or what was gathered before says that is its last.
-     */
+    /** Updates or deletes the receiver's rows, selected by a partial query as first argument or a wrapper as last. */
     record RunsPart(Verb verb) implements Operation {}
 
-    /**
-     * It causes something that the arbiter's database cannot fence.
-     *
-     * @param method the argument that names an HTTP method, if one does: reading changes nothing
-     */
+    /** Has an effect outside the database, unless the argument {@code method} names a reading HTTP method. */
     record Sends(Optional<Integer> method) implements Operation {
         Sends() {
             this(Optional.empty());
@@ -234,42 +205,42 @@ public sealed interface Operation {
         }
     }
 
-    /** It writes the row that its receiver stands at, of whatever table that was read from. */
+    /** Writes the current row of a result set. */
     record WritesRow() implements Operation {}
 
-    /** People read what it is given: it runs no text, and acts on nothing. */
-    record Tells() implements Operation {}
+    /** Only logs or displays its arguments. */
+    record Logs() implements Operation {}
 
-    /** It takes text and runs none. */
-    record Free() implements Operation {}
+    /** Takes strings and never executes them. */
+    record IgnoresSql() implements Operation {}
 
     /** How values are passed. */
     sealed interface Values {
 
-        /** Not at all, or in a way that cannot be followed. */
+        /** There are none, or they cannot be followed. */
         record None() implements Values {}
 
-        /** One after the other, from an argument on; an array or a list in their place counts with its elements. */
+        /** By position, from an argument on. An array or list contributes its elements. */
         record InOrder(int from) implements Values {}
 
         /** By name, in a map or a parameter source. */
         record ByName(int map) implements Values {}
 
-        /** One value: its place from 1, or its name, is the first argument, the value the second. */
+        /** A name or a position counted from 1, then one value. */
         record One() implements Values {}
 
-        /** One value under its place from 0, or its name, is the first argument, the value the second. */
+        /** A name or a position counted from 0, then one value. */
         record OneFromZero() implements Values {}
     }
 
-    /** What a statement that is built call by call does. */
+    /** The kind of a built statement. */
     enum Verb {
         UPDATE,
         DELETE,
         INSERT
     }
 
-    /** A clause of a statement that is given clause by clause. */
+    /** A clause of the SQL builder. */
     enum Clause {
         UPDATE("UPDATE "),
         DELETE("DELETE FROM "),
@@ -294,7 +265,7 @@ public sealed interface Operation {
             this.word = word;
         }
 
-        /** What stands before the whole clause, or between two parts of it. */
+        /** Returns the keyword before the clause, or the separator of its parts. */
         public String word() {
             return word;
         }
@@ -305,7 +276,7 @@ public sealed interface Operation {
         }
     }
 
-    /** What a text is written in. */
+    /** The query language of a string. */
     enum Language {
         /** SQL: it names tables and columns. */
         SQL,
@@ -313,11 +284,11 @@ public sealed interface Operation {
         MAPPER,
         /** JPQL or HQL: it names entities and their attributes. */
         ENTITIES,
-        /** Nobody can say. */
+        /** Any of these. */
         UNKNOWN
     }
 
-    /** What the caller gets. */
+    /** The result of an execution. */
     enum Outcome {
         /** The number of rows, or whether there were any. */
         COUNT,

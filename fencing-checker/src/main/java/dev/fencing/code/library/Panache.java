@@ -7,7 +7,7 @@ import dev.fencing.code.library.Operation.WritesOwn;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Quarkus' Panache: entities that store themselves, and repositories that are given parts of queries. */
+/** Quarkus Panache: active records, and repositories that take partial queries. */
 final class Panache {
 
     private static final String ORM = "io.quarkus.hibernate.orm.panache.";

@@ -9,21 +9,18 @@ import dev.fencing.code.library.Operation.Passes;
 import dev.fencing.code.library.Operation.Prepares;
 import dev.fencing.code.library.Operation.Values;
 import dev.fencing.code.library.Operation.WritesEntity;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 
-/** JPA's {@code EntityManager} and Hibernate's sessions: the text that they run, and the entities that they write. */
+/** JPA's {@code EntityManager} and Hibernate's sessions. */
 public final class Persistence {
 
     static final String MANAGER = "jakarta.persistence.EntityManager";
     private static final String FACTORY = "jakarta.persistence.EntityManagerFactory";
-    private static final String SESSION = "org.hibernate.Session";
+    static final String SESSION = "org.hibernate.Session";
     private static final String STATELESS = "org.hibernate.StatelessSession";
-    private static final String TEMPLATE = "org.springframework.orm.hibernate5.HibernateTemplate";
+    static final String TEMPLATE = "org.springframework.orm.hibernate5.HibernateTemplate";
     private static final String TEMPLATE_4 = "org.springframework.orm.hibernate4.HibernateTemplate";
     private static final String TEMPLATE_3 = "org.springframework.orm.hibernate3.HibernateTemplate";
-    private static final String SESSIONS = "org.hibernate.SessionFactory";
+    static final String SESSIONS = "org.hibernate.SessionFactory";
 
     static final Library LIBRARY = Library.named("JPA")
             .types(
@@ -110,42 +107,5 @@ public final class Persistence {
             .method(new Executes(Outcome.ROWS), "getResultList", "getSingleResult", "list", "uniqueResult")
             .build();
 
-    /** What code calls entity managers and the like, and nothing else. */
-    private static final Map<String, String> CALLED = Map.of(
-            "em", MANAGER,
-            "entityManager", MANAGER,
-            "getEm", MANAGER,
-            "getEntityManager", MANAGER,
-            "getCurrentSession", SESSION,
-            "hibernateTemplate", TEMPLATE,
-            "getHibernateTemplate", TEMPLATE);
-
-    /**
-     * What classes usually call what they hand on to those that extend them; elsewhere, it may be of other libraries.
-     */
-    private static final Map<String, String> INHERITED = Map.of(
-            "session", SESSION,
-            "getSession", SESSION,
-            "currentSession", SESSION,
-            "sessionFactory", SESSIONS,
-            "getSessionFactory", SESSIONS);
-
-    private static final Set<String> WRAPPED = Set.of("persist", "merge", "saveOrUpdate");
-
     private Persistence() {}
-
-    /** The type of a field or of what a method gives, by its name, where nothing else tells it. */
-    public static Optional<String> typeCalled(String name) {
-        return Optional.ofNullable(CALLED.get(name));
-    }
-
-    /** The type of a field or of what a method gives that is inherited, where nothing but its name is known. */
-    public static Optional<String> typeInherited(String name) {
-        return Optional.ofNullable(INHERITED.get(name)).or(() -> typeCalled(name));
-    }
-
-    /** Whether a method of this name writes the entity that it is given, whatever wraps the entity manager. */
-    public static boolean isWrapped(String method) {
-        return WRAPPED.contains(method);
-    }
 }

@@ -8,9 +8,9 @@ import dev.fencing.code.library.Operation.Builds;
 import dev.fencing.code.library.Operation.Combines;
 import dev.fencing.code.library.Operation.Compares;
 import dev.fencing.code.library.Operation.Executes;
-import dev.fencing.code.library.Operation.Keeps;
 import dev.fencing.code.library.Operation.Names;
 import dev.fencing.code.library.Operation.Negates;
+import dev.fencing.code.library.Operation.NoEffect;
 import dev.fencing.code.library.Operation.Outcome;
 import dev.fencing.code.library.Operation.Restricts;
 import dev.fencing.code.library.Operation.Same;
@@ -31,16 +31,16 @@ public final class QueryDsl {
     private static final String SQL = "com.querydsl.sql.";
     private static final String FACTORY = JPA + "JPQLQueryFactory";
 
-    /** What a statement is that is being put together. */
+    /** The type of statement builders. */
     static final String CLAUSE = CORE + "dml.UpdateClause";
 
-    /** What conditions, columns and values are. */
+    /** The type of conditions, columns and values. */
     static final String EXPRESSION = CORE + "types.Expression";
 
-    /** A condition that changes with what is added to it. */
+    /** A mutable condition. */
     public static final String BUILDER = CORE + "BooleanBuilder";
 
-    /** An entity whose attributes are named in text. */
+    /** An entity whose attributes are named by strings. */
     private static final String PATHS = CORE + "types.dsl.PathBuilder";
 
     private static final Set<String> TABLES = Set.of(SQL + "RelationalPath", SQL + "RelationalPathBase");
@@ -84,7 +84,7 @@ public final class QueryDsl {
             .method(new AddsValues(), "values")
             .method(new Restricts("AND"), "where")
             .method(new Batches(), "addBatch")
-            .method(new Keeps(), "limit", "setLockMode", "isEmpty", "getSQL", "toString")
+            .method(new NoEffect(), "limit", "setLockMode", "isEmpty", "getSQL", "toString")
             .method(new Executes(Outcome.COUNT), "execute")
             .method(new Executes(Outcome.ROWS), "executeWithKey", "executeWithKeys")
             .parts(
@@ -118,7 +118,7 @@ public final class QueryDsl {
 
     private QueryDsl() {}
 
-    /** What a method does that gives a statement which can be gone on with, by the type of that. */
+    /** Returns the kind of statement that a builder type builds. */
     public static Optional<Verb> begins(String result) {
         return isOwn(result)
                 ? Stream.of(Verb.values())
@@ -127,22 +127,22 @@ public final class QueryDsl {
                 : Optional.empty();
     }
 
-    /** Whether generated classes that extend these types stand for tables: their fields are columns. */
+    /** Whether a generated class with these supertypes represents a table. */
     public static boolean isTable(List<String> supertypes) {
         return supertypes.stream().anyMatch(TABLES::contains);
     }
 
-    /** Whether generated classes that extend these types stand for entities: their fields are attributes. */
+    /** Whether a generated class with these supertypes represents an entity. */
     public static boolean isEntity(List<String> supertypes) {
         return supertypes.stream().anyMatch(ENTITIES::contains);
     }
 
-    /** Whether a type is the library's own, whose objects may stand for anything. */
+    /** Whether a type belongs to the library, and so may represent any table. */
     public static boolean isOwn(String type) {
         return type.startsWith("com.querydsl.");
     }
 
-    /** What a method does on a factory, for calls on what has not been looked at. */
+    /** Returns the operations of a query factory method, for receivers of unknown type. */
     public static List<Operation> onFactory(String method) {
         return LIBRARY.operations(FACTORY, method);
     }

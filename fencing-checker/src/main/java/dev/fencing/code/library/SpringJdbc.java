@@ -2,7 +2,6 @@ package dev.fencing.code.library;
 
 import dev.fencing.code.library.Operation.Binds;
 import dev.fencing.code.library.Operation.Executes;
-import dev.fencing.code.library.Operation.Hands;
 import dev.fencing.code.library.Operation.Opens;
 import dev.fencing.code.library.Operation.Outcome;
 import dev.fencing.code.library.Operation.Passes;
@@ -10,17 +9,11 @@ import dev.fencing.code.library.Operation.Prepares;
 import dev.fencing.code.library.Operation.Runs;
 import dev.fencing.code.library.Operation.RunsFiles;
 import dev.fencing.code.library.Operation.Values;
+import dev.fencing.code.library.Operation.WrapsValues;
 import dev.fencing.code.library.Operation.WritesTable;
-import java.util.Set;
 
 /** {@code org.springframework.jdbc}: the templates, the client and the simple insert. */
 public final class SpringJdbc {
-
-    /** What an object gives that keeps its values in another. */
-    public static final Set<String> PARAMETER_SOURCES = Set.of(
-            "java.util.Map",
-            "org.springframework.jdbc.core.namedparam.SqlParameterSource",
-            "org.springframework.jdbc.core.namedparam.MapSqlParameterSource");
 
     private static final String CORE = "org.springframework.jdbc.core.";
 
@@ -64,9 +57,9 @@ public final class SpringJdbc {
             .types(
                     CORE + "namedparam.BeanPropertySqlParameterSource",
                     CORE + "namedparam.SimplePropertySqlParameterSource")
-            .method(new Hands(), "<init>")
+            .method(new WrapsValues(), "<init>")
             .types(CORE + "ArgumentPreparedStatementSetter", CORE + "ArgumentTypePreparedStatementSetter")
-            .method(new Hands(), "<init>")
+            .method(new WrapsValues(), "<init>")
             .types(CORE + "PreparedStatementCreatorFactory")
             .method(new Prepares(0), "<init>")
             .method(new Binds(new Values.InOrder(0)), "newPreparedStatementCreator", "newPreparedStatementSetter")
@@ -84,7 +77,7 @@ public final class SpringJdbc {
                     "org.springframework.context.ApplicationContext")
             .method(new Opens(true), "getResource")
             .types(CORE + "namedparam.SqlParameterSourceUtils")
-            .method(new Hands(), "createBatch")
+            .method(new WrapsValues(), "createBatch")
             .build();
 
     private SpringJdbc() {}

@@ -10,24 +10,24 @@ import java.util.Set;
 /** Annotations that hold statements, that name parameters of statements, or that are for reading alone. */
 public final class SqlAnnotations {
 
-    /** Who runs the text of an annotation. */
+    /** What executes the SQL of an annotation. */
     public enum Runner {
-        /** The method that it stands at. */
+        /** The annotated method. */
         METHOD,
-        /** Whoever asks for it by its name. */
+        /** Any code that looks it up by name. */
         NAME,
-        /** The provider, in place of the statement that it would make up for the entity. */
+        /** The JPA provider, instead of generated SQL. */
         PROVIDER
     }
 
-    /** The text of an annotation: who runs it, and what it is written in. */
-    public record Holding(Runner runner, Language language) {}
+    /** What executes the SQL of an annotation, and its language. */
+    public record SqlElement(Runner runner, Language language) {}
 
-    private static final Holding OF_METHOD = new Holding(Runner.METHOD, Language.SQL);
-    private static final Holding OF_MAPPER = new Holding(Runner.METHOD, Language.MAPPER);
-    private static final Holding OF_PROVIDER = new Holding(Runner.PROVIDER, Language.SQL);
+    private static final SqlElement OF_METHOD = new SqlElement(Runner.METHOD, Language.SQL);
+    private static final SqlElement OF_MAPPER = new SqlElement(Runner.METHOD, Language.MAPPER);
+    private static final SqlElement OF_PROVIDER = new SqlElement(Runner.PROVIDER, Language.SQL);
 
-    private static final Map<String, Holding> HOLDING = Map.ofEntries(
+    private static final Map<String, SqlElement> HOLDING = Map.ofEntries(
             entry("org.apache.ibatis.annotations.Update", OF_MAPPER),
             entry("org.apache.ibatis.annotations.Delete", OF_MAPPER),
             entry("org.apache.ibatis.annotations.Insert", OF_MAPPER),
@@ -39,24 +39,24 @@ public final class SqlAnnotations {
             entry("org.skife.jdbi.v2.sqlobject.SqlUpdate", OF_METHOD),
             entry("org.skife.jdbi.v2.sqlobject.SqlBatch", OF_METHOD),
             entry("org.skife.jdbi.v2.sqlobject.SqlQuery", OF_METHOD),
-            entry("org.springframework.data.jpa.repository.Query", new Holding(Runner.METHOD, Language.ENTITIES)),
+            entry("org.springframework.data.jpa.repository.Query", new SqlElement(Runner.METHOD, Language.ENTITIES)),
             entry("org.springframework.data.jpa.repository.NativeQuery", OF_METHOD),
             entry("org.springframework.data.jdbc.repository.query.Query", OF_METHOD),
             entry("org.springframework.data.r2dbc.repository.Query", OF_METHOD),
-            entry("io.micronaut.data.annotation.Query", new Holding(Runner.METHOD, Language.UNKNOWN)),
-            entry("jakarta.data.repository.Query", new Holding(Runner.METHOD, Language.ENTITIES)),
-            entry("jakarta.persistence.NamedQuery", new Holding(Runner.NAME, Language.ENTITIES)),
-            entry("javax.persistence.NamedQuery", new Holding(Runner.NAME, Language.ENTITIES)),
-            entry("org.hibernate.annotations.NamedQuery", new Holding(Runner.NAME, Language.ENTITIES)),
-            entry("jakarta.persistence.NamedNativeQuery", new Holding(Runner.NAME, Language.SQL)),
-            entry("javax.persistence.NamedNativeQuery", new Holding(Runner.NAME, Language.SQL)),
-            entry("org.hibernate.annotations.NamedNativeQuery", new Holding(Runner.NAME, Language.SQL)),
+            entry("io.micronaut.data.annotation.Query", new SqlElement(Runner.METHOD, Language.UNKNOWN)),
+            entry("jakarta.data.repository.Query", new SqlElement(Runner.METHOD, Language.ENTITIES)),
+            entry("jakarta.persistence.NamedQuery", new SqlElement(Runner.NAME, Language.ENTITIES)),
+            entry("javax.persistence.NamedQuery", new SqlElement(Runner.NAME, Language.ENTITIES)),
+            entry("org.hibernate.annotations.NamedQuery", new SqlElement(Runner.NAME, Language.ENTITIES)),
+            entry("jakarta.persistence.NamedNativeQuery", new SqlElement(Runner.NAME, Language.SQL)),
+            entry("javax.persistence.NamedNativeQuery", new SqlElement(Runner.NAME, Language.SQL)),
+            entry("org.hibernate.annotations.NamedNativeQuery", new SqlElement(Runner.NAME, Language.SQL)),
             entry("org.hibernate.annotations.SQLUpdate", OF_PROVIDER),
             entry("org.hibernate.annotations.SQLInsert", OF_PROVIDER),
             entry("org.hibernate.annotations.SQLDelete", OF_PROVIDER),
             entry("org.hibernate.annotations.SQLDeleteAll", OF_PROVIDER));
 
-    /** Those of JDBI that write, and whose statement may stand in a file of its own. */
+    /** The writing annotations of JDBI whose SQL may be in a separate file. */
     private static final Set<String> LOCATED = Set.of(
             "org.jdbi.v3.sqlobject.statement.SqlUpdate",
             "org.jdbi.v3.sqlobject.statement.SqlBatch",
@@ -97,27 +97,23 @@ public final class SqlAnnotations {
 
     private SqlAnnotations() {}
 
-    /**
-     * What the text in an annotation is, if it is known to be run.
-     *
-     * @param nativeQuery whether the annotation says that it is SQL
-     */
-    public static Optional<Holding> holding(String type, boolean nativeQuery) {
+    /** Describes an annotation that holds SQL. {@code nativeQuery} is the value of that element. */
+    public static Optional<SqlElement> holding(String type, boolean nativeQuery) {
         return Optional.ofNullable(HOLDING.get(type))
-                .map(found -> nativeQuery ? new Holding(found.runner(), Language.SQL) : found);
+                .map(found -> nativeQuery ? new SqlElement(found.runner(), Language.SQL) : found);
     }
 
-    /** Whether it writes, by a statement that is looked for elsewhere if the annotation holds none. */
+    /** Whether the annotation writes, and loads its SQL from a file if it holds none. */
     public static boolean isLocated(String type) {
         return LOCATED.contains(type);
     }
 
-    /** Whether it names the parameter that it stands at. */
+    /** Whether the annotation names a parameter. */
     public static boolean names(String type) {
         return NAME.contains(type);
     }
 
-    /** Whether a statement gets what the parameter that it stands at holds, each by its name. */
+    /** Whether the annotation binds the properties of a parameter by name. */
     public static boolean spreads(String type) {
         return SPREADING.contains(type);
     }
@@ -126,7 +122,7 @@ public final class SqlAnnotations {
         return HOLDING.containsKey(type) || NAME.contains(type) || SPREADING.contains(type) || FREE.contains(type);
     }
 
-    /** Whether nobody runs the text in it. */
+    /** Whether the strings of the annotation are never executed. */
     public static boolean isFree(String type) {
         return FREE.contains(type) || FREE_PACKAGES.stream().anyMatch(type::startsWith);
     }

@@ -29,7 +29,7 @@ public final class ConstantUsers {
         }
     }
 
-    /** Those of an enum's constant are also those who take all that the enum has. */
+    /** Returns the users of a constant. Those of an enum constant include the users of {@code values()}. */
     public List<ReferencingMember> of(KnownField constant) {
         String type = constant.in().type().name();
         List<ReferencingMember> all =

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /** Finds the subclasses of a type and the overrides of a method. */
 public final class Implementations {
 
-    /** A method that has code, and the class that it stands in. */
+    /** A method with a body, and its class. */
     public record Implementation(Known in, Method method) {}
 
     private static final int ANY = -1;

@@ -26,7 +26,7 @@ public final class MemberUsers {
 
     private final Map<String, Set<String>> methods = new HashMap<>();
     private final Map<String, Set<String>> fields = new HashMap<>();
-    /** By what is called, behind its type if that is known. */
+    /** By method name, qualified with its type if that is known. */
     private final Map<String, List<Call>> calls = new HashMap<>();
 
     private final Map<String, List<ReferencingMember>> users = new HashMap<>();
@@ -75,7 +75,7 @@ public final class MemberUsers {
         return all;
     }
 
-    /** Two methods of the same text in different places are two methods. */
+    /** Methods are compared by identity, because equal source can occur twice. */
     @SuppressWarnings("ReferenceEquality")
     private static boolean isSame(Method one, Method other) {
         return one == other;

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Finds methods by type, name and arity, and describes their signatures. */
 public final class Methods {
@@ -32,12 +33,12 @@ public final class Methods {
         this.module = module;
     }
 
-    /** What a caller has to know of the method of this name that takes so many arguments. */
+    /** Returns the method with this name and arity. */
     public Optional<Callee> method(String type, String name, int arguments) {
         return first(named(module.withSupertypes(type), name, arguments));
     }
 
-    /** What a method is declared as by what its class extends and implements; a private one is by nothing. */
+    /** Returns the method that a method overrides. */
     public Optional<Callee> declared(Known in, Method method) {
         List<String> types = module.withSupertypes(in.type().qualifiedName());
         return method.isPrivate()
@@ -80,8 +81,7 @@ public final class Methods {
         of(declaring.get(), name).stream()
                 .filter(method -> takes(method, arguments))
                 .forEach(method -> found.add(callee(declaring.get(), method)));
-        accessor(declaring.get(), name, arguments).ifPresent(found::add);
-        canonical(declaring.get(), name, arguments).ifPresent(found::add);
+        implicit(declaring.get(), name, arguments).ifPresent(found::add);
         return found;
     }
 
@@ -105,18 +105,11 @@ public final class Methods {
     private Callee describe(Known in, Method method) {
         Names known = module.names(in.file());
         String within = in.type().qualifiedName();
-        Set<Integer> epochs = new HashSet<>();
-        Set<Integer> texts = new HashSet<>();
-        for (int i = 0; i < method.parameters().size(); i++) {
-            Parameter parameter = method.parameters().get(i);
-            if (known.has(parameter.annotations(), "FencingEpoch")) {
-                epochs.add(i);
-            }
-            if (known.has(parameter.annotations(), "ExecutesSql")) {
-                texts.add(i);
-            }
-        }
-        texts.addAll(textsOfLibraries(in, method));
+        List<List<Annotation>> annotations =
+                method.parameters().stream().map(Parameter::annotations).toList();
+        Set<Integer> epochs = marked(in, annotations, "FencingEpoch");
+        Set<Integer> texts = textsOfLibraries(in, method);
+        texts.addAll(marked(in, annotations, "ExecutesSql"));
         boolean signals = method.thrown().stream()
                 .anyMatch(type -> known.qualified(type, within).equals(ProgramIndex.FENCED_OUT)
                         || type.endsWith("FencedOutException"));
@@ -124,7 +117,8 @@ public final class Methods {
                 within,
                 method.name(),
                 method.parameters().size(),
-                known.ours(method.annotations(), "FencedWrite").map(annotation -> tables(in, annotation)),
+                known.ours(method.annotations(), "FencedWrite")
+                        .map(annotation -> module.strings(annotation, "value", in)),
                 known.has(method.annotations(), "ClaimStatement"),
                 module.variables().erased(known.qualified(method.result(), within), new Scope(in, Optional.of(method))),
                 epochs,
@@ -142,7 +136,7 @@ public final class Methods {
         return many ? arguments >= parameters.size() - 1 : arguments == parameters.size();
     }
 
-    /** The texts that a method takes in a library's stead: its callers are looked at as that library's are. */
+    /** Returns the SQL parameters of an overridden library method, which are checked at the call sites. */
     private Set<Integer> textsOfLibraries(Known in, Method method) {
         Set<Integer> texts = new HashSet<>();
         if (in.type().supertypes().isEmpty() || method.isPrivate()) {
@@ -165,59 +159,35 @@ public final class Methods {
                 && Names.isTextType(method.parameters().get(parameter).type());
     }
 
-    /** The tables that a {@code @FencedWrite} names. */
-    private List<String> tables(Known in, Annotation annotation) {
-        return annotation.value("value").map(value -> module.strings(value, in)).orElse(List.of());
-    }
-
-    /** The constructor that a record has without writing it: its components are the parameters. */
-    private Optional<Callee> canonical(Known record, String name, int arguments) {
+    /** Returns the canonical constructor or an accessor of a record. */
+    private Optional<Callee> implicit(Known record, String name, int arguments) {
+        if (record.type().kind() != TypeDeclaration.Kind.RECORD) {
+            return Optional.empty();
+        }
         List<Field> components = record.type().fields().stream()
                 .filter(field -> field.initializer().isEmpty())
                 .toList();
-        boolean unwritten = record.type().kind() == TypeDeclaration.Kind.RECORD
-                && name.equals("<init>")
-                && components.size() == arguments;
-        if (!unwritten) {
-            return Optional.empty();
-        }
-        Set<Integer> epochs = new HashSet<>();
-        for (int i = 0; i < arguments; i++) {
-            if (module.names(record.file()).has(components.get(i).annotations(), "FencingEpoch")) {
-                epochs.add(i);
-            }
-        }
-        return Optional.of(new Callee(
-                record.type().qualifiedName(),
-                name,
-                arguments,
-                Optional.empty(),
-                false,
-                "void",
-                epochs,
-                false,
-                Set.of(),
-                false));
+        Optional<String> result = name.equals("<init>") && components.size() == arguments
+                ? Optional.of("void")
+                : components.stream()
+                        .filter(field -> arguments == 0 && field.name().equals(name))
+                        .findFirst()
+                        .map(field -> module.qualified(field.type(), record));
+        Set<Integer> epochs = marked(
+                record,
+                components.stream().limit(arguments).map(Field::annotations).toList(),
+                "FencingEpoch");
+        String owner = record.type().qualifiedName();
+        return result.map(type ->
+                new Callee(owner, name, arguments, Optional.empty(), false, type, epochs, false, Set.of(), false));
     }
 
-    private Optional<Callee> accessor(Known record, String name, int arguments) {
-        if (record.type().kind() != TypeDeclaration.Kind.RECORD || arguments != 0) {
-            return Optional.empty();
-        }
-        return record.type().fields().stream()
-                .filter(field -> field.name().equals(name))
-                .findFirst()
-                .map(field -> new Callee(
-                        record.type().qualifiedName(),
-                        name,
-                        0,
-                        Optional.empty(),
-                        false,
-                        module.qualified(field.type(), record),
-                        Set.of(),
-                        false,
-                        Set.of(),
-                        false));
+    /** Returns the indexes of the parameters that have one of our annotations. */
+    private Set<Integer> marked(Known in, List<List<Annotation>> parameters, String annotation) {
+        return IntStream.range(0, parameters.size())
+                .filter(i -> module.names(in.file()).has(parameters.get(i), annotation))
+                .boxed()
+                .collect(Collectors.toSet());
     }
 
     private List<String> parameterTypes(Known in, Method method) {

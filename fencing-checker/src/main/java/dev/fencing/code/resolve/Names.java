@@ -76,9 +76,7 @@ public final class Names {
     }
 
     /**
-     * The qualified name of a type as written inside {@code within}; the name as it is written if nothing tells.
-     *
-     * @param within the qualified name of the type around it; empty for none
+     * Resolves a type name inside the type {@code within}, which may be empty. An unknown name is returned unchanged.
      */
     public String qualified(String written, String within) {
         int dot = written.indexOf('.');
@@ -96,7 +94,7 @@ public final class Names {
         return type.map(each -> each + rest).orElse(written);
     }
 
-    /** A type's name without what stands around it. */
+    /** Returns the last segment of a qualified name. */
     public static String simple(String qualified) {
         return qualified.substring(qualified.lastIndexOf('.') + 1);
     }
@@ -171,7 +169,7 @@ public final class Names {
         return type.equals(FencingRuntime.TOKEN) || type.equals("FencingToken");
     }
 
-    /** Whether a type, as written, is one of text. */
+    /** Whether a type name denotes a string. */
     public static boolean isTextType(String type) {
         return type.equals("String") || type.equals("java.lang.String") || type.equals("CharSequence");
     }

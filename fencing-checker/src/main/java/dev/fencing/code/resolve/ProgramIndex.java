@@ -29,7 +29,7 @@ public final class ProgramIndex {
 
     public static final String FENCED_OUT = "dev.fencing.runtime.FencedOutException";
 
-    /** A type and the file that it stands in. */
+    /** A type and its file. */
     public record Known(SourceFile file, TypeDeclaration type) {
         /** Returns the named types of a file, each before its member types. */
         public static List<Known> in(SourceFile file) {
@@ -48,7 +48,7 @@ public final class ProgramIndex {
         }
     }
 
-    /** A field and where it stands. */
+    /** A field and its declaring type. */
     public record KnownField(Known in, Field field) {
         public String qualifiedName() {
             return in.type().qualifiedName() + "." + field.name();
@@ -100,7 +100,7 @@ public final class ProgramIndex {
         claims = outside.hasClaimStatements() || types.values().stream().anyMatch(this::claimsIn);
     }
 
-    /** What a mapping file says of a class. */
+    /** Returns the entry of a class in a mapping file. */
     public Optional<MappedClass> mapped(String qualifiedType) {
         return Optional.ofNullable(mapped.get(qualifiedType));
     }
@@ -257,13 +257,13 @@ public final class ProgramIndex {
         return List.copyOf(found);
     }
 
-    /** Whether a type is one of exceptions, whose text is a message. */
+    /** Whether a type is an exception, whose string arguments are messages. */
     public boolean isThrown(String qualified) {
         return withSupertypes(qualified).stream()
                 .anyMatch(type -> type.endsWith("Exception") || type.endsWith("Error") || type.endsWith("Throwable"));
     }
 
-    /** A field of a type or of its supertypes, if it stands among the sources. */
+    /** Returns a field of a type or its supertypes among the sources. */
     public Optional<KnownField> field(String type, String name) {
         return field(type, name, this::type);
     }

@@ -14,15 +14,13 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 
 /**
- * The code that names something: a method, or the value of a field; neither for an initializer.
+ * The method, field or initializer block that contains a reference.
  *
- * @param field what the value is given to: those who use it are the users of all that it is made of
+ * @param field the field that the expression is assigned to; its users count as users of the expression
  */
 public record ReferencingMember(ProgramIndex.Known in, Optional<Method> method, Optional<Field> field) {
 
-    /**
-     * All expressions of a type and of those inside it, each with its user. What is assigned to is not used by that.
-     */
+    /** Visits the expressions of a type and its member types, except assignment targets. */
     public static void forEach(ProgramIndex.Known in, BiConsumer<Expression, ReferencingMember> consumer) {
         TypeDeclaration type = in.type();
         for (Field field : type.fields()) {
@@ -35,18 +33,18 @@ public record ReferencingMember(ProgramIndex.Known in, Optional<Method> method, 
         type.initializers().forEach(block -> {
             Given given = new Given(in, fields, Set.of());
             Trees.forEachExpression(block, given::see);
-            Trees.forEachExpression(block, each -> given.tell(each, initializer, consumer));
+            Trees.forEachExpression(block, each -> given.visit(each, initializer, consumer));
         });
         for (Method method : type.methods()) {
             Given given = new Given(in, fields, Trees.variablesIn(method));
             ReferencingMember user = new ReferencingMember(in, Optional.of(method), Optional.empty());
             Trees.forEachExpression(method, given::see);
-            Trees.forEachExpression(method, each -> given.tell(each, user, consumer));
+            Trees.forEachExpression(method, each -> given.visit(each, user, consumer));
         }
         type.types().forEach(inner -> forEach(new ProgramIndex.Known(in.file(), inner), consumer));
     }
 
-    /** What one piece of code gives to the fields of its object. */
+    /** The assignments to fields in one member. */
     private record Given(
             ProgramIndex.Known in,
             Map<String, Field> fields,
@@ -77,7 +75,7 @@ public record ReferencingMember(ProgramIndex.Known in, Optional<Method> method, 
                     : Optional.empty();
         }
 
-        void tell(Expression expression, ReferencingMember user, BiConsumer<Expression, ReferencingMember> consumer) {
+        void visit(Expression expression, ReferencingMember user, BiConsumer<Expression, ReferencingMember> consumer) {
             boolean variable = expression instanceof Expression.Name name && variables.contains(name.name());
             if (!variable && !targets.contains(expression)) {
                 consumer.accept(expression, values.getOrDefault(expression, user));

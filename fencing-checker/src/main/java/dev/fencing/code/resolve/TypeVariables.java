@@ -25,8 +25,8 @@ import java.util.stream.IntStream;
 /** Resolves type variables through bounds and subclasses. */
 public final class TypeVariables {
 
-    /** No class is so far from what it extends; a bound for types that are declared by themselves. */
-    private static final int MOST_STEPS = 200;
+    /** Ends the search in cyclic type declarations. */
+    private static final int MAX_STEPS = 200;
 
     /** Where the variables of a type mean something. */
     public record Scope(Known in, Optional<Method> method) {}
@@ -37,7 +37,7 @@ public final class TypeVariables {
     /** A type, and where the variables that it names mean something. */
     public record Seen(WrittenType type, Scope scope) {}
 
-    /** An argument that a class gives to one that it extends. */
+    /** The type arguments that a subclass passes to its supertype. */
     private record Given(Known subclass, List<String> arguments) {}
 
     private final ProgramIndex module;
@@ -48,7 +48,7 @@ public final class TypeVariables {
         this.module = module;
     }
 
-    /** A type of a place as it is known everywhere: with qualified names, its variables as they are. */
+    /** Qualifies a type and its arguments, leaving type variables unchanged. */
     public WrittenType qualified(WrittenType written, Known in) {
         Names names = module.names(in.file());
         String within = in.type().qualifiedName();
@@ -67,15 +67,12 @@ public final class TypeVariables {
     }
 
     /**
-     * The arguments that a type gives to one that it is or extends.
-     *
-     * @param type with qualified names
-     * @param wanted whether a type is the one
-     * @return none, if nothing says that it extends it; an empty list, if it gives none
+     * Returns the type arguments of the {@code wanted} supertype of a qualified type: an empty list if it is raw, and
+     * nothing if there is no such supertype.
      */
     public Optional<List<String>> argumentsOf(WrittenType type, Scope scope, Predicate<String> wanted) {
         Deque<WrittenType> rest = new ArrayDeque<>(List.of(type));
-        for (int i = 0; i < MOST_STEPS && !rest.isEmpty(); i++) {
+        for (int i = 0; i < MAX_STEPS && !rest.isEmpty(); i++) {
             WrittenType next = rest.removeFirst();
             Optional<Known> known = module.signature(next.name());
             if (wanted.test(next.name())) {
@@ -98,12 +95,7 @@ public final class TypeVariables {
         return ofMember(type, new Scope(field.in(), Optional.empty()), itself(here.in()), here);
     }
 
-    /**
-     * The type of a field or result as those see it who use it by a type that extends the class around: that says more
-     * of its variables.
-     *
-     * @param holder the type by which it is used, in the scope that uses it
-     */
+    /** Returns the type of a field or result as a member of {@code holder}, which may bind its type variables. */
     public Seen ofMember(WrittenType written, Scope declared, WrittenType holder, Scope here) {
         Known in = declared.in();
         WrittenType type = qualified(written, in);
@@ -115,7 +107,7 @@ public final class TypeVariables {
                 .orElseGet(() -> new Seen(type, declared));
     }
 
-    /** A type with what stands for the variables of the class that it is written in. */
+    /** Substitutes arguments for the type variables of a class. */
     public WrittenType filledIn(WrittenType type, Known in, List<String> arguments) {
         List<TypeParameter> variables = in.type().parameters();
         WrittenType at = type;
@@ -124,7 +116,7 @@ public final class TypeVariables {
             if (variable < 0) {
                 break;
             }
-            // Of an argument, its own arguments are not known. The variable's bound says them again.
+            // Nested type arguments are not recorded, but the variable's bound repeats them.
             Optional<String> argument = at(arguments, variable);
             boolean says = argument.flatMap(module::type).isPresent()
                     || argument.flatMap(module::signature)
@@ -155,7 +147,7 @@ public final class TypeVariables {
         Set<String> found = new LinkedHashSet<>();
         Set<String> asked = new HashSet<>();
         Deque<Asked> rest = new ArrayDeque<>(List.of(new Asked(name, scope)));
-        while (!rest.isEmpty() && asked.size() < MOST_STEPS) {
+        while (!rest.isEmpty() && asked.size() < MAX_STEPS) {
             Asked next = rest.removeFirst();
             Optional<Declared> variable = variable(next.name(), next.scope());
             String where = next.scope().in().type().qualifiedName();
@@ -186,7 +178,7 @@ public final class TypeVariables {
             return type;
         }
         String at = type;
-        for (int i = 0; i < MOST_STEPS; i++) {
+        for (int i = 0; i < MAX_STEPS; i++) {
             Optional<Declared> variable = variable(at, scope);
             if (variable.isEmpty()) {
                 break;
@@ -200,7 +192,7 @@ public final class TypeVariables {
         return name.equals(WrittenType.ANY) || variable(name, scope).isPresent();
     }
 
-    /** What a variable must extend; any object, if it says nothing. */
+    /** Returns the bounds of a variable; {@code Object} if it has none. */
     private List<WrittenType> bounds(Declared declared) {
         List<WrittenType> bounds = declared.variable().bounds();
         return bounds.isEmpty()
@@ -231,7 +223,7 @@ public final class TypeVariables {
         return variables.stream().filter(each -> each.name().equals(name)).findFirst();
     }
 
-    /** What subclasses of a class give for a variable of it; nothing, if the class is also used as it is. */
+    /** Returns the arguments that subclasses pass for a variable; none if the class is also instantiated directly. */
     private List<Given> ofSubclasses(Declared declared) {
         TypeDeclaration type = declared.by().in().type();
         int index = declared.by().method().isPresent()

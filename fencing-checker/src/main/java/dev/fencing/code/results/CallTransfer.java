@@ -2,6 +2,7 @@ package dev.fencing.code.results;
 
 import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.Callbacks.Flow;
+import dev.fencing.code.models.async.AsyncOperators;
 import dev.fencing.code.results.Fact.Dependence;
 import dev.fencing.code.results.Rejection.Phase;
 import dev.fencing.code.tree.Expression;
@@ -102,7 +103,7 @@ final class CallTransfer {
                 arguments.equals(Fact.COMPLETION) || (last.equals(Fact.FAILURE) && receiver.equals(Fact.OPAQUE));
         if (receiver.equals(Fact.COMPLETION) || (receiver.isResult() && fails)) {
             rejection.used = true;
-            rejection.retried |= Callbacks.retriesAnyFailure(call);
+            rejection.retried |= AsyncOperators.retriesAnyFailure(call);
             rejection.continues |= rejection.retried;
             return Fact.COMPLETION;
         }

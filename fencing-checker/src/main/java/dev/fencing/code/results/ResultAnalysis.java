@@ -1,7 +1,7 @@
 package dev.fencing.code.results;
 
 import dev.fencing.code.cfg.ControlFlowGraph;
-import dev.fencing.code.library.Callbacks;
+import dev.fencing.code.models.async.AsyncOperators;
 import dev.fencing.code.results.Rejection.Phase;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
@@ -164,8 +164,10 @@ public final class ResultAnalysis {
 
     /** An operator of a future or publisher may retry or discard what an earlier stage throws. */
     private void errorOperator(Expression.Call call) {
-        boolean retries = Callbacks.retriesAnyFailure(call);
-        if (!(retries || (Callbacks.recovers(call) && onlyLogs(call.arguments().get(0))))
+        boolean retries = AsyncOperators.retriesAnyFailure(call);
+        if (!(retries
+                        || (AsyncOperators.recovers(call)
+                                && onlyLogs(call.arguments().get(0))))
                 || call.receiver().isEmpty()) {
             return;
         }

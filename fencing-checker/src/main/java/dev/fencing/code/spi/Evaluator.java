@@ -68,7 +68,7 @@ public interface Evaluator extends TypeResolver {
     void consume(Value value, Span at, String into);
 
     /** Records that a string is a message. */
-    void tell(Value value, Span at);
+    void markMessage(Value value, Span at);
 
     /** Whether the arguments of a logging call are being evaluated. */
     boolean isLogging();

@@ -9,15 +9,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The method, initializer or field in which code stands, with the classes around it.
+ * The method, initializer or field that is being evaluated.
  *
- * @param in the innermost class that has a name
- * @param permission which fenced tables may be written here
- * @param claims whether claims belong here
- * @param epochs the parameters that carry the epoch of the claim
- * @param given the parameters whose text is looked at where the method is called
- * @param helper whether it is private and judged for the methods that call it
- * @param allowances the allowances that hold here
+ * @param in the innermost named class
+ * @param claims whether it may contain claim statements
+ * @param epochs the parameters that carry the claim's epoch
+ * @param given the parameters whose SQL is checked at the call sites
+ * @param helper whether it is private and has the permissions of its callers
  */
 public record EnclosingMember(
         ProgramIndex.Known in,
@@ -35,12 +33,12 @@ public record EnclosingMember(
         allowances = List.copyOf(allowances);
     }
 
-    /** A place whose code is read for what it gives, and judged elsewhere. */
-    public static EnclosingMember toRead(ProgramIndex.Known in, Optional<Method> method, Set<Integer> epochs) {
+    /** Returns a member that is evaluated only for its values, and checked elsewhere. */
+    public static EnclosingMember unchecked(ProgramIndex.Known in, Optional<Method> method, Set<Integer> epochs) {
         return new EnclosingMember(in, method, new Permission.None(), false, epochs, Set.of(), false, List.of());
     }
 
-    /** Where type variables mean what they do here. */
+    /** Returns the scope of its type variables. */
     public TypeVariables.Scope scope() {
         return new TypeVariables.Scope(in, method);
     }

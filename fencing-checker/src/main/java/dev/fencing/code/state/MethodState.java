@@ -33,22 +33,13 @@ import java.util.Set;
 /** The variables of one member, and the SQL and calls that are recorded while it is evaluated. */
 public final class MethodState {
 
-    /** What is passed to a parameter that carries the epoch. */
+    /** An argument of an epoch parameter. */
     public record Passed(String to, Span at, Source source) {}
 
-    /**
-     * A use of a text with the arguments of a call in it that reached a parameter.
-     *
-     * @param inPlace whether the text that the method gives back is read in place of the call
-     */
+    /** A call with its evaluated arguments. {@code inPlace} is set if the returned string was inlined. */
     public record Handed(Callee callee, Span call, List<Value> arguments, List<Span> spans, boolean inPlace) {}
 
-    /**
-     * An assignment.
-     *
-     * @param field the field of the object itself that it is to, if it is to none of the variables
-     * @param value what the field or variable holds then
-     */
+    /** An assignment to a local variable, or to a {@code field} of {@code this}, with the resulting value. */
     public record Assigned(Expression.Assignment at, Optional<KnownField> field, Value value) {
         public Assigned unknown() {
             return new Assigned(at, field, Value.unknown());
@@ -112,11 +103,7 @@ public final class MethodState {
         variables.open();
     }
 
-    /**
-     * For a helper that is read in place of its call.
-     *
-     * @param call where it is called, if it stands in another file: what it does is seen there
-     */
+    /** Returns the state of an inlined callee. If it is in another file, its findings are reported at {@code call}. */
     public MethodState inside(EnclosingMember helper, Optional<Span> call, Receiver target) {
         MethodState callee =
                 new MethodState(module, helper, target, depth + 1, budget, memory(), instead.or(() -> call));
@@ -125,7 +112,7 @@ public final class MethodState {
         return callee;
     }
 
-    /** Where something is seen by those who look at the file whose code is being read. */
+    /** Maps a position to the file that is being checked. */
     public Span seen(Span at) {
         return instead.orElse(at);
     }
@@ -178,7 +165,7 @@ public final class MethodState {
         passed.add(new Passed(to, at, source));
     }
 
-    /** What stands in code that implements a method may write what that method may. */
+    /** A lambda or local class has the permissions of the method that it implements. */
     public void permit(int firstUse, Callee implemented) {
         Permissions.Rights rights = Permissions.rights(implemented, Optional.empty(), place.className());
         if (rights.isSome()) {
@@ -186,7 +173,7 @@ public final class MethodState {
         }
     }
 
-    /** What a text may do where it stands. */
+    /** Returns the permissions that apply to a use. */
     public Permissions.Rights rights(SqlUse use) {
         Permissions.Rights own = new Permissions.Rights(place.permission(), place.claims(), false);
         return implementing.getOrDefault(use, own).and(own);
@@ -258,7 +245,7 @@ public final class MethodState {
         return problems;
     }
 
-    /** What is given to fields and variables here. */
+    /** Returns the assignments to fields and variables. */
     public List<Assigned> assigned() {
         return assigned;
     }

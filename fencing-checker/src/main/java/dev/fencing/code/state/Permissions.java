@@ -23,13 +23,13 @@ import java.util.stream.Stream;
 /** Determines what the members of a class may write. A private member inherits what all of its users may do. */
 public final class Permissions {
 
-    /** What a method may do. */
+    /** The permissions of a member. {@code lent} is set if they are inherited from its callers. */
     public record Rights(Permission permission, boolean claims, boolean lent) {
         public boolean isSome() {
             return claims || permission instanceof Permission.FencedWrite;
         }
 
-        /** What code may do that stands in two methods, one in the other. */
+        /** Returns the union, for code that is nested in both methods. */
         public Rights and(Rights other) {
             Permission both = permission instanceof Permission.FencedWrite ? permission : other.permission;
             if (permission instanceof Permission.FencedWrite one
@@ -82,11 +82,7 @@ public final class Permissions {
                 .filter(Rights::isSome);
     }
 
-    /**
-     * What a method may do by its annotations.
-     *
-     * @param declared the method that it implements, whose annotations count for it
-     */
+    /** Returns the permissions from the annotations of a method and of the method that it overrides. */
     public static Rights rights(Callee itself, Optional<Callee> declared, String className) {
         boolean claims = itself.claims() || declared.filter(Callee::claims).isPresent();
         Optional<List<String>> tables = itself.fencedTables().or(() -> declared.flatMap(Callee::fencedTables));
@@ -112,7 +108,7 @@ public final class Permissions {
         return false;
     }
 
-    /** What all the mapper's methods may do that run the text which a method gives. */
+    /** Returns the permissions common to the mapper methods that use a SQL provider. */
     private Optional<Rights> provided(Method method) {
         return SqlProviders.of(module).usersOf(known, method).stream()
                 .map(user -> Permissions.of(module, user.in()).rights(user.method()))
@@ -123,7 +119,7 @@ public final class Permissions {
         return module.memberUsers(known.file());
     }
 
-    /** What all the callers of a private method may do. */
+    /** Returns the permissions common to the callers of a private method. */
     private Optional<Rights> lent(Method method) {
         if (!method.isPrivate()) {
             return Optional.empty();
@@ -133,7 +129,7 @@ public final class Permissions {
                         found.permission(), found.claims(), found.permission() instanceof Permission.FencedWrite));
     }
 
-    /** What all the callers of a method may do, which run a text that it only gives back. */
+    /** Returns the permissions common to the callers of a method, which execute the SQL that it returns. */
     public Rights ofCallers(Method method) {
         Rights own = rights(method);
         if (method.isPrivate() || own.isSome()) {
@@ -144,7 +140,7 @@ public final class Permissions {
             return done.orElse(NONE);
         }
         ofCallers.put(method, Optional.empty());
-        // Who calls what it implements may reach it.
+        // Calls of an overridden method may reach it too.
         List<ProgramIndex.Known> types = module.withSupertypes(known.type().qualifiedName()).stream()
                 .flatMap(type -> module.type(type).stream())
                 .toList();
@@ -160,10 +156,7 @@ public final class Permissions {
         return found;
     }
 
-    /**
-     * What all the methods may do that use a private field, or a constant: the statement that it holds is theirs, and
-     * is run nowhere else.
-     */
+    /** Returns the permissions common to the users of a private field or constant. */
     public Rights rights(Field field) {
         Optional<Rights> done = ofFields.get(field);
         if (done != null) {

@@ -8,9 +8,8 @@ import dev.fencing.text.TextExpression;
 import java.util.Optional;
 
 /**
- * Something wrong with the code itself rather than with a text in it.
- *
- * @param query what is read there, if it matters which tables it names
+ * A finding about Java code rather than SQL. If it has a {@code query}, it applies only if that may read a protected
+ * table.
  */
 public record Problem(
         Rule rule,

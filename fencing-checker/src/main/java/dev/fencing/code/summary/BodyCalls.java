@@ -2,6 +2,7 @@ package dev.fencing.code.summary;
 
 import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.Operation;
+import dev.fencing.code.models.async.AsyncOperators;
 import dev.fencing.code.results.CallFacts;
 import dev.fencing.code.results.Fact;
 import dev.fencing.code.results.ParameterSummary;
@@ -69,7 +70,7 @@ public final class BodyCalls implements CallFacts {
         if (exempt.test(site, call.span())) {
             return RejectionSummary.NONE;
         }
-        if (site.is(Operation.Answers.class)) {
+        if (site.is(Operation.ReturnsOutcome.class)) {
             return RejectionSummary.returning(site.is(Operation.Fences.class) ? Fact.REJECTED_OUTCOME : Fact.OPAQUE);
         }
         MethodState inlined = body.inlined().get(call);
@@ -192,7 +193,7 @@ public final class BodyCalls implements CallFacts {
                 .filter(each -> body.module().type(each.owner()).isPresent());
         Optional<Method> method = callee.flatMap(body.module().methods()::declaration);
         if (callee.isEmpty()) {
-            return Callbacks.flow(call);
+            return AsyncOperators.flow(call);
         }
         // Reading a count from a result object does not test it.
         boolean getter = callee.get().parameters() == 0

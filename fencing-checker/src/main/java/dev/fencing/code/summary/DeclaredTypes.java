@@ -42,7 +42,7 @@ final class DeclaredTypes {
 
     DeclaredTypes(ProgramIndex module, Known in, Method method) {
         this.body = new MethodState(
-                module, EnclosingMember.toRead(in, Optional.of(method), Set.of()), new Receiver(Optional.empty()));
+                module, EnclosingMember.unchecked(in, Optional.of(method), Set.of()), new Receiver(Optional.empty()));
         this.evaluator = new ExpressionEvaluator(body, new FieldValues(module));
         this.types = evaluator.types();
         this.callees = evaluator.callees();

@@ -185,7 +185,7 @@ public final class MethodSummaries {
                         each -> body(each)
                                 .map(body -> body.uses().stream().anyMatch(use -> sql.writes(body, use))
                                         || body.calls().values().stream()
-                                                .anyMatch(site -> site.is(Operation.Answers.class)))
+                                                .anyMatch(site -> site.is(Operation.ReturnsOutcome.class)))
                                 .orElse(each.answers()));
     }
 

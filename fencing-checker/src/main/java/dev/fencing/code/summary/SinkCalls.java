@@ -2,9 +2,8 @@ package dev.fencing.code.summary;
 
 import dev.fencing.code.dataflow.EpochFields;
 import dev.fencing.code.library.Libraries;
+import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.library.Operation;
-import dev.fencing.code.library.Persistence;
-import dev.fencing.code.library.QueryDsl;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
@@ -56,7 +55,7 @@ final class SinkCalls {
     }
 
     private boolean wrapsEntityWrite(String method) {
-        return Persistence.isWrapped(method) && !Entities.of(module).all().isEmpty();
+        return LibraryTypes.isWrapped(method) && !Entities.of(module).all().isEmpty();
     }
 
     private List<Operation> sinks(String method) {
@@ -80,7 +79,7 @@ final class SinkCalls {
                     if (callee.answers()
                             || callee.signals()
                             || !callee.texts().isEmpty()
-                            || QueryDsl.begins(callee.result()).isPresent()
+                            || LibraryTypes.isStatementBuilder(callee.result())
                             || summaries.takesClaim(callee)) {
                         return true;
                     }

@@ -269,7 +269,7 @@ public final class Trees {
         }
     }
 
-    /** Whether an expression is the object itself, as it is or as what it extends. */
+    /** Whether an expression is {@code this} or {@code super}. */
     public static boolean isItself(Expression expression) {
         return isThis(expression)
                 || (expression instanceof Expression.Name name && name.name().equals("super"));

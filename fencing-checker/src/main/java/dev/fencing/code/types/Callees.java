@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 public final class Callees {
 
     private static final Set<String> INTEGERS = Set.of("int", "long", "java.lang.Integer", "java.lang.Long");
-    private static final int LONGEST_CHAIN = 20;
+    private static final int MAX_CHAIN = 20;
 
     private final MethodState body;
     private final TypeResolver resolver;
@@ -31,7 +31,7 @@ public final class Callees {
         this.resolver = resolver;
     }
 
-    /** Finds the type of what a call gives, and keeps it for those who ask again. */
+    /** Resolves and caches the result type of a call. */
     public Optional<String> learnType(Expression.Call call, Optional<String> owner) {
         Optional<String> type = typeOf(call, owner);
         type.ifPresent(known -> types.put(call, known));
@@ -42,7 +42,7 @@ public final class Callees {
     public Optional<Callee> callee(Expression.Call call) {
         String known = types.get(call);
         Expression at = call;
-        for (int i = 0; i < LONGEST_CHAIN && at instanceof Expression.Call next; i++) {
+        for (int i = 0; i < MAX_CHAIN && at instanceof Expression.Call next; i++) {
             at = next.receiver().orElse(null);
         }
         if (known == null && at instanceof Expression.Call) {
@@ -118,7 +118,7 @@ public final class Callees {
                 .findFirst();
     }
 
-    /** A method that is declared among the sources is looked at there, whatever library its class belongs to. */
+    /** Whether the method has source code, which takes precedence over a library model. */
     public boolean isDeclaredHere(Expression.Call call, Optional<String> owner) {
         return callee(call, owner)
                 .filter(found -> body.module().type(found.owner()).isPresent())
@@ -173,12 +173,12 @@ public final class Callees {
                 .or(() -> new UndeclaredTypes(body).ofCall(call));
     }
 
-    /** The type of what a call gives, if the call has been read or its method is known. */
+    /** Returns the result type of a call that has been evaluated or whose method is known. */
     public Optional<String> typeOf(Expression.Call call) {
         return Optional.ofNullable(types.get(call)).or(() -> callee(call).flatMap(this::result));
     }
 
-    /** What a library's method gives, where the library's classes are not at hand. */
+    /** Returns the result type from the library tables. */
     private Optional<String> given(Expression.Call call, Optional<String> owner) {
         for (Operation operation : operations(owner.or(() -> ownerOfItself(call)), call.name())) {
             if (operation instanceof Operation.Gives gives) {

@@ -21,16 +21,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The types of what is inside an expression's value: a list's elements, an optional's content, what a query gives.
- *
- * <p>A chain of calls is taken to hand on what it began with, unless one of its calls says more.
+ * Resolves the element types of collections, optionals and queries. A call is assumed to keep those of its receiver
+ * unless it declares others.
  */
 public record ElementTypes(MethodState body, TypeResolver resolver) {
 
-    private static final int LONGEST_CHAIN = 20;
+    private static final int MAX_CHAIN = 20;
 
-    /** What gives one of those that its receiver holds: of a map, a value. */
-    private static final Set<String> ONE_OF_THEM = Set.of(
+    /** Methods that return one element of their receiver, or one value of a map. */
+    private static final Set<String> ELEMENT_GETTERS = Set.of(
             "get",
             "getOrDefault",
             "computeIfAbsent",
@@ -60,7 +59,7 @@ public record ElementTypes(MethodState body, TypeResolver resolver) {
     public List<String> of(Expression expression) {
         Optional<Expression> at = Optional.of(expression);
         boolean values = false;
-        for (int i = 0; i < LONGEST_CHAIN && at.isPresent(); i++) {
+        for (int i = 0; i < MAX_CHAIN && at.isPresent(); i++) {
             List<String> own = own(at.get());
             if (!own.isEmpty()) {
                 return values ? own.subList(own.size() - 1, own.size()) : own;
@@ -71,7 +70,7 @@ public record ElementTypes(MethodState body, TypeResolver resolver) {
         return List.of();
     }
 
-    /** What a call hands on: its receiver's elements, or its argument's, as {@code Flux.fromIterable(skus)} does. */
+    /** Returns the source of a call's elements: its receiver, or the argument of {@code Flux.fromIterable(skus)}. */
     private Optional<Expression> holder(Expression.Call call) {
         boolean ofType = call.receiver().flatMap(resolver.types()::named).isPresent();
         return ofType && call.arguments().size() == 1
@@ -79,12 +78,9 @@ public record ElementTypes(MethodState body, TypeResolver resolver) {
                 : call.receiver();
     }
 
-    /**
-     * The type of what a call gives which asks something that holds such things for one of them. Only what is told by
-     * its type alone is looked for: tokens, and what libraries write with.
-     */
+    /** Returns the type of an element that a method takes from a container, if it is a type that the analysis knows. */
     Optional<String> oneOf(String asked, Expression holder) {
-        List<String> held = ONE_OF_THEM.contains(asked) ? of(holder) : List.of();
+        List<String> held = ELEMENT_GETTERS.contains(asked) ? of(holder) : List.of();
         return held.stream()
                 .skip(Math.max(0, held.size() - 1))
                 .filter(type -> Names.isToken(type)
@@ -124,7 +120,7 @@ public record ElementTypes(MethodState body, TypeResolver resolver) {
                 .toList();
     }
 
-    /** What a {@code Class<T>} is the class of. */
+    /** Returns {@code T} for a {@code Class<T>}. */
     private Stream<String> classIn(Expression expression) {
         boolean isClass = (expression instanceof Expression.Name || expression instanceof Expression.Select)
                 && resolver.types()
@@ -134,7 +130,7 @@ public record ElementTypes(MethodState body, TypeResolver resolver) {
         return isClass ? own(expression).stream() : Stream.empty();
     }
 
-    /** The types that a class may be of which an expression gives; none, if it gives no class. */
+    /** Returns the types that an expression of type {@code Class} may denote. */
     public Set<String> ofClass(Expression expression) {
         return named(List.of(expression)).stream()
                 .flatMap(type ->

@@ -14,7 +14,7 @@ import java.util.Optional;
 /** Resolves the type of an expression. */
 public record ExpressionTypes(MethodState body, TypeResolver resolver) {
 
-    /** The qualified name of an expression's type, as far as the sources or the compiler tell. */
+    /** Returns the qualified type of an expression, if it is known. */
     public Optional<String> of(Expression expression) {
         if (expression.facts().type().isPresent()) {
             return expression.facts().type();

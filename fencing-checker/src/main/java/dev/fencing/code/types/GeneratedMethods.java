@@ -13,10 +13,10 @@ import java.util.Set;
 /** Infers the getters and builders that processors such as Lombok generate. */
 public record GeneratedMethods(ProgramIndex module, TypeResolver resolver) {
 
-    private static final int LONGEST_CHAIN = 50;
+    private static final int MAX_CHAIN = 50;
     private static final Set<String> BEGINNINGS = Set.of("builder", "newBuilder");
 
-    /** The type of what a call gives. */
+    /** Returns the result type of a generated method. */
     public Optional<String> typeOf(Expression.Call call) {
         if (call.name().startsWith("with") && call.arguments().size() == 1) {
             return call.receiver()
@@ -27,7 +27,7 @@ public record GeneratedMethods(ProgramIndex module, TypeResolver resolver) {
         return built(call).or(() -> field(call).map(resolver.types()::of));
     }
 
-    /** The field that a getter gives: {@code getStock()}, {@code isOpen()}, {@code stock()}. */
+    /** Returns the field of a getter: {@code getStock()}, {@code isOpen()}, {@code stock()}. */
     public Optional<KnownField> field(Expression.Call call) {
         if (!call.arguments().isEmpty()) {
             return Optional.empty();
@@ -36,7 +36,7 @@ public record GeneratedMethods(ProgramIndex module, TypeResolver resolver) {
         return call.receiver().flatMap(resolver.types()::of).flatMap(owner -> module.field(owner, property));
     }
 
-    /** The type of what {@code Stock.builder().quantity(1).build()} gives, or {@code stock.toBuilder().build()}. */
+    /** Returns the type of {@code Stock.builder().build()} or {@code stock.toBuilder().build()}. */
     private Optional<String> built(Expression.Call call) {
         return call.name().equals("build") ? builtBy(call) : Optional.empty();
     }
@@ -44,7 +44,7 @@ public record GeneratedMethods(ProgramIndex module, TypeResolver resolver) {
     /** Returns the type that is being built if the call is a step of a builder. */
     public Optional<String> builtBy(Expression.Call call) {
         Optional<Expression> at = call.receiver();
-        for (int i = 0; i < LONGEST_CHAIN && at.isPresent() && at.get() instanceof Expression.Call step; i++) {
+        for (int i = 0; i < MAX_CHAIN && at.isPresent() && at.get() instanceof Expression.Call step; i++) {
             if (step.name().equals("toBuilder")) {
                 return step.receiver().flatMap(resolver.types()::of);
             }

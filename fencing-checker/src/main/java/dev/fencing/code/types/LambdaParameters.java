@@ -4,7 +4,6 @@ import dev.fencing.code.library.Libraries;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.resolve.TypeVariables;
 import dev.fencing.code.resolve.TypeVariables.Scope;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
@@ -18,77 +17,63 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Infers the parameter types of a lambda and the method that it implements. */
-public final class LambdaParameters {
+public record LambdaParameters(MethodState body, TypeResolver resolver) {
 
     /**
-     * What is known of it.
+     * The target type of a lambda.
      *
-     * @param types those of its parameters; empty if nothing tells, and an empty name for one that may be any
-     * @param method the one method without code of an interface among the sources
+     * @param types its parameter types, if any are known; an unknown one is an empty string
+     * @param method the abstract method of an interface among the sources
      */
-    public record Purpose(List<String> types, Optional<Callee> method) {
+    public record LambdaTarget(List<String> types, Optional<Callee> method) {
 
-        public static final Purpose UNKNOWN = new Purpose(List.of(), Optional.empty());
+        public static final LambdaTarget UNKNOWN = new LambdaTarget(List.of(), Optional.empty());
     }
 
     private static final String ANY = "";
 
-    /** Of these, a lambda is not given what the receiver holds: it is held itself. */
+    /** Methods that store a lambda instead of calling it with their elements. */
     private static final Set<String> KEEPING =
             Set.of("add", "addFirst", "addLast", "offer", "offerFirst", "offerLast", "push", "put");
 
-    private final MethodState body;
-    private final TypeResolver resolver;
-    private final TypeVariables variables;
-
-    public LambdaParameters(MethodState body, TypeResolver resolver) {
-        this.body = body;
-        this.resolver = resolver;
-        this.variables = body.module().variables();
-    }
-
-    /** That of a lambda that is kept as a type, as written here. */
-    public Purpose ofType(WrittenType type) {
+    /** Returns the target of a lambda that is assigned to a type. */
+    public LambdaTarget ofType(WrittenType type) {
         return of(type, body.place().scope());
     }
 
-    /** That of a lambda that is passed for a parameter of a method or constructor among the sources. */
-    public Purpose ofParameter(Optional<Parameter> parameter, Optional<Callee> taker) {
+    /** Returns the target of a lambda that is passed to a parameter with source. */
+    public LambdaTarget ofParameter(Optional<Parameter> parameter, Optional<Callee> taker) {
         Optional<Known> in = taker.flatMap(callee -> body.module().type(callee.owner()));
         if (parameter.isEmpty() || in.isEmpty()) {
-            return Purpose.UNKNOWN;
+            return LambdaTarget.UNKNOWN;
         }
-        Optional<Method> method = in.get().type().methods().stream()
-                .filter(each -> each.parameters().contains(parameter.get()))
-                .findFirst();
+        Optional<Method> method = taker.flatMap(body.module().methods()::declaration);
         WrittenType type =
                 new WrittenType(parameter.get().type(), parameter.get().arguments());
         return of(type, new Scope(in.get(), method));
     }
 
     /**
-     * That of a lambda that is passed to a method. If nothing else tells, it is given an object of the class that is
-     * passed with it, or what the method's receiver holds.
-     *
-     * @param declared what the parameter says that it is passed for
+     * Returns the target of a lambda argument. Without a declared one, it receives instances of a class literal in the
+     * call, or the receiver's elements.
      */
-    public Purpose ofArgument(Expression.Call call, Purpose declared, List<Operation> operations) {
+    public LambdaTarget ofArgument(Expression.Call call, LambdaTarget declared, List<Operation> operations) {
         List<String> passed = declared.types().isEmpty() ? passed(operations) : declared.types();
         if (!passed.isEmpty()) {
-            return new Purpose(passed, declared.method());
+            return new LambdaTarget(passed, declared.method());
         }
         if (KEEPING.contains(call.name())) {
-            return new Purpose(List.of(), declared.method());
+            return new LambdaTarget(List.of(), declared.method());
         }
         List<String> classes = resolver.elementTypes().named(call.arguments());
         List<String> types = classes.isEmpty()
                 ? call.receiver().map(resolver.elementTypes()::of).orElse(List.of())
                 : classes;
-        return new Purpose(types, declared.method());
+        return new LambdaTarget(types, declared.method());
     }
 
-    private Purpose of(WrittenType taker, Scope scope) {
-        WrittenType type = variables.qualified(taker, scope.in());
+    private LambdaTarget of(WrittenType taker, Scope scope) {
+        WrittenType type = body.module().variables().qualified(taker, scope.in());
         Optional<Known> in = body.module().type(type.name());
         Optional<Method> method = in.flatMap(LambdaParameters::open);
         List<String> types = in
@@ -96,15 +81,15 @@ public final class LambdaParameters {
                         .orElse(List.of()))
                 .orElseGet(() -> ofLibrary(type))
                 .stream()
-                .map(each -> variables.erased(each, scope))
+                .map(each -> body.module().variables().erased(each, scope))
                 .map(each -> each.equals(Names.OBJECT) || each.equals(WrittenType.ANY) ? ANY : each)
                 .toList();
-        return new Purpose(
+        return new LambdaTarget(
                 types.stream().allMatch(ANY::equals) ? List.of() : types,
                 method.map(open -> body.module().methods().callee(in.get(), open)));
     }
 
-    /** Functions name what they take in its order, then what they give. */
+    /** The type arguments of a function list its parameters first. */
     private static List<String> ofLibrary(WrittenType type) {
         List<String> passed = passed(Libraries.ALL.operations(type.name(), ""));
         if (!passed.isEmpty()) {
@@ -132,8 +117,9 @@ public final class LambdaParameters {
 
     private List<String> ofInterface(Known in, Method open, List<String> arguments) {
         return open.parameters().stream()
-                .map(each -> variables.qualified(new WrittenType(each.type(), each.arguments()), in))
-                .map(each -> variables.filledIn(each, in, arguments).name())
+                .map(each -> body.module().variables().qualified(new WrittenType(each.type(), each.arguments()), in))
+                .map(each ->
+                        body.module().variables().filledIn(each, in, arguments).name())
                 .toList();
     }
 }

@@ -1,7 +1,6 @@
 package dev.fencing.code.types;
 
-import dev.fencing.code.library.Jooq;
-import dev.fencing.code.library.Operation;
+import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.models.mapping.StoredRecords;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.tree.Expression;
@@ -12,12 +11,12 @@ import java.util.Set;
 /** Infers the types of generated records whose classes are missing. */
 public record RecordTypes(ExpressionTypes types, ElementTypes elements) {
 
-    /** What gives one of those that its receiver holds. */
+    /** Methods that return one element of their receiver. */
     private static final Set<String> ONE = Set.of("get", "getFirst", "next", "orElseThrow", "orElse", "into");
 
     /** {@code newRecord(STOCK)}, {@code selectFrom(STOCK).fetchOne()} */
     public Optional<String> one(Expression.Call call) {
-        boolean reads = Jooq.onContext(call.name()).stream().anyMatch(Operation.GivesRecord.class::isInstance);
+        boolean reads = LibraryTypes.returnsRecords(call.name(), false);
         if (!reads && !ONE.contains(call.name())) {
             return Optional.empty();
         }
@@ -29,7 +28,7 @@ public record RecordTypes(ExpressionTypes types, ElementTypes elements) {
 
     /** {@code selectFrom(STOCK)}, {@code fetch(STOCK)} */
     public static Optional<String> many(Expression.Call call, ExpressionTypes types) {
-        boolean reads = Jooq.onContext(call.name()).stream().anyMatch(Operation.GivesRecords.class::isInstance);
+        boolean reads = LibraryTypes.returnsRecords(call.name(), true);
         return reads
                 ? call.arguments().stream().findFirst().flatMap(table -> recordOf(table, types))
                 : Optional.empty();

@@ -1,7 +1,7 @@
 package dev.fencing.code.types;
 
 import dev.fencing.code.library.Libraries;
-import dev.fencing.code.library.SpringData;
+import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.resolve.Methods;
 import dev.fencing.code.resolve.Names;
@@ -22,27 +22,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Finds the entity type of a repository. */
-public final class Repositories {
+public record Repositories(ProgramIndex module) {
 
-    /**
-     * The types that rows may be of.
-     *
-     * @param sure whether they are of the one type that is named; otherwise a variable stands there
-     */
+    /** The possible entity types. {@code sure} is false if they come from a type variable. */
     public record Rows(Set<String> types, boolean sure) {}
 
-    private final ProgramIndex module;
-    private final TypeVariables variables;
-
-    public Repositories(ProgramIndex module) {
-        this.module = module;
-        this.variables = module.variables();
-    }
-
-    /**
-     * Whether a type is the library's, or one between that is not at hand, as far as anything is known: such bases are
-     * shared by the modules of a team.
-     */
+    /** Whether a type is a library's repository, or a base repository of another module that cannot be resolved. */
     private static boolean isOne(String type, ProgramIndex module) {
         return Libraries.isRepository(type)
                 || (type.endsWith("Repository")
@@ -55,17 +40,17 @@ public final class Repositories {
     static Optional<String> base(String type, ProgramIndex module) {
         return module.withSupertypes(type).stream()
                 .filter(each -> !each.equals(type) && isOne(each, module))
-                .map(each -> SpringData.CRUD_REPOSITORY)
+                .map(each -> LibraryTypes.DEFAULT_REPOSITORY)
                 .findFirst();
     }
 
-    /** Whether objects of a type write rows without any text: sessions, records, repositories. */
+    /** Whether instances write with generated SQL: sessions, records, repositories. */
     public static boolean isWriter(String type, ProgramIndex module) {
         return module.withSupertypes(type).stream().anyMatch(Libraries.ALL::isWriter)
                 || base(type, module).isPresent();
     }
 
-    /** What the repository writes that a type is; any rows, if it is the library's own. */
+    /** Returns the entities of a repository type; any entity for a library's own interface. */
     public Optional<Rows> of(String type) {
         return module.signature(type)
                 .flatMap(in -> of(TypeVariables.itself(in), new Scope(in, Optional.empty())))
@@ -79,16 +64,18 @@ public final class Repositories {
     }
 
     private Optional<Rows> of(WrittenType repository, Scope scope) {
-        return variables
+        return module.variables()
                 .argumentsOf(repository, scope, type -> isOne(type, module))
                 .map(arguments -> row(arguments, scope))
-                .map(row -> new Rows(variables.standsFor(row, scope), !variables.isVariable(row, scope)));
+                .map(row -> new Rows(
+                        module.variables().standsFor(row, scope),
+                        !module.variables().isVariable(row, scope)));
     }
 
     /** The first argument that is not the mapper of a service. */
     private String row(List<String> arguments, Scope scope) {
         return arguments.stream()
-                .filter(each -> !isMapper(variables.erased(each, scope)))
+                .filter(each -> !isMapper(module.variables().erased(each, scope)))
                 .findFirst()
                 .orElse(WrittenType.ANY);
     }
@@ -99,7 +86,7 @@ public final class Repositories {
                 && module.withSupertypes(type).stream().anyMatch(Libraries::isRepository);
     }
 
-    /** What the repository writes that an expression gives. */
+    /** Returns the entities of the repository that an expression denotes. */
     public Optional<Rows> of(Expression receiver, MethodState body, TypeResolver resolver) {
         return declared(receiver, body, resolver)
                 .or(() -> resolver.types().of(receiver).flatMap(this::of));
@@ -137,7 +124,7 @@ public final class Repositories {
         return resolver.types()
                 .field(name)
                 .or(() -> module.fieldSignature(here.in().type().qualifiedName(), name))
-                .flatMap(field -> of(variables.ofField(field, here)));
+                .flatMap(field -> of(module.variables().ofField(field, here)));
     }
 
     private Optional<Rows> ofResult(Expression.Call call, Callee callee, Scope here, TypeResolver resolver) {
@@ -150,10 +137,11 @@ public final class Repositories {
                 .flatMap(resolver.types()::of)
                 .map(type -> new WrittenType(type, List.of()))
                 .orElseGet(() -> TypeVariables.itself(here.in()));
-        return method.flatMap(declared -> of(variables.ofMember(
-                new WrittenType(declared.result(), declared.resultArguments()),
-                new Scope(in.get(), method),
-                holder,
-                here)));
+        return method.flatMap(declared -> of(module.variables()
+                .ofMember(
+                        new WrittenType(declared.result(), declared.resultArguments()),
+                        new Scope(in.get(), method),
+                        holder,
+                        here)));
     }
 }

@@ -1,8 +1,7 @@
 package dev.fencing.code.types;
 
 import dev.fencing.code.library.Callbacks;
-import dev.fencing.code.library.MyBatisPlus;
-import dev.fencing.code.library.Persistence;
+import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
@@ -13,16 +12,16 @@ import java.util.Optional;
 /** Guesses types from names and class literals where no declaration is available. */
 public record UndeclaredTypes(MethodState body) {
 
-    /** That of a name alone, as {@code super} or an inherited field. */
+    /** Guesses the type of {@code this}, {@code super} or an undeclared name. */
     Optional<String> ofName(String name) {
         return switch (name) {
             case "this" -> Optional.of(body.place().className());
             case "super" -> extended();
-            default -> body.variables().find(name).isPresent() ? Persistence.typeCalled(name) : ofMember(name);
+            default -> body.variables().find(name).isPresent() ? LibraryTypes.typeCalled(name) : ofMember(name);
         };
     }
 
-    /** That of a field of the object itself, or of what such a method gives. */
+    /** Guesses the type of a field or getter of {@code this}. */
     Optional<String> ofMember(String name) {
         if (isItself(body.place().className(), name, body.module())) {
             return Optional.of(body.place().className());
@@ -30,27 +29,24 @@ public record UndeclaredTypes(MethodState body) {
         List<String> types = body.module().withSupertypes(body.place().className());
         boolean inherits =
                 types.stream().anyMatch(type -> body.module().type(type).isEmpty());
-        return inherits ? Persistence.typeInherited(name) : Persistence.typeCalled(name);
+        return inherits ? LibraryTypes.typeInherited(name) : LibraryTypes.typeCalled(name);
     }
 
-    /** Whether what an object of a type has under a name does to rows what the object does itself. */
+    /** Whether a member of a repository writes the same entity as the repository. */
     public static boolean isItself(String type, String name, ProgramIndex module) {
-        return module.withSupertypes(type).stream().anyMatch(each -> MyBatisPlus.isFieldOfItself(each, name));
+        return module.withSupertypes(type).stream().anyMatch(each -> LibraryTypes.isFieldOfItself(each, name));
     }
 
-    /** That of what a call gives. */
+    /** Guesses the result type of a call. */
     Optional<String> ofCall(Expression.Call call) {
         if (!call.arguments().isEmpty()) {
             return asked(call);
         }
         boolean ofItself = call.receiver().map(Trees::isItself).orElse(true);
-        return ofItself ? ofMember(call.name()) : Persistence.typeCalled(call.name());
+        return ofItself ? ofMember(call.name()) : LibraryTypes.typeCalled(call.name());
     }
 
-    /**
-     * {@code unwrap(Session.class)}, {@code getBean(StockRepository.class)}: what writes rows is asked for by its
-     * class.
-     */
+    /** Recognises {@code unwrap(Session.class)} and {@code getBean(StockRepository.class)}. */
     private Optional<String> asked(Expression.Call call) {
         return call.arguments().stream()
                 .filter(Expression.ClassLiteral.class::isInstance)

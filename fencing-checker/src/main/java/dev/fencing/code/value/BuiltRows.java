@@ -31,7 +31,7 @@ public final class BuiltRows {
         assigning = false;
     }
 
-    /** What is set from here on belongs to another row. */
+    /** Starts another row. */
     public void next() {
         assigning = false;
     }

@@ -11,13 +11,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/**
- * A statement that code puts together call by call. What one way through the code alone adds is there for a run on that
- * way, and may be missing from any other.
- */
+/** The recorded steps of a query builder. A step that only some paths take proves nothing. */
 public final class BuiltStatement {
 
-    /** A change of a statement; {@code sure} says whether it is made on each way to where the statement is run. */
+    /** A step. {@code sure} is whether every path to the execution takes it. */
     @FunctionalInterface
     interface Change {
         void in(StatementParts parts, boolean sure);
@@ -74,7 +71,7 @@ public final class BuiltStatement {
         add((parts, always) -> change.accept(parts));
     }
 
-    /** What was put together is one of several statements that are run together; the next one begins anew. */
+    /** Adds the statement to a batch and starts a new one. */
     public void batch(Consumer<SqlUse> first) {
         batched = Optional.of(use(first));
         steps.clear();

@@ -1,6 +1,7 @@
 package dev.fencing.code.value;
 
 import dev.fencing.code.library.FencingRuntime;
+import dev.fencing.code.library.LibraryTypes;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -44,20 +45,6 @@ public record Callee(
             "Long",
             "Boolean");
 
-    private static final Set<String> EPOCHS = Set.of(
-            "long",
-            "java.lang.Long",
-            "java.util.OptionalLong",
-            "java.util.Optional",
-            "java.util.List",
-            "java.util.Collection",
-            "java.util.concurrent.CompletableFuture",
-            "java.util.concurrent.CompletionStage",
-            "reactor.core.publisher.Mono",
-            "reactor.core.publisher.Flux",
-            "io.smallrye.mutiny.Uni",
-            "io.vertx.core.Future");
-
     public Callee {
         fencedTables = fencedTables.map(List::copyOf);
         epochs = Set.copyOf(epochs);
@@ -89,7 +76,7 @@ public record Callee(
 
     /** Returns whether it is a claim whose return type can hold the epoch. */
     public boolean givesEpoch() {
-        return claims && EPOCHS.contains(result);
+        return claims && LibraryTypes.EPOCHS.contains(result);
     }
 
     /** Returns whether its signature indicates a write result or acknowledgement that callers must check. */

@@ -12,16 +12,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The clauses of a statement that code gives one by one, each as text. It never changes: each step gives another one,
- * so that what is added on one way through the code alone is known to be.
+ * The immutable state of a builder that takes clauses as strings.
  *
- * @param at where the statement begins
- * @param texts each part of a list with what stands behind it, so that a part may be missing
- * @param pairs the columns of an insert, each by its name, with their values
+ * @param texts each clause, with a separator after every part so that any part can be optional
+ * @param pairs the columns and values of an insert, by column name
  */
 public record Clauses(Span at, Map<Clause, TextExpression> texts, Map<String, Pair> pairs) {
 
-    /** @param always whether it is there on each way through the code */
+    /** A column and its value. {@code always} is whether every path adds it. */
     private record Pair(TextExpression column, TextExpression value, boolean always) {
 
         Pair or(Pair other) {
@@ -43,7 +41,7 @@ public record Clauses(Span at, Map<Clause, TextExpression> texts, Map<String, Pa
         texts = Map.copyOf(texts);
     }
 
-    /** Goes on with parts of a clause; of the clause that names the table, where it stands is where the write does. */
+    /** Adds parts to a clause. The write is located at the clause that names its table. */
     public Clauses with(Clause clause, List<TextExpression> parts, Span where) {
         if (clause == Clause.VALUES) {
             return parts.size() == 2 ? pair(parts.get(0), parts.get(1)) : unknown();
@@ -99,7 +97,7 @@ public record Clauses(Span at, Map<Clause, TextExpression> texts, Map<String, Pa
                 : with(Clause.WHERE, closed(before, Clause.WHERE).then(glue(") " + joiner + " (", at)));
     }
 
-    /** What is added from here on belongs to another row of an insert. */
+    /** Starts another row of an insert. */
     public Clauses nextRow() {
         TextExpression before = texts.get(Clause.ROW);
         return before == null
@@ -116,7 +114,7 @@ public record Clauses(Span at, Map<Clause, TextExpression> texts, Map<String, Pa
                 : with(Clause.WHERE, open.then(hole));
     }
 
-    /** What holds after one of two ways. */
+    /** Joins the states of two paths. */
     public Clauses or(Clauses other) {
         Map<Clause, TextExpression> either = new EnumMap<>(Clause.class);
         for (Clause clause : Clause.values()) {
@@ -134,7 +132,7 @@ public record Clauses(Span at, Map<Clause, TextExpression> texts, Map<String, Pa
         return new Clauses(at, either, both);
     }
 
-    /** What stands for a clause on a way that does without it. */
+    /** Returns the neutral value for a path that lacks a clause. */
     private TextExpression absent(Clause clause, TextExpression there) {
         if (clause == Clause.WHERE) {
             return glue("(1 = 1 AND ", at);
@@ -142,7 +140,7 @@ public record Clauses(Span at, Map<Clause, TextExpression> texts, Map<String, Pa
         return VERBS.contains(clause) ? there : new TextExpression.Nothing();
     }
 
-    /** The statement, as text. */
+    /** Renders the statement. */
     public TextExpression text() {
         return VERBS.stream()
                 .filter(texts::containsKey)
@@ -200,7 +198,7 @@ public record Clauses(Span at, Map<Clause, TextExpression> texts, Map<String, Pa
         return all == null ? TextExpression.hole(at.start()) : closed(all, clause);
     }
 
-    /** A list without what stands behind its last part. */
+    /** Removes the trailing separator. */
     private static TextExpression closed(TextExpression list, Clause clause) {
         return new TextExpression.Shortened(list, clause.word().length());
     }

@@ -83,16 +83,16 @@ public final class Lattice {
             return new Value.Building(union(left.statements(), right.statements()));
         } else if (one instanceof Value.Clauses left && other instanceof Value.Clauses right) {
             return new Value.Clauses(left.clauses().or(right.clauses()), List.of());
-        } else if (one instanceof Value.Listed left
-                && other instanceof Value.Listed right
+        } else if (one instanceof Value.StringList left
+                && other instanceof Value.StringList right
                 && left.around().equals(right.around())) {
-            return new Value.Listed(TextExpression.either(left.text(), right.text()), List.of(), left.around());
+            return new Value.StringList(TextExpression.either(left.text(), right.text()), List.of(), left.around());
         } else if (one instanceof Value.Named left && other instanceof Value.Named right) {
             return new Value.Named(left.values().or(right.values()));
-        } else if (one instanceof Value.Made left && other instanceof Value.Made right) {
-            return new Value.Made(left.values().or(right.values()));
-        } else if (one instanceof Value.Kept left && other instanceof Value.Kept right) {
-            return new Value.Kept(
+        } else if (one instanceof Value.Bean left && other instanceof Value.Bean right) {
+            return new Value.Bean(left.values().or(right.values()));
+        } else if (one instanceof Value.DeclaredText left && other instanceof Value.DeclaredText right) {
+            return new Value.DeclaredText(
                     TextExpression.either(left.text(), right.text()), left.ofSubclasses() || right.ofSubclasses());
         }
         // A statement is still checked on the paths on which it exists. The other side is checked where it was created.
@@ -101,14 +101,15 @@ public final class Lattice {
                 return kind.isInstance(one) ? one : other;
             }
         }
-        if (Value.Kept.textOf(one).isPresent() || Value.Kept.textOf(other).isPresent()) {
+        if (Value.DeclaredText.textOf(one).isPresent()
+                || Value.DeclaredText.textOf(other).isPresent()) {
             return new Value.Text(TextExpression.either(text(one, at), text(other, at)));
         }
         return Sequences.isList(one) || Sequences.isList(other) ? Sequences.join(one, other, at) : Value.unknown();
     }
 
     private static TextExpression text(Value value, Span at) {
-        return Value.Kept.textOf(value)
+        return Value.DeclaredText.textOf(value)
                 .orElseGet(() -> new TextExpression.Hole(
                         at.start(), value instanceof Value.Plain plain ? plain.parameter() : Optional.empty()));
     }

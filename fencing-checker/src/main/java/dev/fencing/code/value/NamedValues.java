@@ -60,7 +60,7 @@ public final class NamedValues {
     }
 
     public void putAll(NamedValues more) {
-        more.values.keySet().stream().filter(more::isSure).forEach(mutations::record);
+        more.values.keySet().stream().filter(more::isDefinite).forEach(mutations::record);
         copy(more);
     }
 
@@ -88,7 +88,7 @@ public final class NamedValues {
                         .allMatch(each -> each.source() instanceof Source.Claim);
     }
 
-    /** What is given under a name that is not put in where it can be seen. */
+    /** Returns the value for a name that was not put explicitly. */
     public Optional<SqlUse.Bound> other(String name) {
         Optional<SqlUse.Bound> any = nameless.stream()
                 .filter(each -> !(each.source() instanceof Source.Other))
@@ -103,7 +103,7 @@ public final class NamedValues {
     }
 
     /** The same values, each with this before its name. */
-    public NamedValues behind(String prefix) {
+    public NamedValues withPrefix(String prefix) {
         NamedValues all = new NamedValues();
         values.forEach((name, value) -> all.put(prefix + name, value));
         all.others(name -> name.startsWith(prefix) ? other(name.substring(prefix.length())) : Optional.empty());
@@ -143,14 +143,14 @@ public final class NamedValues {
     }
 
     /** Whether every path to the current point has put a value under this name. */
-    public boolean isSure(String name) {
+    public boolean isDefinite(String name) {
         return mutations.isDefinite(name)
-                || (!joined.isEmpty() && joined.stream().allMatch(each -> each.isSure(name)));
+                || (!joined.isEmpty() && joined.stream().allMatch(each -> each.isDefinite(name)));
     }
 
     public Optional<Bound> get(String name) {
         return Optional.ofNullable(values.get(name))
-                .map(value -> isSure(name)
+                .map(value -> isDefinite(name)
                         ? value
                         : other(name).map(earlier -> earlier.or(value)).orElse(value));
     }

@@ -67,7 +67,7 @@ public final class Sequences {
 
     private static boolean isBatch(Row row) {
         return row.elements().stream()
-                .allMatch(each -> isList(each) || each instanceof Value.Named || each instanceof Value.Made);
+                .allMatch(each -> isList(each) || each instanceof Value.Named || each instanceof Value.Bean);
     }
 
     public static Sequence of(Value list) {

@@ -13,9 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * One use of a text: where it goes, what is bound to it, and what becomes of its outcome. Filled while code is read.
- */
+/** One use of a SQL string, with the bindings that are recorded during evaluation. */
 public final class SqlUse {
 
     /** A value that is bound, and the statement that binds it. */
@@ -75,19 +73,12 @@ public final class SqlUse {
     private List<TableName> beside = List.of();
     private boolean amongAll;
 
-    /**
-     * @param at the call or expression that takes the text
-     * @param run whether it is known to be run as SQL
-     */
+    /** Creates a use at a call or expression. {@code run} is whether it is known to be executed. */
     public SqlUse(TextExpression text, Span at, boolean run, Optional<Library> library) {
         this(text, at, run, library, library.isPresent() ? Language.SQL : Language.UNKNOWN);
     }
 
-    /**
-     * A use of a text in a language that is known.
-     *
-     * @param language what the text is written in
-     */
+    /** Creates a use in a known query language. */
     public SqlUse(TextExpression text, Span at, boolean run, Optional<Library> library, Language language) {
         this.language = language;
         this.text = text;
@@ -159,7 +150,7 @@ public final class SqlUse {
         return traits.contains(trait);
     }
 
-    /** The text stands for a statement that a library makes up; {@code what} is said of the table instead. */
+    /** Notes that the string represents generated SQL. {@code what} describes the write in messages. */
     public void generated(String what) {
         generated = Optional.of(what);
     }
@@ -196,14 +187,14 @@ public final class SqlUse {
         return amongAll;
     }
 
-    /** What the unknown table is one of; empty if it may be any. */
+    /** Returns the candidates for an unknown table; none if it may be any. */
     public List<TableName> among() {
         return among;
     }
 
-    /** What is bound to a parameter; see {@link Bindings#boundTo}. */
+    /** Returns the binding of a parameter; see {@link Bindings#boundTo}. */
     public Optional<Bound> bound(String written, int ordinal, int parameters) {
-        // Spring's expressions call what others name: :#{#token.epoch()}
+        // An expression may call an accessor instead of naming a property: :#{#token.epoch()}
         String name = written.replace("(", "").replace(")", "");
         if (!name.isEmpty()) {
             Optional<Bound> byName =

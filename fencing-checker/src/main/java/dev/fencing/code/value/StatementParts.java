@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What a statement that is put together call by call consists of, as the text that the library would make of it. */
+/** Renders the steps of a query builder as SQL. */
 public final class StatementParts {
 
     private final Span at;
@@ -28,11 +28,7 @@ public final class StatementParts {
         this.rows = new BuiltRows(at);
     }
 
-    /**
-     * A column is given a value.
-     *
-     * @param sure whether it is assigned on each way through the code; otherwise nobody can say what is stored
-     */
+    /** Assigns a column. The value is unknown unless it is {@code sure}. */
     void assign(Fragment column, Fragment value, boolean sure) {
         Fragment stored = sure ? value : Fragment.unknown(at);
         if (verb == Verb.INSERT && updatesExisting.isEmpty()) {
@@ -47,7 +43,7 @@ public final class StatementParts {
         assignments.add(assignment);
     }
 
-    /** It stores more than can be read. */
+    /** Assigns unknown columns. */
     public void leaveOpen() {
         assign(Fragment.unknown(at), Fragment.unknown(at), true);
         open = true;
@@ -61,17 +57,12 @@ public final class StatementParts {
         rows.add(values);
     }
 
-    /** What is assigned from here on belongs to another row. */
+    /** Starts another row. */
     public void nextRow() {
         rows.next();
     }
 
-    /**
-     * Adds conditions.
-     *
-     * @param joiner what joins them to those before; empty, if they take their place
-     * @param sure whether they are added on each way through the code: what narrows on one way alone does not narrow
-     */
+    /** Adds conditions. One that is not {@code sure} can widen the selection but never narrows it. */
     void restrict(List<Fragment> more, String joiner, boolean sure) {
         if (joiner.isEmpty()) {
             condition = sure ? Optional.empty() : Optional.of(Fragment.unknown(at));
@@ -91,7 +82,7 @@ public final class StatementParts {
         }
     }
 
-    /** Adds a condition that is not looked at. It narrows what is known; what widens it later cannot go without it. */
+    /** Adds a condition that proves nothing, but still counts as an operand of a later {@code OR}. */
     public void narrow() {
         narrowed = true;
     }
@@ -113,7 +104,7 @@ public final class StatementParts {
         return open;
     }
 
-    /** The statement as text, with its values bound to it. */
+    /** Renders the statement with its bindings. */
     Fragment whole() {
         return switch (verb) {
             case UPDATE ->

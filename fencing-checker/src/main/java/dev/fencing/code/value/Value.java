@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** What is known of the value of an expression. */
+/** The abstract value of an expression. */
 public sealed interface Value {
 
     /** A partly or fully known string, or the contents of a string builder. */
@@ -33,23 +33,23 @@ public sealed interface Value {
      *
      * @param ofSubclasses whether it is any of those that the subclasses of a class give
      */
-    record Kept(TextExpression text, boolean ofSubclasses) implements Value {
+    record DeclaredText(TextExpression text, boolean ofSubclasses) implements Value {
 
-        public Kept(TextExpression text) {
+        public DeclaredText(TextExpression text) {
             this(text, false);
         }
 
-        /** Any of some texts; nothing if one of them is no text. */
+        /** Returns a choice of the values, if all are strings. */
         public static Optional<Value> anyOf(List<Value> values) {
             List<TextExpression> texts =
                     values.stream().flatMap(value -> textOf(value).stream()).toList();
             return texts.isEmpty() || texts.size() < values.size()
                     ? Optional.empty()
-                    : texts.stream().reduce(TextExpression::either).map(Kept::new);
+                    : texts.stream().reduce(TextExpression::either).map(DeclaredText::new);
         }
 
         public static Optional<TextExpression> textOf(Value value) {
-            if (value instanceof Kept kept) {
+            if (value instanceof DeclaredText kept) {
                 return Optional.of(kept.text);
             }
             return value instanceof Text known ? Optional.of(known.text()) : Optional.empty();
@@ -59,10 +59,10 @@ public sealed interface Value {
     /**
      * Strings to be joined, each followed by a marker; {@code around} holds the arguments of a {@code StringJoiner}.
      */
-    record Listed(TextExpression text, List<Variable> cells, List<Expression> around) implements Value {
+    record StringList(TextExpression text, List<Variable> cells, List<Expression> around) implements Value {
         @Override
         public Value in(List<Variable> heap) {
-            return new Listed(text, heap, around);
+            return new StringList(text, heap, around);
         }
     }
 
@@ -79,8 +79,8 @@ public sealed interface Value {
     /** The rows of a query. */
     record Read(TextExpression query) implements Value {}
 
-    /** An object that is made and filled where it can be seen, with what it gives under the names of its properties. */
-    record Made(NamedValues values) implements Value {}
+    /** An object that is tracked since its creation, with its properties. */
+    record Bean(NamedValues values) implements Value {}
 
     /** Values by name: a map, a parameter source. */
     record Named(NamedValues values) implements Value {}
@@ -110,11 +110,7 @@ public sealed interface Value {
         }
     }
 
-    /**
-     * A statement that is being put together call by call.
-     *
-     * @param statements all that it may be; more than one behind a branch
-     */
+    /** A query builder; after a branch, one of several. */
     record Building(List<BuiltStatement> statements) implements Value {
         public Building {
             statements = List.copyOf(statements);
@@ -125,11 +121,7 @@ public sealed interface Value {
         }
     }
 
-    /**
-     * Conditions and assignments that are gathered.
-     *
-     * @param tables those whose rows they are for; none, if somebody else says so
-     */
+    /** A condition wrapper, with its tables if they are known yet. */
     record Wrapped(Wrapper wrapper, List<String> tables) implements Value {
         public Wrapped {
             tables = List.copyOf(tables);
@@ -143,7 +135,7 @@ public sealed interface Value {
         }
     }
 
-    /** A statement whose clauses are given one by one. One that is kept in a variable changes with it. */
+    /** A builder that takes clauses as strings. */
     record Clauses(dev.fencing.code.value.Clauses clauses, List<Variable> cells) implements Value {
         @Override
         public Value in(List<Variable> heap) {
@@ -152,11 +144,11 @@ public sealed interface Value {
     }
 
     /**
-     * A part of a statement that is put together: a table, a column, a condition, a value.
+     * A table, column, condition or value of a query builder.
      *
-     * @param bound what is bound to the parameters in it, by their names
-     * @param qualifier what the columns of a table are qualified with
-     * @param column its name without what qualifies it, if it is a column
+     * @param bound the bindings of its parameters, by name
+     * @param qualifier the prefix of a table's columns
+     * @param column the unqualified name of a column
      */
     record Fragment(
             TextExpression text,
@@ -220,13 +212,13 @@ public sealed interface Value {
             return then(of(next, at));
         }
 
-        /** A parameter of this name, and what is bound to it. */
+        /** Returns a named parameter with its binding. */
         public static Fragment parameter(String name, SqlUse.Bound value) {
             return new Fragment(
                     of(":" + name, value.at()).text, Map.of(name, value), Optional.empty(), Optional.empty());
         }
 
-        /** This part, which stands in another file, as it is used here. */
+        /** Relocates a fragment from another file to its use. */
         private Fragment from(String name, Span use) {
             return new Fragment(new TextExpression.Constant(name, use.start(), text, false), bound, qualifier, column);
         }
@@ -235,7 +227,7 @@ public sealed interface Value {
             return of("(", at).then(this).then(")", at);
         }
 
-        /** A value that is bound where it stands, or a column. */
+        /** Returns the origin of its only parameter. A column is never the epoch. */
         @Override
         public Source origin(String written) {
             if (bound.isEmpty()) {
@@ -250,12 +242,11 @@ public sealed interface Value {
     }
 
     /**
-     * Anything else.
+     * Any other value.
      *
-     * @param origin whether it is the claim's epoch
-     * @param literal what it is as text, if that is written down
-     * @param parameter which parameter of the method it is, from 0
-     * @param passed where it was passed to the helper that is being read
+     * @param literal its source form, if it is a constant
+     * @param parameter its index, if it is a parameter of the method
+     * @param passed where it was passed to the inlined callee
      */
     record Plain(Source origin, Optional<String> literal, Optional<Integer> parameter, Optional<Span> passed)
             implements Value {
@@ -293,7 +284,7 @@ public sealed interface Value {
         return new Plain(new Source.Claim());
     }
 
-    /** The small number that it is known to be: the place of a parameter, the index of an element. */
+    /** Returns its value if it is a small constant, such as an index. */
     default Optional<Integer> number() {
         return this instanceof Plain plain
                 ? plain.literal().filter(text -> text.matches("\\d{1,5}")).map(Integer::valueOf)
@@ -306,10 +297,7 @@ public sealed interface Value {
     }
 
     /**
-     * What a caller has of the value that a helper gives it.
-     *
-     * @param helper the helper's name
-     * @param call where it is called, if the helper stands in another file, and so does its text
+     * Returns the value as the caller of a helper sees it. {@code call} is present if the helper is in another file.
      */
     default Optional<Value> returnedFrom(String helper, Optional<Span> call) {
         if (this instanceof Plain plain) {
@@ -326,14 +314,14 @@ public sealed interface Value {
             return Optional.of(call.map(at -> part.from(helper, at)).orElse(part));
         }
         boolean kept = this instanceof Named
-                || this instanceof Made
+                || this instanceof Bean
                 || this instanceof Sequence
                 || this instanceof Prepared
                 || (call.isEmpty() && this instanceof Wrapped);
         return kept ? Optional.of(this) : Optional.empty();
     }
 
-    /** What it is to a parameter of a statement that it is bound to. */
+    /** Returns its origin when it is bound as an epoch. */
     default Source origin(String written) {
         if (this instanceof Plain plain) {
             return plain.origin();

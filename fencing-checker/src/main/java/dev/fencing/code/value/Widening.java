@@ -43,10 +43,13 @@ public final class Widening {
             return joined;
         }
         if (joined.cells().isEmpty() && previous instanceof Value.Text before && joined instanceof Value.Text both) {
-            return new Value.Text(widen(before.text(), Value.Kept.textOf(next).orElse(both.text())));
+            return new Value.Text(
+                    widen(before.text(), Value.DeclaredText.textOf(next).orElse(both.text())));
         }
-        if (joined.cells().isEmpty() && previous instanceof Value.Listed before && next instanceof Value.Listed after) {
-            return new Value.Listed(widen(before.text(), after.text()), List.of(), before.around());
+        if (joined.cells().isEmpty()
+                && previous instanceof Value.StringList before
+                && next instanceof Value.StringList after) {
+            return new Value.StringList(widen(before.text(), after.text()), List.of(), before.around());
         }
         changed |= previous.getClass() != joined.getClass()
                 || (isScalar(joined)

@@ -28,11 +28,7 @@ public final class BuilderAdvice {
         this.token = token(place);
     }
 
-    /**
-     * For jOOQ.
-     *
-     * @param written how the statement is put together
-     */
+    /** For jOOQ. {@code written} is the source of the call that starts the statement. */
     String forTables(String statement, String written) {
         String name = table.name().name();
         String constant = name.toUpperCase(Locale.ROOT);
@@ -51,12 +47,7 @@ public final class BuilderAdvice {
                 (isRestricted(statement) ? ".and(" : ".where(") + compares + ")");
     }
 
-    /**
-     * For QueryDSL.
-     *
-     * @param attribute the one that holds the epoch
-     * @param written how the statement is begun, with what it is of behind anything else
-     */
+    /** For QueryDSL. {@code written} is the source of the call whose last argument is the entity. */
     String forPaths(String statement, String attribute, String written) {
         Matcher path = LAST_ARGUMENT.matcher(written);
         String epoch = (path.find() ? path.group(1) : "path") + "." + attribute;
@@ -93,7 +84,7 @@ public final class BuilderAdvice {
         return statement.contains(" WHERE ");
     }
 
-    /** What is there already is not asked for, unless neither part is missing: then one of them says something else. */
+    /** Suggests only the missing parts, or both if they are present but wrong. */
     private static String added(String statement, String epoch, String stores, String compares) {
         int condition = statement.indexOf(" WHERE ");
         String before = condition < 0 ? statement : statement.substring(0, condition);

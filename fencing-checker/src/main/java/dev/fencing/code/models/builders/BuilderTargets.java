@@ -22,48 +22,36 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Finds the table or entity of a built statement. */
-final class BuilderTargets {
+record BuilderTargets(MethodState body, Evaluator evaluator) {
 
     private static final Library CRITERIA = Libraries.ALL.named("JPA criteria");
     private static final Library JOOQ = Libraries.ALL.named("jOOQ");
     private static final Library QUERY_DSL = Libraries.ALL.named("QueryDSL");
 
-    private final MethodState body;
-    private final Evaluator evaluator;
-    private final BuilderNames names;
-    private final QueryPaths paths;
-
-    BuilderTargets(MethodState body, Evaluator evaluator) {
-        this.body = body;
-        this.evaluator = evaluator;
-        this.names = new BuilderNames(body, evaluator);
-        this.paths = new QueryPaths(body, evaluator);
-    }
-
-    /** What a method of this name does that is given a table, where nothing is known of what it is called on. */
+    /** Guesses the operations of a call on an unknown receiver from its table argument. */
     List<Operation> ofUnknown(Expression.Call call) {
         if (call.arguments().isEmpty()) {
             return List.of();
         }
         Expression table = call.arguments().get(0);
-        if (paths.root(table).isPresent()) {
+        if (new QueryPaths(body, evaluator).root(table).isPresent()) {
             return QueryDsl.onFactory(call.name());
         }
-        return names.looksGenerated(table) ? Jooq.onContext(call.name()) : List.of();
+        return new BuilderNames(body, evaluator).looksGenerated(table) ? Jooq.onContext(call.name()) : List.of();
     }
 
-    /** The statement that a helper begins, for what it is given. */
+    /** Returns the statement that a helper starts for a table argument. */
     Optional<Value> byHelper(Expression.Call call, Optional<String> result) {
         Optional<Verb> verb = result.flatMap(QueryDsl::begins);
         for (int i = 0; i < call.arguments().size() && verb.isPresent(); i++) {
-            if (paths.isPath(call.arguments().get(i))) {
+            if (new QueryPaths(body, evaluator).isPath(call.arguments().get(i))) {
                 return by(call, Optional.empty(), new Operation.Builds(verb.get(), i));
             }
         }
         return Optional.empty();
     }
 
-    /** Whether code begins a statement in the place of its callers, which say what it writes. */
+    /** Whether this method starts a statement for a table that its callers pass. */
     private boolean isHelper(Expression table) {
         return table instanceof Expression.Name name
                 && body.place()
@@ -75,14 +63,10 @@ final class BuilderTargets {
                         .isPresent();
     }
 
-    /**
-     * The statement that a call begins.
-     *
-     * @param owner the type that the method belongs to, if that is known
-     */
+    /** Returns the statement that a call starts. */
     Optional<Value> by(Expression.Call call, Optional<String> owner, Operation.Builds builds) {
         Expression table = call.arguments().get(builds.table());
-        Optional<QueryPaths.Root> root = paths.root(table);
+        Optional<QueryPaths.Root> root = new QueryPaths(body, evaluator).root(table);
         if (root.isPresent()) {
             Fragment name = Fragment.of(root.get().name(), table.span());
             return Optional.of(new Value.Building(
@@ -98,7 +82,7 @@ final class BuilderTargets {
                     .map(name -> begun(call, builds, name, CRITERIA, Language.ENTITIES))
                     .toList()));
         }
-        Optional<Fragment> named = names.table(table);
+        Optional<Fragment> named = new BuilderNames(body, evaluator).table(table);
         if (named.isEmpty() && evaluator.read(table) instanceof Value.Text) {
             return Optional.empty();
         }

@@ -23,21 +23,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Renders the calls of a query builder as SQL. */
-public final class QueryBuilderModel implements LibraryModel {
+public record QueryBuilderModel(MethodState body, Evaluator evaluator) implements LibraryModel {
 
     private static final Set<String> ROWS = Set.of("row", "of", "asList");
-
-    private final MethodState body;
-    private final Evaluator evaluator;
-    private final BuilderNames names;
-    private final BuilderTargets begun;
-
-    public QueryBuilderModel(MethodState body, Evaluator evaluator) {
-        this.body = body;
-        this.evaluator = evaluator;
-        this.names = new BuilderNames(body, evaluator);
-        this.begun = new BuilderTargets(body, evaluator);
-    }
 
     @Override
     public Optional<Value> onValue(Expression.Call call, Value receiver, Optional<String> owner) {
@@ -54,15 +42,16 @@ public final class QueryBuilderModel implements LibraryModel {
     public Optional<Value> onCall(Expression.Call call, Optional<String> owner, List<Operation> operations) {
         return onColumn(call)
                 .or(() -> call(call, owner, operations))
-                .or(() -> begun.byHelper(call, evaluator.callees().typeOf(call, owner)))
+                .or(() -> new BuilderTargets(body, evaluator)
+                        .byHelper(call, evaluator.callees().typeOf(call, owner)))
                 .or(() -> owner.filter(evaluator.callees()::isKnown).isPresent()
                         ? Optional.empty()
-                        : call(call, Optional.empty(), begun.ofUnknown(call)));
+                        : call(call, Optional.empty(), new BuilderTargets(body, evaluator).ofUnknown(call)));
     }
 
     /** Whether a call on an unknown receiver has the name and the first argument of a builder's method. */
     public boolean takesTable(Expression.Call call) {
-        return !begun.ofUnknown(call).isEmpty();
+        return !new BuilderTargets(body, evaluator).ofUnknown(call).isEmpty();
     }
 
     @Override
@@ -70,12 +59,12 @@ public final class QueryBuilderModel implements LibraryModel {
         return call(LibraryModel.asCall(made), Optional.of(type), operations);
     }
 
-    /** A call that begins a statement, or that gives a part of one, by what the library's class says of it. */
+    /** Evaluates a call that starts a statement or returns a fragment. */
     Optional<Value> call(Expression.Call call, Optional<String> owner, List<Operation> operations) {
         boolean ofPart = owner.isPresent()
                 && body.module().withSupertypes(owner.get()).stream().anyMatch(Libraries.ALL::isPart);
         Optional<Fragment> receiver = call.receiver()
-                .filter(each -> ofPart && !names.isPath(each))
+                .filter(each -> ofPart && !names().isPath(each))
                 .map(each -> Fragment.unknown(each.span()));
         for (Operation operation : operations) {
             if (operation instanceof Operation.Builds builds && call.arguments().size() > builds.table()) {
@@ -83,7 +72,7 @@ public final class QueryBuilderModel implements LibraryModel {
             }
             Optional<Value> part = part(call, receiver, operation);
             if (part.isPresent()) {
-                gathered(call, part.get());
+                collected(call, part.get());
                 return part;
             }
         }
@@ -91,7 +80,7 @@ public final class QueryBuilderModel implements LibraryModel {
     }
 
     private Optional<Value> begin(Expression.Call call, Optional<String> owner, Operation.Builds builds) {
-        Optional<Value> statement = begun.by(call, owner, builds);
+        Optional<Value> statement = new BuilderTargets(body, evaluator).by(call, owner, builds);
         if (statement.isPresent() && statement.get() instanceof Value.Building building) {
             List<Fragment> columns = fragments(call.arguments()
                     .subList(builds.table() + 1, call.arguments().size()));
@@ -100,7 +89,7 @@ public final class QueryBuilderModel implements LibraryModel {
         return statement;
     }
 
-    /** A call on a statement that is being put together. */
+    /** Evaluates a step of a builder. */
     Value onBuilding(Expression.Call call, Value.Building building, List<Operation> steps) {
         List<Expression> arguments = call.arguments();
         for (Operation step : steps) {
@@ -125,7 +114,7 @@ public final class QueryBuilderModel implements LibraryModel {
             } else if (step instanceof Operation.Narrows) {
                 arguments.forEach(evaluator::read);
                 building.change(each -> each.narrow());
-            } else if (step instanceof Operation.Keeps) {
+            } else if (step instanceof Operation.NoEffect) {
                 arguments.forEach(evaluator::read);
             } else {
                 continue;
@@ -137,7 +126,7 @@ public final class QueryBuilderModel implements LibraryModel {
         return building;
     }
 
-    /** A column and its value, as many as stand in two rows, or those in a map; of a record, nobody can say. */
+    /** Assigns one column, a row of columns or a map. The columns of a record are unknown. */
     private void assigned(List<Expression> arguments, Value.Building building, Span at) {
         List<Expression> columns = arguments.isEmpty() ? List.of() : row(arguments.get(0));
         boolean many = !arguments.isEmpty()
@@ -165,7 +154,7 @@ public final class QueryBuilderModel implements LibraryModel {
 
     private void assigned(NamedValues values, Value.Building building, Span at) {
         values.all().forEach((name, value) -> {
-            if (values.isSure(name)) {
+            if (values.isDefinite(name)) {
                 assign(building, Fragment.of(name, at), Fragment.parameter(parameter(name), value), true);
             }
         });
@@ -199,7 +188,7 @@ public final class QueryBuilderModel implements LibraryModel {
         building.statements().forEach(each -> each.restrict(conditions, widens ? "OR" : joiner));
     }
 
-    /** {@code "writer_epoch < ?", epoch}: a part as text, with what is bound to its parameters. */
+    /** Evaluates plain SQL with its parameters: {@code "writer_epoch < ?", epoch}. */
     public Optional<Fragment> written(List<Expression> arguments) {
         if (arguments.isEmpty() || !(evaluator.read(arguments.get(0)) instanceof Value.Text text)) {
             return Optional.empty();
@@ -213,13 +202,13 @@ public final class QueryBuilderModel implements LibraryModel {
                 .binding(Fragment.listed(values, arguments.get(0).span())));
     }
 
-    /** Another table; or what criteria call the root: the statement's own entity. */
+    /** Joins a table, or returns the root of a criteria statement. */
     private Value joined(List<Expression> arguments, Value.Building building) {
         if (arguments.isEmpty() || arguments.get(0) instanceof Expression.ClassLiteral) {
             return Fragment.NONE;
         }
         Expression table = arguments.get(0);
-        Fragment other = names.table(table).orElseGet(() -> Fragment.unknown(table.span()));
+        Fragment other = names().table(table).orElseGet(() -> Fragment.unknown(table.span()));
         building.change(each -> each.join(other));
         return building;
     }
@@ -229,12 +218,12 @@ public final class QueryBuilderModel implements LibraryModel {
         Optional<Value> made = Libraries.ALL.onPart(call.name()).stream()
                 .flatMap(operation -> part(call, Optional.of(receiver), operation).stream())
                 .findFirst();
-        made.ifPresent(condition -> gathered(call, condition));
-        return made.or(() -> names.aliased(call, receiver));
+        made.ifPresent(condition -> collected(call, condition));
+        return made.or(() -> names().aliased(call, receiver));
     }
 
-    /** What is called on a builder of conditions changes it, and gives it back. */
-    private void gathered(Expression.Call call, Value condition) {
+    /** A call on a mutable condition also changes its variable. */
+    private void collected(Expression.Call call, Value condition) {
         body.variables()
                 .find(Trees.root(call))
                 .filter(variable -> call.receiver().map(Trees::chain).orElse(List.of()).stream()
@@ -243,13 +232,13 @@ public final class QueryBuilderModel implements LibraryModel {
                 .ifPresent(variable -> variable.set(condition));
     }
 
-    /** A call on what looks like a column of a generated class. */
+    /** Evaluates a comparison on a column of a generated class. */
     Optional<Value> onColumn(Expression.Call call) {
         Optional<Expression> receiver = call.receiver();
         boolean compares = receiver.orElse(null) instanceof Expression.Select
                 && Libraries.ALL.onPart(call.name()).stream().anyMatch(Operation.Compares.class::isInstance);
         return compares && receiver.isPresent()
-                ? names.column(receiver.get()).flatMap(column -> onPart(call, column))
+                ? names().column(receiver.get()).flatMap(column -> onPart(call, column))
                 : Optional.empty();
     }
 
@@ -257,10 +246,10 @@ public final class QueryBuilderModel implements LibraryModel {
         Span at = call.span();
         List<Expression> arguments = call.arguments();
         if (operation instanceof Operation.Names named && !arguments.isEmpty()) {
-            Fragment name = names.named(arguments.get(0), named.prefix(), receiver);
-            // DSL.name("app", "inventory"); what else takes a name has other things behind it.
+            Fragment name = names().named(arguments.get(0), named.prefix(), receiver);
+            // Only DSL.name("app", "inventory") takes several parts of a name.
             for (Expression part : arguments.subList(1, isQualified(call) ? arguments.size() : 1)) {
-                name = names.named(part, "", Optional.of(name));
+                name = names().named(part, "", Optional.of(name));
             }
             return Optional.of(name);
         } else if (operation instanceof Operation.Writes) {
@@ -271,7 +260,7 @@ public final class QueryBuilderModel implements LibraryModel {
             return Optional.of(compared(operands(receiver, arguments, true), compares, at));
         } else if (operation instanceof Operation.Combines combines) {
             return Optional.of(combined(operands(receiver, arguments, false), combines.joiner(), at));
-        } else if (operation instanceof Operation.Says says) {
+        } else if (operation instanceof Operation.ConstantFragment says) {
             return Optional.of(Fragment.of(says.text(), at));
         } else if (operation instanceof Operation.Negates) {
             List<Fragment> operands = operands(receiver, arguments, false);
@@ -281,7 +270,7 @@ public final class QueryBuilderModel implements LibraryModel {
         return Optional.empty();
     }
 
-    /** @param values whether what follows the first is a value to compare with, rather than a condition */
+    /** {@code values} is whether the operands after the first are values rather than conditions. */
     private List<Fragment> operands(Optional<Fragment> receiver, List<Expression> arguments, boolean values) {
         List<Fragment> all = new ArrayList<>(receiver.stream().toList());
         for (Expression argument : arguments) {
@@ -312,7 +301,7 @@ public final class QueryBuilderModel implements LibraryModel {
     private List<Fragment> fragments(List<Expression> expressions) {
         List<Fragment> all = new ArrayList<>();
         for (Expression expression : expressions) {
-            Optional<Fragment> column = names.column(expression);
+            Optional<Fragment> column = names().column(expression);
             Value value = column.isPresent() ? column.get() : evaluator.read(expression);
             List<Value> parts = value instanceof Value.Row row ? row.elements() : List.of(value);
             parts.forEach(each -> all.add(fragment(each, expression.span())));
@@ -322,7 +311,7 @@ public final class QueryBuilderModel implements LibraryModel {
 
     /** A column or a condition; a hole, if it is known to be neither. */
     private Fragment fragment(Expression expression) {
-        Optional<Fragment> column = names.column(expression);
+        Optional<Fragment> column = names().column(expression);
         if (column.isPresent()) {
             return column.get();
         }
@@ -340,9 +329,9 @@ public final class QueryBuilderModel implements LibraryModel {
         return call.name().equals("name") || call.name().endsWith("quotedName");
     }
 
-    /** A value that the library binds; a column or an expression stands for itself. */
+    /** Returns a bind parameter for a value, and a column or expression unchanged. */
     public Fragment value(Expression expression) {
-        Optional<Fragment> column = names.column(expression);
+        Optional<Fragment> column = names().column(expression);
         if (column.isPresent()) {
             return column.get();
         }
@@ -352,5 +341,9 @@ public final class QueryBuilderModel implements LibraryModel {
         }
         String written = evaluator.written(expression.span());
         return Fragment.parameter(parameter(written), evaluator.bound(value, expression.span()));
+    }
+
+    private BuilderNames names() {
+        return new BuilderNames(body, evaluator);
     }
 }

@@ -20,27 +20,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The names that code gives to tables and columns where statements are put together: constants of generated classes,
- * and names in text.
+ * Resolves the tables and columns of query builders, from generated classes or from strings.
  *
- * <p>A generated class says its name in a call of {@code DSL.name}. Where it is not among the sources, which is the
- * rule, its constants are called as the tables and columns are, in capitals.
+ * <p>A generated class states its name in {@code DSL.name}. It usually has no source, and the names of its constants
+ * are used instead.
  */
-public final class BuilderNames {
+public record BuilderNames(MethodState body, Evaluator evaluator) {
 
-    private final MethodState body;
-    private final Evaluator evaluator;
-    private final QueryPaths paths;
-
-    public BuilderNames(MethodState body, Evaluator evaluator) {
-        this.body = body;
-        this.evaluator = evaluator;
-        this.paths = new QueryPaths(body, evaluator);
-    }
-
-    /** A table: a constant or a variable of a generated class, an alias of one, or one that is named in text. */
+    /** Resolves a generated table, an alias, or a table that is named by a string. */
     public Optional<Fragment> table(Expression expression) {
-        Optional<QueryPaths.Root> root = paths.root(expression);
+        Optional<QueryPaths.Root> root = new QueryPaths(body, evaluator).root(expression);
         if (root.isPresent()) {
             return Optional.of(ofTable(root.get().name(), expression.span()));
         }
@@ -77,7 +66,7 @@ public final class BuilderNames {
     }
 
     private static boolean looksLikeType(String type) {
-        // The library's own types, as Table<?>, stand for any table.
+        // The library's own types, such as Table<?>, may be any table.
         boolean general = type.startsWith("java.") || type.startsWith("org.jooq.") || QueryDsl.isOwn(type);
         return !general
                 && !Names.simple(type).isEmpty()
@@ -114,7 +103,7 @@ public final class BuilderNames {
 
     /** A column of a table: {@code INVENTORY.WRITER_EPOCH}. */
     public Optional<Fragment> column(Expression expression) {
-        Optional<Fragment> path = paths.column(expression);
+        Optional<Fragment> path = new QueryPaths(body, evaluator).column(expression);
         if (path.isPresent()) {
             return path;
         }
@@ -142,7 +131,7 @@ public final class BuilderNames {
         return Optional.of(new Fragment(qualified.text(), Map.of(), Optional.empty(), Optional.of(column.text())));
     }
 
-    /** A table or column that is named in text, or by an attribute of a metamodel. */
+    /** Resolves a table or column that is named by a string or a metamodel attribute. */
     public Fragment named(Expression name, String prefix, Optional<Fragment> receiver) {
         Optional<Fragment> column = column(name);
         Fragment written = column.map(Fragment::unqualified)
@@ -162,9 +151,9 @@ public final class BuilderNames {
         return new Fragment(path.text(), path.bound(), text(name), Optional.of(last.text()));
     }
 
-    /** Whether an expression stands for a whole entity or table: what it is asked for is called by its name alone. */
+    /** Whether an expression is a whole entity or table, whose attributes need no qualifier. */
     public boolean isPath(Expression expression) {
-        return paths.root(expression).isPresent();
+        return new QueryPaths(body, evaluator).root(expression).isPresent();
     }
 
     /** Whether an expression is a constant, or a variable whose value is a table. */
@@ -197,7 +186,7 @@ public final class BuilderNames {
         return evaluator.read(expression) instanceof Value.Text text ? Expansion.only(text.text()) : Optional.empty();
     }
 
-    /** The table that a generated class says it is. */
+    /** Returns the table name in a generated class. */
     private Optional<String> nameOf(Known generated) {
         return generated.type().methods().stream()
                 .filter(method -> method.name().equals("<init>"))

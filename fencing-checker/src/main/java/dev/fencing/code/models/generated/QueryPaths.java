@@ -17,22 +17,20 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What QueryDSL's generated classes stand for: {@code QInventory.inventory} for the entity {@code Inventory} or for the
- * table {@code inventory}, and its fields for attributes or columns.
- *
- * <p>The build makes these classes, so that they are often not among the sources. Then they are told by their names.
+ * Maps QueryDSL's generated classes, such as {@code QInventory}, to entities or tables. They often have no source, and
+ * are then recognised by name.
  */
 public record QueryPaths(MethodState body, Evaluator evaluator) {
 
     /** An entity or a table that a statement is of. */
     public record Root(String name, Language language) {}
 
-    /** Whether an expression stands for an entity or a table, known or not. */
+    /** Whether an expression represents an entity or table, known or not. */
     public boolean isPath(Expression expression) {
         return type(expression).isPresent();
     }
 
-    /** The entity or table that an expression stands for. */
+    /** Returns the entity or table that an expression represents. */
     public Optional<Root> root(Expression expression) {
         Optional<String> type = type(expression);
         boolean own = type.filter(
@@ -107,7 +105,7 @@ public record QueryPaths(MethodState body, Evaluator evaluator) {
         return evaluator.types().of(expression).filter(this::isGenerated).or(() -> ofConstant(expression));
     }
 
-    /** The class that keeps an object of its own in a constant, {@code QInventory.inventory}. */
+    /** Returns the class of a default instance such as {@code QInventory.inventory}. */
     private Optional<String> ofConstant(Expression expression) {
         if (expression instanceof Expression.Select select) {
             return evaluator.types().named(select.target()).filter(this::isGenerated);

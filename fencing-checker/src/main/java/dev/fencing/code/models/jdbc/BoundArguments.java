@@ -12,7 +12,7 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.LambdaParameters.Purpose;
+import dev.fencing.code.types.LambdaParameters.LambdaTarget;
 import dev.fencing.code.value.Indexes;
 import dev.fencing.code.value.NamedValues;
 import dev.fencing.code.value.PositionalBindings;
@@ -27,18 +27,14 @@ import java.util.stream.Stream;
 /** Binds the arguments of a library call to the parameters of its statement. */
 record BoundArguments(MethodState body, Evaluator evaluator, NamedParameterModel given) {
 
-    /**
-     * Binds the arguments of a call that passes all values together.
-     *
-     * @param rows whether the call gives rows, which one argument may make objects of
-     */
+    /** Binds all values of a call. If it returns {@code rows}, one argument may be a row mapper. */
     void all(Expression.Call call, SqlUse use, Values values, boolean rows) {
         List<Expression> arguments = call.arguments();
         if (values instanceof Values.InOrder inOrder) {
             for (int i = inOrder.from(); i < arguments.size(); i++) {
                 Expression argument = inside(arguments.get(i));
                 boolean batch = call.name().startsWith("batch") || call.name().equals("executeBatch");
-                // Whoever binds each row of a batch by itself comes last of four.
+                // In batchUpdate(sql, items, size, setter), only the setter binds.
                 boolean each = batch && arguments.size() == inOrder.from() + 3;
                 List<String> row = Stream.concat(
                                 Stream.of(""), evaluator.elementTypes().of(arguments.get(inOrder.from())).stream())
@@ -66,7 +62,7 @@ record BoundArguments(MethodState body, Evaluator evaluator, NamedParameterModel
         }
     }
 
-    /** What is bound is the same of each row of a batch, as far as anybody asks. */
+    /** Binds the join of all rows of a batch. */
     private void bindRows(SqlUse use, Value rows, Span at) {
         if (rows instanceof Value.Row all) {
             for (Value each : all.elements()) {
@@ -105,7 +101,7 @@ record BoundArguments(MethodState body, Evaluator evaluator, NamedParameterModel
         }
     }
 
-    /** Whether a value is several: of what is in an array of bytes, none is bound by itself. */
+    /** Whether an argument holds several values. A byte array is one value. */
     private boolean isMany(Expression argument) {
         boolean array = argument instanceof Expression.Call call && call.name().equals("toArray");
         return array
@@ -116,7 +112,7 @@ record BoundArguments(MethodState body, Evaluator evaluator, NamedParameterModel
                         .isPresent();
     }
 
-    /** What is passed without what is put around it: a cast, an object that only hands its values on. */
+    /** Removes casts and wrappers of bind values. */
     private Expression inside(Expression argument) {
         if (argument instanceof Expression.Cast cast) {
             return inside(cast.value());
@@ -126,20 +122,19 @@ record BoundArguments(MethodState body, Evaluator evaluator, NamedParameterModel
                 && !made.arguments().isEmpty()
                 && !(made.arguments().get(0) instanceof Expression.New)
                 && Libraries.ALL.operations(body.qualified(made.type()), "<init>").stream()
-                        .anyMatch(Operation.Hands.class::isInstance);
+                        .anyMatch(Operation.WrapsValues.class::isInstance);
         return hands
                 ? ((Expression.New) argument).arguments().get(0)
                 : evaluator.closures().resolve(argument);
     }
 
     /**
-     * A lambda or an anonymous class that is given the statement and binds the values itself.
-     *
-     * @param given the types of what it is given, as far as they are known
+     * Evaluates a callback that binds the statement, if the argument is one. {@code given} holds its known parameter
+     * types.
      */
     private boolean binder(Expression argument, SqlUse use, List<String> given) {
         if (argument instanceof Expression.Lambda lambda) {
-            Purpose made = new Purpose(given, Optional.empty());
+            LambdaTarget made = new LambdaTarget(given, Optional.empty());
             evaluator.closures().bind(lambda, new Value.Prepared(use), made);
             return true;
         }
@@ -162,7 +157,7 @@ record BoundArguments(MethodState body, Evaluator evaluator, NamedParameterModel
                         .isPresent();
     }
 
-    /** Binds what one call on a prepared statement passes; says whether it could. */
+    /** Binds the arguments of a call on a prepared statement, and returns whether they had this form. */
     boolean one(Expression.Call call, SqlUse use, Values values) {
         List<Expression> arguments = call.arguments();
         if (values instanceof Values.One || values instanceof Values.OneFromZero) {
@@ -193,7 +188,7 @@ record BoundArguments(MethodState body, Evaluator evaluator, NamedParameterModel
             Optional<String> prefix = arguments.size() == 2
                     ? NamedParameterModel.name(evaluator.read(arguments.get(0))).map(name -> name + ".")
                     : Optional.empty();
-            use.bindAll(prefix.map(held::behind).orElse(held));
+            use.bindAll(prefix.map(held::withPrefix).orElse(held));
             return true;
         }
         return false;

@@ -29,7 +29,7 @@ public record ScriptFileModel(MethodState body, Evaluator evaluator) implements 
         return onCall(LibraryModel.asCall(made), Optional.of(type), operations);
     }
 
-    /** What is in the file that an object stands for which is made or asked for by this call. */
+    /** Returns the contents of a resource: empty for a SQL file, and otherwise unknown. */
     Optional<Value> opened(Expression at, List<Expression> arguments, List<Operation> operations) {
         Optional<Operation.Opens> opens = operations.stream()
                 .filter(Operation.Opens.class::isInstance)

@@ -2,10 +2,10 @@ package dev.fencing.code.models.jdbc;
 
 import dev.fencing.code.library.Libraries;
 import dev.fencing.code.library.Library;
+import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.library.Operation.Outcome;
 import dev.fencing.code.library.Operation.Values;
-import dev.fencing.code.library.Persistence;
 import dev.fencing.code.models.jdk.NamedParameterModel;
 import dev.fencing.code.models.jdk.StringListModel;
 import dev.fencing.code.models.mapping.Entities;
@@ -38,8 +38,8 @@ public final class StatementModel implements LibraryModel {
     private static final Set<String> QUERIES =
             Set.of("jakarta.persistence.criteria.CriteriaQuery", "javax.persistence.criteria.CriteriaQuery");
 
-    /** To learn what such a call is given, that is read once more: calls in calls would be read ever more often. */
-    private static final int MOST_PARTS = 3;
+    /** The arguments of a partial query are evaluated twice, which is exponential in nested calls. */
+    private static final int MAX_NESTED_PARTS = 3;
 
     private final MethodState body;
     private final Evaluator evaluator;
@@ -123,7 +123,7 @@ public final class StatementModel implements LibraryModel {
                 }
                 return Optional.of(new Value.Prepared(use));
             }
-            if (operation instanceof Operation.RunsPart part && parts < MOST_PARTS) {
+            if (operation instanceof Operation.RunsPart part && parts < MAX_NESTED_PARTS) {
                 parts++;
                 Optional<Value> run = part(call, part);
                 parts--;
@@ -137,7 +137,7 @@ public final class StatementModel implements LibraryModel {
                 return Optional.of(evaluator.opaque(call));
             }
         }
-        if (operations.stream().anyMatch(Operation.Hands.class::isInstance)
+        if (operations.stream().anyMatch(Operation.WrapsValues.class::isInstance)
                 && !call.arguments().isEmpty()) {
             return Optional.of(given.handed(call.arguments().get(0)));
         }
@@ -156,7 +156,7 @@ public final class StatementModel implements LibraryModel {
         return query.map(text -> part(call, text)).or(() -> wrappers.run(call, part.verb()));
     }
 
-    /** Whether a call, or a method reference as the call that it becomes, writes rows without any text. */
+    /** Records a write with generated SQL, and returns whether the call is one. */
     public boolean writes(Expression.Call call, List<Operation> operations) {
         for (Operation operation : operations) {
             if (operation instanceof Operation.WritesEntity writes && passesEntity(call, writes)) {
@@ -166,7 +166,7 @@ public final class StatementModel implements LibraryModel {
             }
             if (operation instanceof Operation.WritesRow) {
                 others(call, -1);
-                if (!isHandedThrough(call)) {
+                if (!onlyDelegates(call)) {
                     generated.row(call);
                 }
                 return true;
@@ -185,7 +185,7 @@ public final class StatementModel implements LibraryModel {
         return false;
     }
 
-    /** The statement that is prepared by what a variable holds: {@code factory.newPreparedStatementCreator(values)}. */
+    /** Returns the statement in a variable, also for {@code factory.newPreparedStatementCreator(values)}. */
     private Optional<SqlUse> prepared(Expression.Call call, int at) {
         if (call.arguments().size() <= at) {
             return Optional.empty();
@@ -199,8 +199,8 @@ public final class StatementModel implements LibraryModel {
                 .map(value -> ((Value.Prepared) value).uses().get(0));
     }
 
-    /** Whether a class that stands in for the library's hands a call through: its own callers are looked at. */
-    private boolean isHandedThrough(Expression.Call call) {
+    /** Whether a decorator of a library type only delegates, so that its callers are checked instead. */
+    private boolean onlyDelegates(Expression.Call call) {
         boolean same = body.place()
                 .method()
                 .filter(method -> method.name().equals(call.name())
@@ -212,13 +212,13 @@ public final class StatementModel implements LibraryModel {
                                 !Libraries.ALL.operations(type, call.name()).isEmpty());
     }
 
-    /** An entity that a class beyond the sources hands on to the provider, as the name of its method says. */
+    /** Records an entity that a class without source passes to the provider, judging by the method's name. */
     void wrapped(Expression.Call call, Optional<String> owner) {
-        boolean handsOn = call.receiver().isPresent()
+        boolean delegates = call.receiver().isPresent()
                 && call.arguments().size() == 1
-                && Persistence.isWrapped(call.name())
+                && LibraryTypes.isWrapped(call.name())
                 && owner.filter(this::isDescribed).isEmpty();
-        if (handsOn
+        if (delegates
                 && evaluator
                         .types()
                         .of(call.arguments().get(0))
@@ -233,7 +233,7 @@ public final class StatementModel implements LibraryModel {
         return body.module().type(type).isPresent() || Libraries.ALL.knows(type) || type.startsWith("java.");
     }
 
-    /** Whether an argument may be the entity: with another behind it, a text is the entity's name. */
+    /** Whether an argument may be the entity, rather than the entity name before it. */
     private boolean passesEntity(Expression.Call call, Operation.WritesEntity writes) {
         int more = call.arguments().size() - writes.entity();
         return more == 1 || (more > 1 && !takesText(call, writes.entity(), true));
@@ -257,7 +257,7 @@ public final class StatementModel implements LibraryModel {
     }
 
     private static boolean isText(Value value) {
-        return value instanceof Value.Text || value instanceof Value.Kept;
+        return value instanceof Value.Text || value instanceof Value.DeclaredText;
     }
 
     private boolean takesBuilt(Expression.Call call, int at) {
@@ -273,18 +273,18 @@ public final class StatementModel implements LibraryModel {
         }
         Optional<Library> library = Libraries.ALL.of(body.module().withSupertypes(owner));
         Optional<Value> kept = value instanceof Value.Row row
-                ? Value.Kept.anyOf(row.elements())
-                : value instanceof Value.Listed list
+                ? Value.DeclaredText.anyOf(row.elements())
+                : value instanceof Value.StringList list
                         ? StringListModel.element(list)
-                        : Optional.of(value).filter(Value.Kept.class::isInstance);
-        // A query that says what it gives can only read (Jakarta Persistence 3.1, EntityManager.createQuery).
+                        : Optional.of(value).filter(Value.DeclaredText.class::isInstance);
+        // A query with a result class can only read (Jakarta Persistence 3.1, EntityManager.createQuery).
         boolean reads = language == Operation.Language.ENTITIES
                 && (call.arguments().size() == 2
                         || evaluator.types().of(text).filter(QUERIES::contains).isPresent());
         SqlUse use =
                 new SqlUse(evaluator.text(kept.orElse(value), text.span()), call.span(), !reads, library, language);
         kept.ifPresent(elsewhere -> use.mark(SqlUse.Trait.CHECKED_ELSEWHERE));
-        if (value instanceof Value.Kept given && given.ofSubclasses()) {
+        if (value instanceof Value.DeclaredText given && given.ofSubclasses()) {
             use.mark(SqlUse.Trait.FROM_SUBCLASSES);
         }
         body.uses().add(use);
@@ -303,7 +303,7 @@ public final class StatementModel implements LibraryModel {
         SqlUse use = use(call, call.arguments().get(runs.text()), owner, Operation.Language.SQL);
         boolean rows = runs.outcome() == Outcome.ROWS;
         if (rows) {
-            madeOfRows(call);
+            checkMappedRows(call);
         }
         bound.all(call, use, runs.values(), rows);
         boolean runByCallback =
@@ -311,14 +311,14 @@ public final class StatementModel implements LibraryModel {
         if (runs.outcome() != Outcome.LATER && !runByCallback) {
             body.execute(call, use, runs.outcome());
         }
-        // What a claim's own statement gives holds the epoch that it draws.
+        // The result of a claim statement holds the new epoch.
         return rows && body.place().claims() && !call.name().equals("executeQuery")
                 ? Value.unknown()
                 : outcome(call, use);
     }
 
-    /** Objects that hold an epoch are made of what a query reads: outside a claim, that may be a newer claim's. */
-    private void madeOfRows(Expression.Call call) {
+    /** Outside a claim method, an epoch that is mapped from a row may belong to a newer claim. */
+    private void checkMappedRows(Expression.Call call) {
         if (body.place().claims()) {
             return;
         }
@@ -339,14 +339,14 @@ public final class StatementModel implements LibraryModel {
         return evaluator.opaque(call);
     }
 
-    /** JDBC's rows can be written back to the table that they were read from. */
+    /** A result set can update the table that it came from. */
     private Value outcome(Expression.Call call, SqlUse use) {
         return call.name().equals("executeQuery") ? new Value.Read(use.text()) : evaluator.opaque(call);
     }
 
     /** A call on a prepared statement. */
     Value onPrepared(Expression.Call call, SqlUse use) {
-        madeOfRows(call);
+        checkMappedRows(call);
         List<Operation> operations = onStatement(call, use);
         for (Operation operation : operations) {
             if (operation instanceof Operation.Binds binds && bound.one(call, use, binds.values())) {
@@ -365,7 +365,7 @@ public final class StatementModel implements LibraryModel {
             if (operation instanceof Operation.Batches) {
                 use.positions().complete();
             }
-            if (operation instanceof Operation.Asks) {
+            if (operation instanceof Operation.FetchesResult) {
                 use.mark(SqlUse.Trait.COUNT_QUERIED);
                 boolean onlyCount = call.name().endsWith("UpdateCount")
                         && body.calls().keySet().stream()
@@ -383,7 +383,7 @@ public final class StatementModel implements LibraryModel {
         return new Value.Prepared(use);
     }
 
-    /** What is given to a callback is JDBC's statement, whatever library gives it. */
+    /** Callbacks receive a JDBC statement, whichever library prepared it. */
     private static List<Operation> onStatement(Expression.Call call, SqlUse use) {
         List<Operation> own =
                 use.library().map(library -> library.ofStatements(call.name())).orElse(List.of());

@@ -42,7 +42,7 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
                 .map(values -> onNamed(call, values));
     }
 
-    /** Whether a class keeps values by name. */
+    /** Whether a class holds values by name. */
     public static boolean isMap(String type) {
         return MAPS.contains(type);
     }
@@ -52,12 +52,12 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
         return value instanceof Value.Text text ? Expansion.only(text.text()) : Optional.empty();
     }
 
-    /** What an object holds that a statement asks for its values by name; a map as it is. */
+    /** Returns the entries of a map, or the properties of any other object. */
     public NamedValues named(Expression object, Value value) {
         if (value instanceof Value.Named named) {
             return named.values();
         }
-        if (value instanceof Value.Made made) {
+        if (value instanceof Value.Bean made) {
             return made.values();
         }
         NamedValues values = new NamedValues(body.memory());
@@ -125,7 +125,7 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
         return PUTTING.contains(call.name()) && call.arguments().size() >= 2;
     }
 
-    /** A map that comes from elsewhere, once something is put into it where it can be seen. */
+    /** Starts tracking a map of unknown origin at the first {@code put}. */
     Optional<Value.Named> filled(Expression.Call call, Value receiver, Optional<String> owner) {
         boolean map = owner.filter(type -> type.equals("java.util.Map") || isMap(type))
                 .isPresent();
@@ -138,9 +138,7 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
         return Optional.of(named);
     }
 
-    /**
-     * The text that is asked for by its name, which is judged where it was put in; any of them, if nobody knows which.
-     */
+    /** Returns the string under a key, or any string if the key is unknown. It is checked where it was put. */
     private Optional<Value> text(Expression.Call call, NamedValues values) {
         List<Expression> arguments = call.arguments();
         if (!call.name().equals("get")
@@ -150,14 +148,14 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
         }
         Optional<String> name = name(evaluator.read(arguments.get(0)));
         if (name.isPresent()) {
-            return name.map(values.texts()::get).map(Value.Kept::new);
+            return name.map(values.texts()::get).map(Value.DeclaredText::new);
         }
         boolean all = !values.isOpen()
                 && values.texts().keySet().containsAll(values.all().keySet());
         return all
                 ? values.texts().values().stream()
                         .reduce(TextExpression::either)
-                        .map(Value.Kept::new)
+                        .map(Value.DeclaredText::new)
                 : Optional.empty();
     }
 
@@ -178,7 +176,7 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
         Value what = evaluator.read(value);
         Optional<String> name = name(key);
         if (name.filter(MessageNames::isKey).isPresent()) {
-            evaluator.tell(what, value.span());
+            evaluator.markMessage(what, value.span());
         } else {
             evaluator.consume(what, value.span(), false);
         }
@@ -190,7 +188,7 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
         name.ifPresentOrElse(each -> values.put(each, bound), () -> values.put(bound));
     }
 
-    /** Calls that make a map or a list of values, or that add a row to one. */
+    /** Evaluates the factory methods of maps and lists. */
     public Optional<Value> call(Expression.Call call, String owner) {
         List<Expression> arguments = call.arguments();
         if ((owner.equals("java.util.Map") && call.name().equals("of"))
@@ -222,7 +220,7 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
         values.putAll(added);
     }
 
-    /** A key that is known: text, or a column of a statement that is put together. */
+    /** Returns a constant key, which is a string or a builder's column. */
     private Optional<String> name(Expression key) {
         Value read = evaluator.read(key);
         return name(read)
@@ -241,7 +239,7 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
         if (made.body().isPresent()) {
             return Optional.empty();
         }
-        if (Libraries.ALL.operations(type, "<init>").stream().anyMatch(Operation.Hands.class::isInstance)
+        if (Libraries.ALL.operations(type, "<init>").stream().anyMatch(Operation.WrapsValues.class::isInstance)
                 && !arguments.isEmpty()) {
             return Optional.of(handed(arguments.get(0)));
         }
@@ -263,7 +261,7 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
         return Optional.of(new Value.Named(values));
     }
 
-    /** {@code new BeanPropertySqlParameterSource(change)}: what is in an object, or the values of an array in order. */
+    /** Evaluates the argument of a wrapper such as {@code new BeanPropertySqlParameterSource(change)}. */
     public Value handed(Expression argument) {
         Value value = evaluator.read(argument);
         boolean inOrder =

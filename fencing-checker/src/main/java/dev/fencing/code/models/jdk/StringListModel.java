@@ -38,10 +38,10 @@ public final class StringListModel implements LibraryModel {
 
     @Override
     public Optional<Value> onValue(Expression.Call call, Value receiver, Optional<String> owner) {
-        return receiver instanceof Value.Listed list ? on(call, list) : Optional.empty();
+        return receiver instanceof Value.StringList list ? on(call, list) : Optional.empty();
     }
 
-    /** {@code List<String> conditions = new ArrayList<>()}, as its variable keeps it. */
+    /** Starts tracking {@code List<String> conditions = new ArrayList<>()} or a {@code StringJoiner}. */
     public static Optional<Value> begun(Expression initializer, Variable variable) {
         if (!(initializer instanceof Expression.New made) || made.body().isPresent()) {
             return Optional.empty();
@@ -51,12 +51,12 @@ public final class StringListModel implements LibraryModel {
                 && variable.type().startsWith("java.util.")
                 && variable.arguments().equals(List.of("java.lang.String"));
         return joiner || list
-                ? Optional.of(new Value.Listed(literal("", made), List.of(), made.arguments()))
+                ? Optional.of(new Value.StringList(literal("", made), List.of(), made.arguments()))
                 : Optional.empty();
     }
 
-    /** A call on such a list; nothing if it is none that says more than any other call. */
-    public Optional<Value> on(Expression.Call call, Value.Listed listed) {
+    /** Evaluates a call on a tracked list, if the method is modelled. */
+    public Optional<Value> on(Expression.Call call, Value.StringList listed) {
         List<Expression> arguments = call.arguments();
         if (ASKING.contains(call.name())) {
             return Optional.of(evaluator.skip(call));
@@ -98,35 +98,35 @@ public final class StringListModel implements LibraryModel {
                 : Optional.empty();
     }
 
-    /** A text of a list or an array whose elements are known, and its uses. */
+    /** Remembers the uses of a string in a list or array literal. */
     public void element(Value element, List<SqlUse> uses) {
-        Value.Kept.textOf(element).ifPresent(text -> elements.put(text, List.copyOf(uses)));
+        Value.DeclaredText.textOf(element).ifPresent(text -> elements.put(text, List.copyOf(uses)));
     }
 
-    /** One of the texts, if all are known: each is judged where it was put in. */
-    public static Optional<Value> element(Value.Listed listed) {
+    /** Returns a placeholder for an element if all are known, because each is checked where it was added. */
+    public static Optional<Value> element(Value.StringList listed) {
         List<Alternative> all = Expansion.of(listed.text());
         return all.stream()
                         .anyMatch(
                                 each -> each.atUse().hasHoles() || each.atUse().length() == 0)
                 ? Optional.empty()
-                : Optional.of(new Value.Kept(new TextExpression.Nothing()));
+                : Optional.of(new Value.DeclaredText(new TextExpression.Nothing()));
     }
 
-    /** Whoever is given a list may put something into it. */
-    public void open(Value.Listed listed, Expression at) {
+    /** Notes that unknown elements may have been added. */
+    public void open(Value.StringList listed, Expression at) {
         grow(listed, TextExpression.hole(at.span().start()), at);
     }
 
-    private void grow(Value.Listed listed, TextExpression text, Expression at) {
+    private void grow(Value.StringList listed, TextExpression text, Expression at) {
         TextExpression grown = listed.text().then(text).then(literal(MARK, at));
-        listed.update(new Value.Listed(grown, listed.cells(), listed.around()));
+        listed.update(new Value.StringList(grown, listed.cells(), listed.around()));
     }
 
-    /** {@code around} is what stands between the texts, then perhaps what stands before and behind them all. */
-    public Value joined(Value.Listed listed, List<Expression> around, Expression at) {
+    /** Joins the strings. {@code around} is the separator, optionally followed by a prefix and a suffix. */
+    public Value joined(Value.StringList listed, List<Expression> around, Expression at) {
         if (!evaluator.isLogging()) {
-            // A part of a text is judged with the rest of it, but for what is only joined to be logged.
+            // The parts are checked as a whole, unless they are only joined for logging.
             pieces.getOrDefault(listed.cells(), List.of()).forEach(SqlUse.Trait.CHECKED_ELSEWHERE::mark);
         }
         List<TextExpression> given = texts(around);

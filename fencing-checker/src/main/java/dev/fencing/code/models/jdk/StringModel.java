@@ -78,20 +78,20 @@ public record StringModel(MethodState body, Evaluator evaluator, StringListModel
 
     @Override
     public Optional<Value> onValue(Expression.Call call, Value receiver, Optional<String> owner) {
-        return onText(call, receiver instanceof Value.Kept kept ? new Value.Text(kept.text()) : receiver);
+        return onText(call, receiver instanceof Value.DeclaredText kept ? new Value.Text(kept.text()) : receiver);
     }
 
-    /** Whether a method of text asks something about it and makes no text of its arguments. */
+    /** Whether a method only inspects a string. */
     public static boolean asks(String type, String method) {
         return TEXTS.contains(type) && NO_TEXT.contains(method);
     }
 
-    /** Whether a method is named as those are that compare or look for what they are given. */
+    /** Whether a method's name suggests a comparison or search. */
     public static boolean compares(String method) {
         return COMPARING.contains(method);
     }
 
-    /** A call on text. */
+    /** Evaluates a call on a string or string builder. */
     Optional<Value> onText(Expression.Call call, Value receiver) {
         if (!(receiver instanceof Value.Text text)) {
             return Optional.empty();
@@ -173,7 +173,7 @@ public record StringModel(MethodState body, Evaluator evaluator, StringListModel
         return new Value.Text(whitespace ? text.text() : approximate(text.text()));
     }
 
-    /** A call of the JDK that makes text: {@code String.format} and its like. */
+    /** Evaluates {@code String.format} and similar methods. */
     @Override
     public Optional<Value> onCall(Expression.Call call, Optional<String> owner, List<Operation> operations) {
         String type = owner.orElse("");
@@ -241,7 +241,7 @@ public record StringModel(MethodState body, Evaluator evaluator, StringListModel
         List<Value> parts = arguments.stream().skip(1).map(evaluator::read).toList();
         Value only = parts.size() == 1 ? parts.get(0) : Value.unknown();
         Expression at = arguments.get(Math.min(1, parts.size()));
-        return only instanceof Value.Listed list
+        return only instanceof Value.StringList list
                 ? listed.joined(list, separator, at)
                 : listed.joined(only instanceof Value.Row row ? row : new Value.Row(parts), separator, at);
     }

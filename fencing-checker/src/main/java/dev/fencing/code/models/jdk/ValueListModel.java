@@ -4,7 +4,7 @@ import dev.fencing.code.spi.Evaluator;
 import dev.fencing.code.spi.LibraryModel;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.types.LambdaParameters.Purpose;
+import dev.fencing.code.types.LambdaParameters.LambdaTarget;
 import dev.fencing.code.value.Sequences;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Variable;
@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 /** Models lists, arrays and tuples of bind values. */
 public record ValueListModel(MethodState body, Evaluator evaluator) implements LibraryModel {
 
-    private static final Set<String> HANDING_ON = Set.of("toList", "toArray", "collect", "stream", "iterator");
+    private static final Set<String> CONVERSIONS = Set.of("toList", "toArray", "collect", "stream", "iterator");
     private static final Set<String> ONE = Set.of("get", "getFirst", "getLast", "next");
     private static final Set<String> MAPPING = Set.of("map", "mapToObj", "mapToLong");
     private static final Set<String> LISTS =
@@ -24,7 +24,7 @@ public record ValueListModel(MethodState body, Evaluator evaluator) implements L
     private static final Set<String> MAKING =
             Set.of("java.util.List.of", "java.util.Set.of", "java.util.stream.Stream.of", "java.util.Arrays.asList");
 
-    /** What gives the values that it is given. */
+    /** Methods that return a view or copy of their argument. */
     private static final Pattern SAME = Pattern.compile(
             "java\\.util\\.(Collections\\.(unmodifiable|synchronized).*|(Map|List|Set)\\.copyOf|Arrays\\.stream)");
 
@@ -38,7 +38,7 @@ public record ValueListModel(MethodState body, Evaluator evaluator) implements L
                 .or(() -> receiver instanceof Value.Row row ? onRow(call, row) : handedOn(call, receiver, owner));
     }
 
-    /** Whether a class keeps values in order. */
+    /** Whether a class holds values in order. */
     public static boolean isList(String type) {
         return LISTS.contains(type);
     }
@@ -56,7 +56,7 @@ public record ValueListModel(MethodState body, Evaluator evaluator) implements L
         return sized ? new Value.Row(List.of()) : others.in(List.of());
     }
 
-    /** Calls that make a list of values, or that add to one. */
+    /** Evaluates a call that creates or extends a list. */
     Optional<Value> call(Expression.Call call, String owner) {
         String method = owner + "." + call.name();
         if (call.arguments().size() == 1 && SAME.matcher(method).matches()) {
@@ -72,7 +72,7 @@ public record ValueListModel(MethodState body, Evaluator evaluator) implements L
                             .of(call.arguments().get(1))
                             .filter(type -> type.endsWith("[]"))
                             .isPresent();
-            if (list instanceof Value.Listed texts) {
+            if (list instanceof Value.StringList texts) {
                 evaluator.model(StringListModel.class).open(texts, call);
             } else {
                 list.update(Sequences.concat(list, array ? added.elements().get(0) : added));
@@ -82,7 +82,7 @@ public record ValueListModel(MethodState body, Evaluator evaluator) implements L
         return MAKING.contains(method) ? Optional.of(evaluator.row(call.arguments())) : added(call, owner);
     }
 
-    /** {@code rows.add(new Object[] {…})}, {@code arguments.add(sku)}: what is added comes behind what is there. */
+    /** Appends an element: {@code arguments.add(sku)}. */
     private Optional<Value> added(Expression.Call call, String owner) {
         boolean adds = owner.startsWith("java.util.")
                 && call.name().equals("add")
@@ -100,12 +100,12 @@ public record ValueListModel(MethodState body, Evaluator evaluator) implements L
         return Optional.of(evaluator.opaque(call));
     }
 
-    /** Whether a value is what one run of a statement is given. */
+    /** Whether a value holds the parameters of one execution. */
     public static boolean isRow(Value value) {
-        return Sequences.isList(value) || value instanceof Value.Named || value instanceof Value.Made;
+        return Sequences.isList(value) || value instanceof Value.Named || value instanceof Value.Bean;
     }
 
-    /** {@code skus.stream().map(sku -> new Object[] {…}).toList()}: what a stream makes of each element. */
+    /** Evaluates {@code stream.map(sku -> new Object[] {…})}. */
     public Optional<Value> mapped(Expression.Call call, List<Value> values) {
         boolean maps = MAPPING.contains(call.name());
         if (!maps || values.size() != 1) {
@@ -116,9 +116,9 @@ public record ValueListModel(MethodState body, Evaluator evaluator) implements L
                 : Optional.of(values).filter(all -> isRow(all.get(0))).map(Value.Row::new);
     }
 
-    /** {@code toList()} and its like on such a stream, and what is asked of a list of texts. */
+    /** Evaluates a call on a list or stream whose elements are known. */
     Optional<Value> onRow(Expression.Call call, Value.Row row) {
-        Optional<Value> any = Value.Kept.anyOf(row.elements());
+        Optional<Value> any = Value.DeclaredText.anyOf(row.elements());
         if (any.isPresent()) {
             return onTexts(call, row, any.get());
         }
@@ -132,24 +132,21 @@ public record ValueListModel(MethodState body, Evaluator evaluator) implements L
             Value added = new Value.Plain(evaluator.read(argument).origin(evaluator.written(argument.span())));
             return Optional.of(row.update(Sequences.concat(row, new Value.Row(List.of(added)))));
         }
-        if (!HANDING_ON.contains(call.name())) {
+        if (!CONVERSIONS.contains(call.name())) {
             return Optional.empty();
         }
         call.arguments().forEach(evaluator::read);
         return Optional.of(row.in(List.of()));
     }
 
-    /** {@code tuple.addLong(epoch)}: a tuple adds by the type of what it is given. */
+    /** Recognises {@code tuple.addLong(epoch)}. */
     private static boolean isTupleAdding(Expression.Call call) {
         return call.arguments().size() == 1 && TUPLE_ADDING.matcher(call.name()).matches();
     }
 
-    /**
-     * {@code arguments.toArray()} of a list or a stream that comes from elsewhere: what it holds is as unknown as
-     * before.
-     */
+    /** Converting a list of unknown contents keeps their origin. */
     Optional<Value> handedOn(Expression.Call call, Value receiver, Optional<String> owner) {
-        boolean same = HANDING_ON.contains(call.name())
+        boolean same = CONVERSIONS.contains(call.name())
                 && call.arguments().isEmpty()
                 && (receiver instanceof Value.Plain || receiver instanceof Value.Sequence)
                 && owner.filter(type -> !isList(type) && !type.equals("java.util.stream.Stream"))
@@ -170,14 +167,14 @@ public record ValueListModel(MethodState body, Evaluator evaluator) implements L
         }
         if (arguments.size() == 1 && arguments.get(0) instanceof Expression.Lambda lambda) {
 
-            evaluator.closures().lambda(lambda, Optional.of(any), Purpose.UNKNOWN);
+            evaluator.closures().lambda(lambda, Optional.of(any), LambdaTarget.UNKNOWN);
             return Optional.of(Value.unknown());
         }
         arguments.forEach(evaluator::read);
         if (arguments.size() == 1 && arguments.get(0) instanceof Expression.Reference) {
             return Optional.of(Value.unknown());
         }
-        if (HANDING_ON.contains(call.name())) {
+        if (CONVERSIONS.contains(call.name())) {
             return Optional.of(row.in(List.of()));
         }
         return ONE.contains(call.name()) ? Optional.of(any) : Optional.empty();

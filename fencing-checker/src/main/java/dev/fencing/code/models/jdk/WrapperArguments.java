@@ -30,19 +30,14 @@ public final class WrapperArguments {
     private final List<Value> values = new ArrayList<>();
     private final Map<Integer, SqlUse> statements = new LinkedHashMap<>();
 
-    /** Of a call or constructor with these arguments, none of which is read. */
+    /** Starts before any argument has been evaluated. */
     public WrapperArguments(MethodState body, Evaluator evaluator, List<Expression> arguments) {
         this.body = body;
         this.evaluator = evaluator;
         this.arguments = arguments;
     }
 
-    /**
-     * The next argument was read.
-     *
-     * @param before how many uses of texts there were before that
-     * @return the use of the text that it is, if it is one
-     */
+    /** Adds the next argument, and returns its use if it is a string. {@code before} is the number of earlier uses. */
     public Optional<SqlUse> add(Value value, int before) {
         Optional<SqlUse> statement = value instanceof Value.Text && body.uses().size() > before
                 ? Optional.of(body.uses().get(body.uses().size() - 1))
@@ -52,7 +47,7 @@ public final class WrapperArguments {
         return statement;
     }
 
-    /** What the arguments are that were read. */
+    /** Returns the arguments evaluated so far. */
     public List<Value> values() {
         return Collections.unmodifiableList(values);
     }
@@ -75,7 +70,7 @@ public final class WrapperArguments {
 
     private void bind(SqlUse use, int first, boolean many) {
         Value next = values.get(first);
-        if (next instanceof Value.Made bean) {
+        if (next instanceof Value.Bean bean) {
             bean.values().all().forEach(use::bind);
         }
         if (next instanceof Value.Named named) {

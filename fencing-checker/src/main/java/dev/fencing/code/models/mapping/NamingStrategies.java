@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 public final class NamingStrategies {
 
     private static final Pattern PART = Pattern.compile("[A-Za-z]\\w{0,19}");
-    private static final int MOST_PARTS = 12;
+    private static final int MAX_NESTED_PARTS = 12;
 
     private final Set<String> parts = new LinkedHashSet<>();
 
@@ -44,7 +44,7 @@ public final class NamingStrategies {
     private void read(Expression expression) {
         if (expression instanceof Expression.Text text
                 && PART.matcher(text.text().text()).matches()
-                && parts.size() < MOST_PARTS) {
+                && parts.size() < MAX_NESTED_PARTS) {
             parts.add(text.text().text().toLowerCase(Locale.ROOT));
         }
     }

@@ -16,7 +16,7 @@ public final class MapperScripts {
 
     private MapperScripts() {}
 
-    /** The texts that a text comes to, itself if it is no script; empty if it is a script that is broken. */
+    /** Returns the variants of a script, or the string itself if it is none; nothing if the script is malformed. */
     public static Optional<List<Alternative>> of(Alternative text, Language language) {
         boolean takesScripts = language == Language.MAPPER || language == Language.UNKNOWN;
         if (takesScripts && MapperSql.isScript(text.atUse())) {
@@ -25,7 +25,7 @@ public final class MapperScripts {
         return Optional.of(List.of(language == Language.MAPPER ? plain(text) : text));
     }
 
-    /** How a text is written that may be a script. */
+    /** Returns the notation of a string that may be a script. */
     public static Notation notation(Alternative text, Language language) {
         if (MapperSql.isScript(text.atUse())) {
             return Notation.DYNAMIC_MAPPER;
@@ -51,7 +51,7 @@ public final class MapperScripts {
                 MapperSql.plain(text.atUse()), MapperSql.plain(text.atHome()), text.constants(), text.parameters());
     }
 
-    /** What is wrong with any of a text's variants, said once. */
+    /** Merges the findings of the variants. */
     public static CheckResult merged(Alternative text, List<CheckResult> variants) {
         return MapperSql.isScript(text.atUse()) ? Variants.merged(variants) : variants.get(0);
     }

@@ -37,7 +37,7 @@ public record SqlBuilderModel(MethodState body, Evaluator evaluator) implements 
                 : Optional.empty();
     }
 
-    /** {@code new SQL()}, or {@code new SQL() {{ UPDATE("stock"); }}} with what its initializers add. */
+    /** Evaluates {@code new SQL()}, including the initializers of an anonymous subclass. */
     Value made(Expression.New made) {
         made.arguments().forEach(evaluator::read);
         Value.Clauses begun = new Value.Clauses(new Clauses(made.span()), List.of());
@@ -65,9 +65,7 @@ public record SqlBuilderModel(MethodState body, Evaluator evaluator) implements 
                 .map(value -> on(call, (Value.Clauses) value));
     }
 
-    /**
-     * A call on a builder of which nothing is known yet, as on a parameter: what is begun here is followed from here.
-     */
+    /** Starts tracking a builder of unknown origin, such as a parameter. */
     Optional<Value> begins(Expression.Call call, List<Operation> operations) {
         if (operations.stream().noneMatch(Operation.AddsClause.class::isInstance)) {
             return Optional.empty();
@@ -92,9 +90,9 @@ public record SqlBuilderModel(MethodState body, Evaluator evaluator) implements 
                 return changed(before, clauses.group(ends.joiner()));
             } else if (step instanceof Operation.BeginsRow) {
                 return changed(before, clauses.nextRow());
-            } else if (step instanceof Operation.GivesText) {
+            } else if (step instanceof Operation.Renders) {
                 return new Value.Text(clauses.text());
-            } else if (step instanceof Operation.Keeps) {
+            } else if (step instanceof Operation.NoEffect) {
                 call.arguments().forEach(evaluator::read);
                 return before;
             }

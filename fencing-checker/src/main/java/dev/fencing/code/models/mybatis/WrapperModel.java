@@ -17,7 +17,7 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.LambdaParameters.Purpose;
+import dev.fencing.code.types.LambdaParameters.LambdaTarget;
 import dev.fencing.code.types.Repositories;
 import dev.fencing.code.value.BuiltStatement;
 import dev.fencing.code.value.SqlUse;
@@ -49,25 +49,25 @@ public record WrapperModel(MethodState body, Evaluator evaluator, QueryBuilderMo
         return begun(LibraryModel.asCall(made), operations);
     }
 
-    /** What a call or a constructor begins to gather. */
+    /** Evaluates the creation of a wrapper. */
     Optional<Value> begun(Expression.Call call, List<Operation> operations) {
-        Optional<Operation.Gathers> gathers = operations.stream()
-                .filter(Operation.Gathers.class::isInstance)
-                .map(Operation.Gathers.class::cast)
+        Optional<Operation.CreatesWrapper> gathers = operations.stream()
+                .filter(Operation.CreatesWrapper.class::isInstance)
+                .map(Operation.CreatesWrapper.class::cast)
                 .findFirst();
-        List<String> tables = gathers.filter(Operation.Gathers::own).isPresent() ? own(call) : List.of();
+        List<String> tables = gathers.filter(Operation.CreatesWrapper::own).isPresent() ? own(call) : List.of();
         if (gathers.isEmpty() || (gathers.get().own() && tables.isEmpty())) {
             return Optional.empty();
         }
         Wrapper wrapper = new Wrapper(call.span(), body.memory(), LIBRARY);
         if (!gathers.get().own() && !call.arguments().isEmpty()) {
-            // What an entity holds is compared, too.
+            // The attributes of an entity argument become conditions.
             wrapper.narrow();
         }
         return Optional.of(new Value.Wrapped(wrapper, tables));
     }
 
-    /** The tables of the entity that is named by its class, its mapper or what the call is made on. */
+    /** Returns the tables of the entity that a class literal, a mapper or the receiver determines. */
     private List<String> own(Expression.Call call) {
         if (call.arguments().isEmpty()) {
             return tables(new QueryParts(body, evaluator).entity(call));
@@ -89,20 +89,20 @@ public record WrapperModel(MethodState body, Evaluator evaluator, QueryBuilderMo
                 .toList();
     }
 
-    /** A call that is given what was gathered, and runs it on the rows of what it is made on. */
+    /** Executes a wrapper argument on the receiver's table. */
     public Optional<Value> run(Expression.Call call, Verb verb) {
         if (call.arguments().isEmpty()) {
             return Optional.empty();
         }
         Expression last = call.arguments().get(call.arguments().size() - 1);
-        if (!(evaluator.read(last) instanceof Value.Wrapped gathered)) {
+        if (!(evaluator.read(last) instanceof Value.Wrapped collected)) {
             return Optional.empty();
         }
         Optional<Entity> entity = new QueryParts(body, evaluator).entity(call).or(() -> named(last));
         if (entity.isEmpty()) {
             return Optional.empty();
         }
-        Value.Wrapped all = new Value.Wrapped(gathered.wrapper(), tables(entity));
+        Value.Wrapped all = new Value.Wrapped(collected.wrapper(), tables(entity));
         return Optional.of(run(
                 call, all, verb, call.arguments().subList(0, call.arguments().size() - 1)));
     }
@@ -117,8 +117,8 @@ public record WrapperModel(MethodState body, Evaluator evaluator, QueryBuilderMo
     }
 
     /** @param entities objects whose attributes are stored as well */
-    private Value run(Expression.Call call, Value.Wrapped gathered, Verb verb, List<Expression> entities) {
-        List<BuiltStatement> statements = gathered.statements(verb, call.span());
+    private Value run(Expression.Call call, Value.Wrapped collected, Verb verb, List<Expression> entities) {
+        List<BuiltStatement> statements = collected.statements(verb, call.span());
         for (Expression entity : entities) {
             stored(entity, statements);
         }
@@ -132,11 +132,11 @@ public record WrapperModel(MethodState body, Evaluator evaluator, QueryBuilderMo
     private void stored(Expression entity, List<BuiltStatement> statements) {
         Value value = evaluator.read(entity);
         Span at = entity.span();
-        if (value instanceof Value.Made made) {
+        if (value instanceof Value.Bean made) {
             String type = evaluator.types().of(entity).orElse("");
             made.values().all().forEach((name, bound) -> {
                 Fragment column = Fragment.of(Entities.of(body.module()).column(type, name), at);
-                boolean sure = made.values().isSure(name);
+                boolean sure = made.values().isDefinite(name);
                 statements.forEach(each -> each.assign(column, Fragment.parameter("value_" + name, bound), sure));
             });
         } else if (!value.isNull()) {
@@ -144,21 +144,21 @@ public record WrapperModel(MethodState body, Evaluator evaluator, QueryBuilderMo
         }
     }
 
-    /** A call on what gathers. */
-    Value on(Expression.Call call, Value.Wrapped gathered) {
-        Wrapper wrapper = gathered.wrapper();
+    /** Evaluates a call on a wrapper. */
+    Value on(Expression.Call call, Value.Wrapped collected) {
+        Wrapper wrapper = collected.wrapper();
         List<Operation> steps = LIBRARY.ofSteps(call.name());
         if (steps.isEmpty()) {
             call.arguments().forEach(evaluator::read);
             wrapper.widen();
-            return gathered;
+            return collected;
         }
         Operation step = steps.get(0);
         if (step instanceof Operation.RunsPart runs) {
-            return run(call, gathered, runs.verb(), call.arguments());
+            return run(call, collected, runs.verb(), call.arguments());
         }
         List<Expression> arguments = call.arguments();
-        // A condition in front of the others says whether anything is added at all.
+        // A leading boolean argument makes the step optional.
         boolean asks =
                 arguments.size() > 1 && !isColumn(arguments.get(0)) && !(arguments.get(0) instanceof Expression.Lambda);
         if (asks) {
@@ -166,7 +166,7 @@ public record WrapperModel(MethodState body, Evaluator evaluator, QueryBuilderMo
         }
         List<Expression> rest = asks ? arguments.subList(1, arguments.size()) : arguments;
         add(step, rest, wrapper, !asks, call.span());
-        return gathered;
+        return collected;
     }
 
     private void add(Operation step, List<Expression> arguments, Wrapper wrapper, boolean sure, Span at) {
@@ -189,7 +189,7 @@ public record WrapperModel(MethodState body, Evaluator evaluator, QueryBuilderMo
             }
         } else {
             arguments.forEach(evaluator::read);
-            if (!(step instanceof Operation.Keeps)) {
+            if (!(step instanceof Operation.NoEffect)) {
                 wrapper.narrow();
             }
         }
@@ -203,17 +203,17 @@ public record WrapperModel(MethodState body, Evaluator evaluator, QueryBuilderMo
         }
     }
 
-    /** {@code "writer_epoch < {0}", epoch}, or what {@code each -> each.isNull("sku").or().eq("sku", sku)} adds. */
+    /** Evaluates {@code "writer_epoch < {0}", epoch}, or a lambda that adds nested conditions. */
     private Fragment condition(List<Expression> arguments, Span at) {
         if (arguments.get(0) instanceof Expression.Lambda lambda) {
             Wrapper inner = new Wrapper(at, body.memory(), LIBRARY);
-            evaluator.closures().once(lambda, Optional.of(new Value.Wrapped(inner, List.of())), Purpose.UNKNOWN);
+            evaluator.closures().once(lambda, Optional.of(new Value.Wrapped(inner, List.of())), LambdaTarget.UNKNOWN);
             return inner.condition().orElseGet(() -> Fragment.unknown(at));
         }
         return builders.written(arguments).orElseGet(() -> Fragment.unknown(at));
     }
 
-    /** A column that is named in text, or by the getter of its attribute. */
+    /** Resolves a column from a string or a getter. */
     private Fragment column(Expression expression) {
         return attribute(expression)
                 .map(name -> Fragment.of(name, expression.span()))

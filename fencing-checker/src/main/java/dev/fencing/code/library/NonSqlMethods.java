@@ -1,17 +1,17 @@
 package dev.fencing.code.library;
 
-import dev.fencing.code.library.Operation.Free;
-import dev.fencing.code.library.Operation.Tells;
+import dev.fencing.code.library.Operation.IgnoresSql;
+import dev.fencing.code.library.Operation.Logs;
 import java.util.Set;
 
-/** Those who take text and run none of it: loggers, metrics, traces, print streams, assertions, comparisons. */
-public final class Prose {
+/** Methods that take strings and never execute them: loggers, metrics, traces, print streams and comparisons. */
+public final class NonSqlMethods {
 
     private static final Set<String> LOGGERS = Set.of("log", "logger", "LOG", "LOGGER");
     private static final Set<String> LEVELS = Set.of(
             "trace", "debug", "info", "warn", "error", "fatal", "fine", "finer", "finest", "warning", "severe", "log");
 
-    static final Library LIBRARY = Library.named("Prose")
+    static final Library LIBRARY = Library.named("NonSqlMethods")
             .types(
                     "java.util.logging.Logger",
                     "java.lang.System.Logger",
@@ -58,16 +58,16 @@ public final class Prose {
                     "javax.swing.JMenu",
                     "javax.swing.JMenuItem",
                     "javax.swing.JOptionPane")
-            .method(new Tells(), "*")
+            .method(new Logs(), "*")
             .types("com.google.common.base.Preconditions")
-            .method(new Free(), "*")
+            .method(new IgnoresSql(), "*")
             .types("java.util.Objects")
-            .method(new Free(), "equals", "hash", "hashCode")
+            .method(new IgnoresSql(), "equals", "hash", "hashCode")
             .types("java.lang.System")
-            .method(new Free(), "getProperty", "getenv")
+            .method(new IgnoresSql(), "getProperty", "getenv")
             .build();
 
-    private Prose() {}
+    private NonSqlMethods() {}
 
     /** Recognises a logger whose type is unknown, such as a generated field. */
     public static boolean isLoggerCall(String receiver, String method) {

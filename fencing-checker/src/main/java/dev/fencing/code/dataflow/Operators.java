@@ -1,0 +1,106 @@
+package dev.fencing.code.dataflow;
+
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.value.Lattice;
+import dev.fencing.code.value.Sequences;
+import dev.fencing.code.value.Store;
+import dev.fencing.code.value.Value;
+import dev.fencing.rule.Bindings.Source;
+import dev.fencing.text.TextExpression;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Evaluates conditional expressions, concatenations, array accesses and other operators. */
+record Operators(MethodState body, ExpressionEvaluator evaluator) {
+
+    Value either(Expression.Conditional conditional, Function<Expression, Value> branch) {
+        evaluator.read(conditional.condition());
+        Expression one = conditional.whenTrue();
+        Expression other = conditional.whenFalse();
+        Store before = body.memory().store();
+        Value left = branch.apply(one);
+        Store afterLeft = body.memory().store();
+        body.memory().restore(before);
+        Value right = branch.apply(other);
+        body.memory().restore(afterLeft.join(body.memory().store()));
+        if ((left instanceof Value.Text || right instanceof Value.Text)
+                && left.cells().isEmpty()
+                && right.cells().isEmpty()) {
+            return new Value.Text(
+                    TextExpression.either(evaluator.text(left, one.span()), evaluator.text(right, other.span())));
+        }
+        return Lattice.join(left, right, other.span());
+    }
+
+    Value concatenation(Expression.Concatenation concatenation) {
+        TextExpression joined = new TextExpression.Nothing();
+        boolean isText = false;
+        Optional<Integer> sum = Optional.of(0);
+        ConstantObjects constants = new ConstantObjects(body, evaluator);
+        for (Expression part : concatenation.parts()) {
+            Value value = constants.asString(part).orElseGet(() -> evaluator.read(part));
+            sum = sum.flatMap(before -> value.number().map(next -> before + next));
+            isText |= value instanceof Value.Text
+                    || value instanceof Value.DeclaredText
+                    || evaluator
+                            .types()
+                            .of(part)
+                            .filter("java.lang.String"::equals)
+                            .isPresent();
+            joined = joined.then(evaluator.text(value, part.span()));
+        }
+        return isText
+                ? new Value.Text(joined)
+                : new Value.Plain(
+                        new Source.Other(evaluator.written(concatenation.span())),
+                        sum.map(String::valueOf),
+                        Optional.empty());
+    }
+
+    Value operation(Expression.Operation operation) {
+        Optional<Value> counted = new Assignments(body, evaluator).counted(operation);
+        if (counted.isPresent()) {
+            return counted.get();
+        }
+        // The right operand of a short-circuit operator may be skipped.
+        boolean decides =
+                operation.operator().equals("&&") || operation.operator().equals("||");
+        List<Expression> operands = operation.operands();
+        Value first = operands.isEmpty() ? Value.unknown() : evaluator.read(operands.get(0));
+        for (Expression operand : operands.subList(Math.min(1, operands.size()), operands.size())) {
+            if (operand instanceof Expression.TypePattern pattern) {
+                evaluator.code().declare(pattern, first);
+            } else if (decides) {
+                body.memory().optionally(() -> evaluator.read(operand));
+            } else {
+                Optional<Integer> second = evaluator.read(operand).number();
+                if (operation.operator().equals("-") && operands.size() == 2) {
+                    return new Value.Plain(
+                            new Source.Other(evaluator.written(operation.span())),
+                            first.number().flatMap(left -> second.map(right -> String.valueOf(left - right))),
+                            Optional.empty());
+                }
+            }
+        }
+        FieldWrites.target(operation)
+                .ifPresent(target -> new Assignments(body, evaluator).store(target, evaluator.opaque(operation)));
+        return evaluator.opaque(operation);
+    }
+
+    Value element(Expression.Element element) {
+        Value array = evaluator.read(element.array());
+        Value index = evaluator.read(element.index());
+        if (array instanceof Value.Row row
+                && index.number().filter(at -> at < row.elements().size()).isPresent()) {
+            return row.elements().get(index.number().get());
+        }
+        if (array instanceof Value.Row row
+                && Value.DeclaredText.anyOf(row.elements()).isPresent()) {
+            return Value.DeclaredText.anyOf(row.elements()).orElseThrow();
+        }
+        boolean any = !(Sequences.of(array).any() instanceof Source.Other);
+        return any ? Value.unknown() : evaluator.opaque(element);
+    }
+}

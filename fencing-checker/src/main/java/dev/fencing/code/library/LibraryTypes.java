@@ -1,0 +1,95 @@
+package dev.fencing.code.library;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Classifies and guesses library types, so that the analysis need not know which library they belong to. */
+public final class LibraryTypes {
+
+    /** The type whose methods a repository is assumed to have if its base cannot be resolved. */
+    public static final String DEFAULT_REPOSITORY = SpringData.CRUD_REPOSITORY;
+
+    /** The types in which a claim method can return an epoch. */
+    public static final Set<String> EPOCHS = Set.of(
+            "long",
+            "java.lang.Long",
+            "java.util.OptionalLong",
+            "java.util.Optional",
+            "java.util.List",
+            "java.util.Collection",
+            "java.util.concurrent.CompletableFuture",
+            "java.util.concurrent.CompletionStage",
+            "reactor.core.publisher.Mono",
+            "reactor.core.publisher.Flux",
+            "io.smallrye.mutiny.Uni",
+            "io.vertx.core.Future");
+
+    /** The types that hold named bind values. */
+    public static final Set<String> PARAMETER_SOURCES = Set.of(
+            "java.util.Map",
+            "org.springframework.jdbc.core.namedparam.SqlParameterSource",
+            "org.springframework.jdbc.core.namedparam.MapSqlParameterSource");
+
+    /** Names that are used only for entity managers and the like. */
+    private static final Map<String, String> CALLED = Map.of(
+            "em", Persistence.MANAGER,
+            "entityManager", Persistence.MANAGER,
+            "getEm", Persistence.MANAGER,
+            "getEntityManager", Persistence.MANAGER,
+            "getCurrentSession", Persistence.SESSION,
+            "hibernateTemplate", Persistence.TEMPLATE,
+            "getHibernateTemplate", Persistence.TEMPLATE);
+
+    /** Names that suggest Hibernate only if the member is inherited. */
+    private static final Map<String, String> INHERITED = Map.of(
+            "session", Persistence.SESSION,
+            "getSession", Persistence.SESSION,
+            "currentSession", Persistence.SESSION,
+            "sessionFactory", Persistence.SESSIONS,
+            "getSessionFactory", Persistence.SESSIONS);
+
+    private static final Set<String> WRAPPED = Set.of("persist", "merge", "saveOrUpdate");
+
+    private LibraryTypes() {}
+
+    /** Guesses the type of a field or getter from its name. */
+    public static Optional<String> typeCalled(String name) {
+        return Optional.ofNullable(CALLED.get(name));
+    }
+
+    /** Guesses the type of an inherited field or getter from its name. */
+    public static Optional<String> typeInherited(String name) {
+        return Optional.ofNullable(INHERITED.get(name)).or(() -> typeCalled(name));
+    }
+
+    /** Whether a method of this name is assumed to pass its argument to an entity manager. */
+    public static boolean isWrapped(String method) {
+        return WRAPPED.contains(method);
+    }
+
+    /** Whether a constant of this type may be a table, column or condition. */
+    public static boolean mayBeFragment(String type) {
+        return type.startsWith("org.jooq.");
+    }
+
+    public static boolean isMutableCondition(String type) {
+        return type.equals(QueryDsl.BUILDER);
+    }
+
+    /** Whether a method with this return type may start a statement for its caller. */
+    public static boolean isStatementBuilder(String type) {
+        return QueryDsl.begins(type).isPresent();
+    }
+
+    /** Whether a method of this name returns one generated record or, if {@code many} is set, several. */
+    public static boolean returnsRecords(String method, boolean many) {
+        return Jooq.onContext(method).contains(many ? new Operation.ReturnsRecords() : new Operation.ReturnsRecord());
+    }
+
+    /** Whether a field or getter that a service inherits writes the rows of the service's own entity. */
+    public static boolean isFieldOfItself(String qualifiedType, String field) {
+        return MyBatisPlus.SERVICES.contains(qualifiedType)
+                && (field.equals("baseMapper") || field.equals("getBaseMapper"));
+    }
+}

@@ -1,0 +1,43 @@
+package dev.fencing.code.models.async;
+
+import dev.fencing.code.library.Callbacks;
+import dev.fencing.code.library.Callbacks.Flow;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
+import java.util.Set;
+
+/** The operators of {@code CompletableFuture} and Reactor whose meaning depends on their arguments. */
+public final class AsyncOperators {
+
+    private AsyncOperators() {}
+
+    /** Returns the flow of a call, including the methods whose meaning depends on whether they take a callback. */
+    public static Flow flow(Expression call) {
+        boolean callback = call instanceof Expression.Call invoked
+                && invoked.arguments().stream()
+                        .anyMatch(each -> each instanceof Expression.Lambda || each instanceof Expression.Reference);
+        return switch (Trees.methodOf(call)) {
+            case "handle", "handleAsync" -> callback ? Flow.MAP : Flow.UNKNOWN;
+            case "zip", "zipWith" -> callback ? Flow.UNKNOWN : Flow.AGGREGATE;
+            default -> Callbacks.flow(Trees.methodOf(call));
+        };
+    }
+
+    /** Whether an operator subscribes again after any failure. A policy that is defined elsewhere may have a filter. */
+    public static boolean retriesAnyFailure(Expression.Call call) {
+        return call.name().equals("retry")
+                || (call.name().equals("retryWhen")
+                        && call.arguments().stream()
+                                .allMatch(policy ->
+                                        Trees.nameOf(Trees.root(policy)).equals("Retry")
+                                                && Trees.chain(policy).stream()
+                                                        .noneMatch(step -> Set.of("filter", "from", "withThrowable")
+                                                                .contains(step.name()))));
+    }
+
+    /** Whether an operator passes any failure to its only argument and continues with that callback's result. */
+    public static boolean recovers(Expression.Call call) {
+        return Set.of("exceptionally", "onErrorResume").contains(call.name())
+                && call.arguments().size() == 1;
+    }
+}
