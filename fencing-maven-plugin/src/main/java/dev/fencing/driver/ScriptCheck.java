@@ -6,9 +6,9 @@ import dev.fencing.rule.Finding;
 import dev.fencing.rule.SharedAllowances;
 import dev.fencing.sql.SqlFiles;
 import dev.fencing.sql.SqlSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** Checks scripts of SQL, and the statements that scripts of other languages pass to a client. */
@@ -23,15 +23,20 @@ final class ScriptCheck {
     /** Longer text is a file of SQL, whatever its name, and must not be copied. */
     private static final int LONGEST_COMMAND = 100_000;
 
+    /** Scripts are independent, but checking large ones at the same time would multiply the heap needed. */
+    private static final int LONGEST_IN_PARALLEL = 1_000_000;
+
     private ScriptCheck() {}
 
     static CheckResult of(List<SqlSource> scripts, FenceChecker checker, Consumer<String> progress) {
-        List<CheckResult> results = new ArrayList<>();
-        for (SqlSource script : scripts) {
+        Function<SqlSource, CheckResult> check = script -> {
             progress.accept(script.path());
-            results.add(of(script, checker));
-        }
-        return SharedAllowances.of(scripts, results);
+            return of(script, checker);
+        };
+        boolean small = scripts.stream().allMatch(script -> script.text().length() <= LONGEST_IN_PARALLEL);
+        return SharedAllowances.of(
+                scripts,
+                (small ? scripts.parallelStream() : scripts.stream()).map(check).toList());
     }
 
     /** In a single line of {@code psql -c "…"}, a comment of SQL would take the statement with it. */
