@@ -51,6 +51,7 @@
         <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
         <woodstox.version>7.1.1</woodstox.version>
         <jstachio.version>1.3.7</jstachio.version>
+        <picocli.version>4.7.7</picocli.version>
 
         <!-- The runtime's optional integrations: compiled against the oldest supported Spring Boot -->
         <spring-boot.version>3.5.16</spring-boot.version>
@@ -125,6 +126,9 @@
         <javac.warnings>-Werror</javac.warnings>
 
         <skipTests>false</skipTests>
+        <invoker.skip>${skipTests}</invoker.skip>
+        <!-- The test of the published artifacts, in test-fixtures/src/it. -->
+        <consumer.skip>${invoker.skip}</consumer.skip>
     </properties>
 
     <dependencyManagement>
@@ -226,6 +230,11 @@
                 <groupId>io.jstach</groupId>
                 <artifactId>jstachio</artifactId>
                 <version>${jstachio.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>info.picocli</groupId>
+                <artifactId>picocli</artifactId>
+                <version>${picocli.version}</version>
             </dependency>
 
             <!-- Tests -->
@@ -593,10 +602,50 @@
                 <plugin>
                     <artifactId>maven-source-plugin</artifactId>
                     <version>3.4.0</version>
+                    <executions>
+                        <execution>
+                            <id>sources</id>
+                            <goals>
+                                <goal>jar-no-fork</goal>
+                            </goals>
+                        </execution>
+                    </executions>
                 </plugin>
                 <plugin>
                     <artifactId>maven-javadoc-plugin</artifactId>
                     <version>3.12.0</version>
+                    <configuration>
+                        <release>17</release>
+                        <quiet>true</quiet>
+                        <!-- Error Prone checks the comments. -->
+                        <doclint>none</doclint>
+                        <!-- Use the class path, with the module's own jar for the types that are not documented. -->
+                        <legacyMode>true</legacyMode>
+                        <additionalDependencies>
+                            <additionalDependency>
+                                <groupId>dev.fencing</groupId>
+                                <artifactId>${project.artifactId}</artifactId>
+                                <version>${project.version}</version>
+                            </additionalDependency>
+                        </additionalDependencies>
+                        <detectOfflineLinks>false</detectOfflineLinks>
+                        <additionalJOptions>
+                            <option>-J-XX:TieredStopAtLevel=1</option>
+                            <option>-J-XX:+UseSerialGC</option>
+                        </additionalJOptions>
+                    </configuration>
+                    <executions>
+                        <execution>
+                            <id>javadoc</id>
+                            <goals>
+                                <goal>jar</goal>
+                            </goals>
+                        </execution>
+                    </executions>
+                </plugin>
+                <plugin>
+                    <artifactId>maven-shade-plugin</artifactId>
+                    <version>3.6.2</version>
                 </plugin>
                 <plugin>
                     <artifactId>maven-dependency-plugin</artifactId>
@@ -670,9 +719,27 @@
                 <javac.error-prone>-XDquick</javac.error-prone>
                 <javac.warnings>-XDquick</javac.warnings>
                 <spotless.check.skip>true</spotless.check.skip>
+                <maven.javadoc.skip>true</maven.javadoc.skip>
+                <consumer.skip>true</consumer.skip>
             </properties>
             <build>
                 <!-- A separate directory, so that a full build never reuses unchecked classes. -->
+                <directory>${project.basedir}/target/quick</directory>
+            </build>
+        </profile>
+        <profile>
+            <!-- README's first command: like "quick", and without tests. test-fixtures adds the demo itself. -->
+            <id>demo</id>
+            <properties>
+                <javac.error-prone>-XDquick</javac.error-prone>
+                <javac.warnings>-XDquick</javac.warnings>
+                <spotless.check.skip>true</spotless.check.skip>
+                <maven.javadoc.skip>true</maven.javadoc.skip>
+                <maven.test.skip>true</maven.test.skip>
+                <skipTests>true</skipTests>
+                <mdep.skip>true</mdep.skip>
+            </properties>
+            <build>
                 <directory>${project.basedir}/target/quick</directory>
             </build>
         </profile>

@@ -138,6 +138,23 @@
                     </execution>
                 </executions>
             </plugin>
+            <plugin>
+                <artifactId>maven-source-plugin</artifactId>
+            </plugin>
+            <plugin>
+                <artifactId>maven-javadoc-plugin</artifactId>
+                <configuration>
+                    <!-- The entry points of the supported API and their main types. -->
+                    <sourceFileIncludes>
+                        <include>dev/fencing/rule/*.java</include>
+                        <include>dev/fencing/table/*.java</include>
+                        <include>dev/fencing/schema/Schema.java</include>
+                        <include>dev/fencing/sql/Sql*.java</include>
+                        <include>dev/fencing/sql/Dialect*.java</include>
+                        <include>dev/fencing/code/JavaChecker.java</include>
+                    </sourceFileIncludes>
+                </configuration>
+            </plugin>
         </plugins>
     </build>
 

@@ -20,10 +20,6 @@
         <maven>3.8</maven>
     </prerequisites>
 
-    <properties>
-        <invoker.skip>${skipTests}</invoker.skip>
-    </properties>
-
     <dependencies>
         <dependency>
             <groupId>dev.fencing</groupId>
@@ -69,6 +65,11 @@
         <dependency>
             <groupId>io.jstach</groupId>
             <artifactId>jstachio</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>info.picocli</groupId>
+            <artifactId>picocli</artifactId>
+            <optional>true</optional>
         </dependency>
         <dependency>
             <groupId>org.apache.maven</groupId>
@@ -173,6 +174,85 @@
                         </goals>
                     </execution>
                 </executions>
+            </plugin>
+            <plugin>
+                <artifactId>maven-source-plugin</artifactId>
+            </plugin>
+            <plugin>
+                <artifactId>maven-javadoc-plugin</artifactId>
+                <configuration>
+                    <!-- This module has no Java API; fencing:help describes the goals. -->
+                    <sourceFileIncludes>
+                        <include>dev/fencing/cli/*.java</include>
+                    </sourceFileIncludes>
+                </configuration>
+            </plugin>
+            <plugin>
+                <!-- The command line, attached beside the plugin's own jar. -->
+                <artifactId>maven-shade-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>cli</id>
+                        <goals>
+                            <goal>shade</goal>
+                        </goals>
+                    </execution>
+                </executions>
+                <configuration>
+                    <shadedArtifactAttached>true</shadedArtifactAttached>
+                    <shadedClassifierName>cli</shadedClassifierName>
+                    <createDependencyReducedPom>false</createDependencyReducedPom>
+                    <!-- The same place in every profile. The jar is rebuilt each time. -->
+                    <outputDirectory>${project.basedir}/target</outputDirectory>
+                    <artifactSet>
+                        <excludes>
+                            <!-- Nullness annotations, which are not needed at run time. -->
+                            <exclude>org.eclipse.jdt:*</exclude>
+                        </excludes>
+                    </artifactSet>
+                    <filters>
+                        <filter>
+                            <artifact>*:*</artifact>
+                            <excludes>
+                                <exclude>module-info.class</exclude>
+                                <exclude>META-INF/MANIFEST.MF</exclude>
+                                <exclude>META-INF/versions/**</exclude>
+                                <exclude>META-INF/maven/plugin.xml</exclude>
+                                <exclude>dev/fencing/maven/**</exclude>
+                                <!-- The javac checks need Error Prone, which is not bundled. -->
+                                <exclude>META-INF/services/com.google.*</exclude>
+                                <exclude>META-INF/services/com.sun.*</exclude>
+                                <exclude>META-INF/services/javax.annotation.*</exclude>
+                                <!-- Woodstox's schema validators are unused. -->
+                                <exclude>com/ctc/wstx/shaded/**</exclude>
+                                <exclude>com/ctc/wstx/msv/**</exclude>
+                                <exclude>META-INF/maven/net.java.dev.msv/**</exclude>
+                                <exclude>META-INF/maven/com.sun.xml.bind.jaxb/**</exclude>
+                                <exclude>META-INF/services/*.msv.*</exclude>
+                                <exclude>META-INF/services/*.validation.*</exclude>
+                            </excludes>
+                        </filter>
+                    </filters>
+                    <transformers>
+                        <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
+                            <mainClass>dev.fencing.cli.Main</mainClass>
+                            <manifestEntries>
+                                <Implementation-Version>${project.version}</Implementation-Version>
+                            </manifestEntries>
+                        </transformer>
+                        <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
+                        <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                            <resource>META-INF/LICENSE</resource>
+                        </transformer>
+                        <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                            <resource>META-INF/NOTICE</resource>
+                        </transformer>
+                        <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                            <resource>META-INF/THIRD-PARTY.txt</resource>
+                            <file>${project.basedir}/src/cli/THIRD-PARTY.txt</file>
+                        </transformer>
+                    </transformers>
+                </configuration>
             </plugin>
         </plugins>
     </build>

@@ -333,6 +333,49 @@
                     </execution>
                 </executions>
             </plugin>
+            <plugin>
+                <!-- Uses the built artifacts from outside the checkout, where neither this POM nor .mvn applies. -->
+                <artifactId>maven-invoker-plugin</artifactId>
+                <configuration>
+                    <cloneProjectsTo>${java.io.tmpdir}/fencing-consumer-${session.request.startTime.time}</cloneProjectsTo>
+                    <localRepositoryPath>${project.build.directory}/local-repo</localRepositoryPath>
+                    <settingsFile>../fencing-maven-plugin/src/it/settings.xml</settingsFile>
+                    <mergeUserSettings>true</mergeUserSettings>
+                    <mavenOpts>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</mavenOpts>
+                    <extraArtifacts>
+                        <extraArtifact>dev.fencing:fencing-annotations:${project.version}:jar:sources</extraArtifact>
+                        <extraArtifact>dev.fencing:fencing-annotations:${project.version}:jar:javadoc</extraArtifact>
+                        <extraArtifact>dev.fencing:fencing-runtime-core:${project.version}:jar:sources</extraArtifact>
+                        <extraArtifact>dev.fencing:fencing-runtime-core:${project.version}:jar:javadoc</extraArtifact>
+                        <extraArtifact>dev.fencing:fencing-checker:${project.version}:jar:sources</extraArtifact>
+                        <extraArtifact>dev.fencing:fencing-checker:${project.version}:jar:javadoc</extraArtifact>
+                        <extraArtifact>dev.fencing:fencing-maven-plugin:${project.version}:jar:sources</extraArtifact>
+                        <extraArtifact>dev.fencing:fencing-maven-plugin:${project.version}:jar:javadoc</extraArtifact>
+                        <extraArtifact>dev.fencing:fencing-maven-plugin:${project.version}:jar:cli</extraArtifact>
+                    </extraArtifacts>
+                    <scriptVariables>
+                        <version>${project.version}</version>
+                    </scriptVariables>
+                    <goals>
+                        <goal>compiler:compile</goal>
+                        <goal>fencing:check</goal>
+                    </goals>
+                    <postBuildHookScript>verify</postBuildHookScript>
+                    <streamLogsOnFailures>true</streamLogsOnFailures>
+                    <failIfNoProjects>false</failIfNoProjects>
+                    <skipInvocation>${consumer.skip}</skipInvocation>
+                    <skipInstallation>${consumer.skip}</skipInstallation>
+                </configuration>
+                <executions>
+                    <execution>
+                        <id>consumer</id>
+                        <goals>
+                            <goal>install</goal>
+                            <goal>run</goal>
+                        </goals>
+                    </execution>
+                </executions>
+            </plugin>
         </plugins>
     </build>
 
@@ -354,7 +397,7 @@
                                 </goals>
                                 <configuration>
                                     <executable>${java.home}/bin/java</executable>
-                                    <commandlineArgs>${javac.exports} -classpath %classpath dev.fencing.fixtures.demo.Demo ${project.build.directory}/demo</commandlineArgs>
+                                    <commandlineArgs>-XX:TieredStopAtLevel=1 -classpath %classpath dev.fencing.fixtures.demo.Demo target/demo</commandlineArgs>
                                 </configuration>
                             </execution>
                         </executions>
@@ -363,7 +406,7 @@
             </build>
         </profile>
         <profile>
-            <!-- The javac checks under Gradle, which must be on the path: -Pgradle; see CONTRIBUTING.md. -->
+            <!-- The javac checks and the command line under Gradle, which must be on the path: -Pgradle; see CONTRIBUTING.md. -->
             <id>gradle</id>
             <properties>
                 <test.groups>gradle</test.groups>

@@ -3,6 +3,7 @@ package dev.fencing.driver;
 import dev.fencing.baseline.BaselineEntry;
 import dev.fencing.input.InputReader;
 import dev.fencing.input.file.Location;
+import dev.fencing.input.file.ResourceDirectory;
 import dev.fencing.report.Coverage;
 import dev.fencing.report.Report;
 import dev.fencing.rule.Rule;
@@ -31,7 +32,10 @@ final class BaselineScope {
         this.config = config;
         // A project's folder is searched as a whole. Without a project, only the named paths are.
         this.searched = config.usual().isEmpty()
-                ? Locations.of(config).stream().map(Location::path).toList()
+                ? Stream.concat(
+                                Locations.of(config).stream().map(Location::path),
+                                config.project().resources().stream().map(ResourceDirectory::path))
+                        .toList()
                 : List.of(config.folder());
         boolean unreadIsSilent =
                 UNREAD.stream().anyMatch(rule -> config.controls().isOff(rule.id()));

@@ -19,6 +19,7 @@ public final class HelpPage {
             "benchmarks",
             "chaos",
             "claims",
+            "cli",
             "compatibility",
             "executions",
             "fenced-transactions",

@@ -1,0 +1,39 @@
+package dev.fencing.cli;
+
+import dev.fencing.driver.BaselineRun;
+import dev.fencing.driver.CheckConfig;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Writes or prunes the baseline. */
+@Command(name = "baseline", description = "Accepts the current findings, so that check fails only on new ones.")
+final class BaselineCommand implements Callable<Integer> {
+
+    @Mixin
+    InputOptions input = new InputOptions();
+
+    @Option(names = "--prune", description = "Removes fixed findings from the baseline without accepting new ones.")
+    boolean prune;
+
+    private final Path folder;
+    private final Terminal terminal;
+
+    BaselineCommand(Path folder, Terminal terminal) {
+        this.folder = folder;
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() {
+        CheckConfig config = input.config(folder);
+        Consumer<String> progress = terminal.err()::println;
+        terminal.out()
+                .println(prune ? BaselineRun.prune(List.of(config), progress) : BaselineRun.write(config, progress));
+        return Main.CLEAN;
+    }
+}

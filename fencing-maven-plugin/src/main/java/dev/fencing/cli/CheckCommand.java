@@ -1,0 +1,77 @@
+package dev.fencing.cli;
+
+import dev.fencing.driver.CheckRun;
+import dev.fencing.driver.FailOn;
+import dev.fencing.driver.Outputs;
+import dev.fencing.report.ConsoleReport;
+import dev.fencing.report.Coverage;
+import dev.fencing.report.HtmlReport;
+import dev.fencing.report.JUnitReport;
+import dev.fencing.report.Report;
+import dev.fencing.report.SarifReport;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Prints the findings, writes the requested reports, and fails at the threshold. */
+@Command(name = "check", description = "Checks files and folders for unfenced writes.")
+final class CheckCommand implements Callable<Integer> {
+
+    @Mixin
+    InputOptions input = new InputOptions();
+
+    @Option(
+            names = "--fail-on",
+            paramLabel = "LEVEL",
+            description = "Lowest severity that exits with 1: error (default), warning or never.")
+    String failOn = "error";
+
+    @Option(names = "--sarif", paramLabel = "FILE", description = "Writes a SARIF 2.1.0 report.")
+    Optional<Path> sarif = Optional.empty();
+
+    @Option(names = "--html", paramLabel = "FILE", description = "Writes an HTML report.")
+    Optional<Path> html = Optional.empty();
+
+    @Option(names = "--junit", paramLabel = "FILE", description = "Writes a JUnit XML report.")
+    Optional<Path> junit = Optional.empty();
+
+    private final Path folder;
+    private final Terminal terminal;
+
+    CheckCommand(Path folder, Terminal terminal) {
+        this.folder = folder;
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() {
+        FailOn threshold = FailOn.named(failOn);
+        Report report = OptionNames.translate(CheckRun.of(input.config(folder), terminal.err()::println));
+        for (ConsoleReport.Message message : ConsoleReport.of(report)) {
+            // Only findings have several lines, and they are already translated.
+            terminal.out()
+                    .println(message.text().contains("\n") ? message.text() : OptionNames.translate(message.text()));
+        }
+        sarif.ifPresent(file -> write(file, SarifReport.of(report, Main.version())));
+        html.ifPresent(file -> write(file, HtmlReport.of(report, Objects.toString(folder.getFileName(), "/"))));
+        junit.ifPresent(file -> write(file, JUnitReport.of(report)));
+        if (threshold.fails(report)) {
+            return Main.FINDINGS;
+        }
+        return Stream.of(Coverage.Kind.values())
+                        .anyMatch(kind -> report.coverage().count(kind) > 0)
+                ? Main.CLEAN
+                : terminal.fail(
+                        "Nothing was checked, because every file is excluded or unreadable: correct the paths or --exclude.");
+    }
+
+    private void write(Path file, String text) {
+        Outputs.write(folder.resolve(file), text);
+        terminal.out().println("Wrote " + file);
+    }
+}

@@ -1,0 +1,103 @@
+package dev.fencing.cli;
+
+import dev.fencing.driver.ConfigurationException;
+import dev.fencing.table.DeclarationException;
+import java.io.PrintWriter;
+import java.nio.charset.Charset;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+/** The command line: {@code check}, {@code baseline} and {@code explain}. Run {@code explain cli} for its manual. */
+@Command(
+        name = "fencing",
+        scope = ScopeType.INHERIT,
+        mixinStandardHelpOptions = true,
+        sortOptions = false,
+        abbreviateSynopsis = true,
+        usageHelpWidth = 100,
+        description = "Finds writes to protected tables that lack the fencing token.",
+        footer = "%nExit codes: 0 clean, 1 findings, 2 bad usage or an incomplete run. Manual: explain cli")
+public final class Main implements Callable<Integer> {
+
+    static final int CLEAN = 0;
+    static final int FINDINGS = 1;
+    static final int FAILED = 2;
+
+    private Main() {}
+
+    /** Runs a command and exits with 0 if it is clean, 1 if there are findings, and 2 if it could not be completed. */
+    public static void main(String[] arguments) {
+        System.exit(TunedJvm.run(arguments)
+                .orElseGet(() -> run(
+                        Path.of("").toAbsolutePath(),
+                        new Terminal(
+                                new PrintWriter(System.out, true, Charset.defaultCharset()),
+                                new PrintWriter(System.err, true, Charset.defaultCharset())),
+                        arguments)));
+    }
+
+    /** Runs a command with {@code folder} as the working directory, and returns the exit code. */
+    static int run(Path folder, Terminal terminal, String... arguments) {
+        try {
+            CommandLine command = new CommandLine(new Main())
+                    .addSubcommand(new CheckCommand(folder, terminal))
+                    .addSubcommand(new BaselineCommand(folder, terminal))
+                    .addSubcommand(new ExplainCommand(terminal))
+                    .setOut(terminal.out())
+                    .setErr(terminal.err())
+                    .setParameterExceptionHandler((wrong, ignored) -> terminal.fail(usageError(wrong)))
+                    .setExecutionExceptionHandler((failure, ignored, parsed) -> fail(failure, terminal));
+            Stream.concat(Stream.of(command), command.getSubcommands().values().stream())
+                    .forEach(each -> each.getCommandSpec()
+                            .version("Fencing " + version())
+                            .exitCodeOnExecutionException(FAILED));
+            return command.execute(arguments);
+        } catch (RuntimeException | Error crash) {
+            // The JVM would exit with 1, which means findings.
+            return fail(crash, terminal);
+        }
+    }
+
+    @Override
+    public Integer call() {
+        throw new ConfigurationException("No command was given: use check, baseline, explain or --help.");
+    }
+
+    static String version() {
+        return Objects.requireNonNullElse(Main.class.getPackage().getImplementationVersion(), "unreleased");
+    }
+
+    private static String usageError(ParameterException wrong) {
+        if (wrong instanceof UnmatchedArgumentException unknown
+                && !unknown.getUnmatched().isEmpty()) {
+            String argument = "'" + unknown.getUnmatched().get(0) + "'";
+            if (wrong.getCommandLine().getParent() == null) {
+                return "Unknown command " + argument + ": start with check, baseline, explain or --help.";
+            }
+            return (unknown.isUnknownOption() ? "Unknown option " : "Unexpected argument ")
+                    + argument
+                    + (unknown.getSuggestions().isEmpty()
+                            ? ": see --help."
+                            : ": did you mean " + String.join(" or ", unknown.getSuggestions()) + "?");
+        }
+        return wrong.getMessage() + "; see --help.";
+    }
+
+    private static int fail(Throwable failure, Terminal terminal) {
+        if (failure instanceof ConfigurationException || failure instanceof DeclarationException) {
+            return terminal.fail(OptionNames.translate(String.valueOf(failure.getMessage())));
+        }
+        if (failure instanceof OutOfMemoryError) {
+            return terminal.fail("The run exceeds the heap limit: raise it with java -Xmx.");
+        }
+        failure.printStackTrace(terminal.err());
+        return terminal.fail("An internal error stopped the run: please report the stack trace above.");
+    }
+}

@@ -1,0 +1,58 @@
+package dev.fencing.cli;
+
+import java.io.File;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalInt;
+
+/**
+ * Restarts the command line in a JVM that is tuned for short runs, because a jar cannot carry JVM options. A check
+ * usually ends before the optimising compiler pays off, and on few cores that compiler competes with it.
+ */
+final class TunedJvm {
+
+    private static final List<String> OPTIONS = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
+
+    private TunedJvm() {}
+
+    /** Returns the exit code of the other JVM, or empty if this one should run the command. */
+    static OptionalInt run(String[] arguments) {
+        // On Windows, the second launcher would expand quoted wildcards and lose quotes.
+        if (File.separatorChar != '/'
+                || arguments.length == 0
+                || !List.of("check", "baseline").contains(arguments[0])
+                || ModuleLayer.boot().findModule("java.management").isEmpty()) {
+            return OptionalInt.empty();
+        }
+        List<String> given = ManagementFactory.getRuntimeMXBean().getInputArguments();
+        if (!canForward(given)) {
+            return OptionalInt.empty();
+        }
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(OPTIONS);
+        command.addAll(given);
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName()));
+        command.addAll(List.of(arguments));
+        try {
+            Process process = new ProcessBuilder(command).inheritIO().start();
+            Runtime.getRuntime().addShutdownHook(new Thread(process::destroy));
+            return OptionalInt.of(process.onExit().join().exitValue());
+        } catch (IOException cannotStart) {
+            return OptionalInt.empty();
+        }
+    }
+
+    /** Any other option means that the JVM is already tuned, by the user or by this class, or has an agent. */
+    static boolean canForward(List<String> jvmOptions) {
+        for (String option : jvmOptions) {
+            if (!option.startsWith("-Xmx") && !option.startsWith("-Xss")) {
+                return false;
+            }
+        }
+        return true;
+    }
+}

@@ -1,0 +1,7 @@
+databaseChangeLog:
+  - changeSet:
+      id: clear
+      author: shop
+      changes:
+        - delete:
+            tableName: inventory

@@ -1,0 +1,1 @@
+UPDATE inventory SET quantity = 0 WHERE writer_epoch > :epoch;
