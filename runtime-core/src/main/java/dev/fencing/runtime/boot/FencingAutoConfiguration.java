@@ -9,6 +9,7 @@ import dev.fencing.runtime.StartupFinding;
 import dev.fencing.runtime.micrometer.FencingMetrics;
 import dev.fencing.runtime.spring.FencedJobs;
 import dev.fencing.runtime.spring.FencedTransactions;
+import dev.fencing.runtime.spring.NonJobWriterPostProcessor;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.sql.SQLException;
 import java.util.List;
@@ -94,6 +95,12 @@ public final class FencingAutoConfiguration {
     @ConditionalOnMissingBean
     FencedJobs fencedJobs(NamedLeases leases, FencedTransactions transactions, FencingProperties properties) {
         return FencedJobs.of(leases, transactions, properties.workerName(), properties.lease());
+    }
+
+    @Bean
+    @ConditionalOnMissingBean
+    static NonJobWriterPostProcessor fencingNonJobWriters(ObjectProvider<FencedTransactions> transactions) {
+        return new NonJobWriterPostProcessor(transactions::getObject);
     }
 
     /** Claims and renewals must not join the caller's transaction. */

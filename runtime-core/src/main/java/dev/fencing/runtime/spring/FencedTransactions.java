@@ -13,6 +13,7 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.support.SQLExceptionSubclassTranslator;
+import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionStatus;
@@ -30,6 +31,7 @@ public final class FencedTransactions {
 
     private final PlatformTransactionManager manager;
     private final DataSource dataSource;
+    private final NonJobScope nonJobScope = new NonJobScope(this);
 
     private FencedTransactions(PlatformTransactionManager manager, DataSource dataSource) {
         this.manager = manager;
@@ -45,6 +47,9 @@ public final class FencedTransactions {
     public static FencedTransactions of(PlatformTransactionManager manager, DataSource dataSource) {
         FencedTransactions transactions = new FencedTransactions(manager, dataSource);
         new TransactionTemplate(manager).executeWithoutResult(status -> transactions.connection());
+        if (manager instanceof ConfigurableTransactionManager configurable) {
+            configurable.addListener(transactions.nonJobScope);
+        }
         return transactions;
     }
 
@@ -77,8 +82,8 @@ public final class FencedTransactions {
     }
 
     /**
-     * Declares the rest of the current transaction a {@link NonJobWrite}, so that guards accept its writes. Call it
-     * first in a {@code @Transactional} method of a {@code @NonJobWriter}.
+     * Declares the rest of the current transaction a {@link NonJobWrite}, so that guards accept its writes. Only a
+     * {@code @NonJobWriter} that {@link NonJobWriterPostProcessor} does not proxy needs to call it.
      *
      * @throws IllegalStateException if no transaction is open, or this thread is running a job
      */
@@ -119,6 +124,18 @@ public final class FencedTransactions {
         }
         manager.commit(status);
         return result;
+    }
+
+    NonJobScope nonJobScope() {
+        return nonJobScope;
+    }
+
+    boolean isWritableOutsideJob() {
+        return JOB.get() == null
+                && TransactionSynchronizationManager.isSynchronizationActive()
+                && TransactionSynchronizationManager.isActualTransactionActive()
+                && !TransactionSynchronizationManager.isCurrentTransactionReadOnly()
+                && TransactionSynchronizationManager.hasResource(dataSource);
     }
 
     private void rollBack(TransactionStatus status, Throwable failure) {
