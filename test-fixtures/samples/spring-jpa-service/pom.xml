@@ -89,6 +89,19 @@
                         </path>
                     </annotationProcessorPaths>
                 </configuration>
+                <executions>
+                    <execution>
+                        <!-- Tests may write fenced tables freely. -->
+                        <id>default-testCompile</id>
+                        <configuration>
+                            <compilerArgs>
+                                <arg>-XDcompilePolicy=simple</arg>
+                                <arg>--should-stop=ifError=FLOW</arg>
+                                <arg>-Xplugin:ErrorProne -XepCompilingTestOnlyCode</arg>
+                            </compilerArgs>
+                        </configuration>
+                    </execution>
+                </executions>
             </plugin>
 
             <!-- Stops the build when a migration or a script does. -->
@@ -111,6 +124,10 @@
             <plugin>
                 <artifactId>maven-surefire-plugin</artifactId>
                 <version>3.6.1</version>
+                <configuration>
+                    <!-- The tests end before the optimising compiler pays off. -->
+                    <argLine>-XX:TieredStopAtLevel=1</argLine>
+                </configuration>
             </plugin>
         </plugins>
     </build>

@@ -1,8 +1,10 @@
 package dev.fencing.code;
 
 import dev.fencing.code.checks.FileEvaluator;
+import dev.fencing.code.checks.JobCalls;
 import dev.fencing.code.checks.MemberChecker;
 import dev.fencing.code.checks.Suppressions;
+import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.orm.EntityQueries;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -19,6 +21,7 @@ import dev.fencing.rule.Rule;
 import dev.fencing.table.Declarations;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -31,6 +34,8 @@ public final class JavaChecker {
     private final EntityQueries queries;
     private final MethodSummaries summaries;
     private final Demand demand;
+    private final OrmAnalysis orm;
+    private final JobCalls jobCalls;
     private final LocalDate today;
     private final boolean suppressions;
     private final Set<String> answering;
@@ -68,6 +73,8 @@ public final class JavaChecker {
         this.summaries = new MethodSummaries(
                 module, new WriteClassifier(new Outcomes(declarations), new Outcomes(queries.declarations())));
         this.demand = new Demand(module, summaries, answering, declarations);
+        this.orm = new OrmAnalysis(module, declarations);
+        this.jobCalls = new JobCalls(orm, summaries);
         this.today = today;
         this.suppressions = suppressions;
     }
@@ -75,7 +82,11 @@ public final class JavaChecker {
     /** All findings in a file, in the order in which they stand. */
     public CheckResult check(SourceFile file) {
         if (!declarations.isEmpty()) {
-            return demand.in(file).map(members -> analyse(file, members)).orElseGet(CheckResult::empty);
+            // Entity changes and calls from jobs are found without evaluating any member.
+            return demand.in(file)
+                    .or(() -> jobCalls.isNeeded() ? Optional.of(member -> false) : Optional.empty())
+                    .map(members -> analyse(file, members))
+                    .orElseGet(CheckResult::empty);
         }
         // UnmediatedEffect is the only rule that needs no table, and it applies only to handlers.
         if (!file.text().contains("FencedHandler")) {
@@ -102,9 +113,10 @@ public final class JavaChecker {
     private CheckResult analyse(SourceFile file, Predicate<Span> members, FenceChecker sql) {
         FileEvaluator evaluator = new FileEvaluator(module, file, declarations, today, answering, members);
         List<MethodState> bodies = evaluator.read();
-        MemberChecker rules = new MemberChecker(module, file, declarations, sql, queries, summaries, today);
+        MemberChecker rules = new MemberChecker(module, file, declarations, sql, queries, summaries, orm, today);
         bodies.forEach(rules::check);
         rules.checkFile(bodies);
+        jobCalls.check(file, bodies, rules.found());
         CheckResult result = rules.found().result(evaluator.allowances());
         return suppressions ? Suppressions.in(file).apply(result) : result;
     }

@@ -22,7 +22,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 
-/** The relations of mapping files that hand on to fenced entities what is done to others. */
+/** Checks the cascades that mapping files declare. */
 public final class MappedRelations {
 
     private final ProgramIndex module;
@@ -39,7 +39,7 @@ public final class MappedRelations {
     /** What is wrong with the relations of a class. */
     public CheckResult check(MappedClass type) {
         return type.relations().stream()
-                .flatMap(each -> fenced(type, each).map(table -> handedOn(each, table)).stream())
+                .flatMap(each -> fenced(type, each).map(table -> cascade(each, table)).stream())
                 .reduce(CheckResult.empty(), CheckResult::and);
     }
 
@@ -70,7 +70,7 @@ public final class MappedRelations {
     }
 
     /** Judged as a statement that carries no epoch, whatever it is, so that a comment can allow it as any other. */
-    private CheckResult handedOn(MappedRelation relation, FencedTable table) {
+    private CheckResult cascade(MappedRelation relation, FencedTable table) {
         SqlText text = SqlText.builder()
                 .append(relation.comments())
                 .appendAt("TRUNCATE TABLE " + table.name(), relation.start())
@@ -85,7 +85,7 @@ public final class MappedRelations {
     private static Finding inWords(Finding finding, FencedTable table) {
         return finding.rule() == Rule.UnfencedWrite
                 ? finding.as(Rule.IndirectWrite)
-                        .saying(EntityCheck.handedOn(table.name().toString()), EntityCheck.KEEP_APART)
+                        .saying(EntityCheck.cascadeMessage(table.name().toString()), EntityCheck.REMOVE_CASCADE)
                 : finding;
     }
 

@@ -1,7 +1,7 @@
 package dev.fencing.code;
 
-import dev.fencing.code.checks.NonJobWriters;
 import dev.fencing.code.checks.StatementParameters;
+import dev.fencing.code.entity.Roles;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.state.Permissions;
@@ -56,6 +56,6 @@ public final class MapperMethods {
                         module,
                         known,
                         Optional.of(method),
-                        new WriteContext(false, false, new NonJobWriters(module).of(known, Optional.of(method)))));
+                        new WriteContext(false, false, new Roles(module).nonJobTables(known, Optional.of(method)))));
     }
 }

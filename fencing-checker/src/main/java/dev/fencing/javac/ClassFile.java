@@ -1,5 +1,6 @@
 package dev.fencing.javac;
 
+import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.table.TableName;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -58,7 +59,7 @@ record ClassFile(String name, String content) {
     }
 
     boolean mayBeEntity() {
-        return content.contains("/persistence/Entity;");
+        return ManagedEntities.mayBeEntityOrRepository(content);
     }
 
     boolean usesAnnotation(String simpleName) {

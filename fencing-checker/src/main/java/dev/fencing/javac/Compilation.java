@@ -139,7 +139,8 @@ final class Compilation {
                         Stream.concat(retained.entities().stream(), dependencies.entities().stream())
                                 .toList(),
                         retained.hasClaimStatements(),
-                        name -> true));
+                        name -> true,
+                        paths::classFile));
         Declarations own = TableDeclarations.in(module)
                 .and(retained.declarations())
                 .and(Options.declared(state.errorProneOptions().getFlags()));

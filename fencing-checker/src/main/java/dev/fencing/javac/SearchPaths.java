@@ -2,6 +2,8 @@ package dev.fencing.javac;
 
 import dev.fencing.table.DeclarationException;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -9,8 +11,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import javax.tools.JavaFileManager;
+import javax.tools.JavaFileObject;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.StandardLocation;
 
@@ -35,6 +39,28 @@ final class SearchPaths {
         }
         of(StandardLocation.CLASS_OUTPUT).forEach(entries::remove);
         return entries;
+    }
+
+    /** Returns the content of a class on the class path or module path, or of one that an earlier compilation wrote. */
+    Optional<byte[]> classFile(String binaryName) {
+        try {
+            List<JavaFileManager.Location> locations =
+                    new ArrayList<>(List.of(StandardLocation.CLASS_PATH, StandardLocation.CLASS_OUTPUT));
+            if (files.hasLocation(StandardLocation.MODULE_PATH)) {
+                files.listLocationsForModules(StandardLocation.MODULE_PATH).forEach(locations::addAll);
+            }
+            for (JavaFileManager.Location location : locations) {
+                JavaFileObject file = files.getJavaFileForInput(location, binaryName, JavaFileObject.Kind.CLASS);
+                if (file != null) {
+                    try (InputStream content = file.openInputStream()) {
+                        return Optional.of(content.readAllBytes());
+                    }
+                }
+            }
+            return Optional.empty();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     List<Path> of(JavaFileManager.Location location) throws IOException {

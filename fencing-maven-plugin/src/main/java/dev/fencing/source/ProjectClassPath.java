@@ -3,6 +3,7 @@ package dev.fencing.source;
 import com.sun.source.util.JavacTask;
 import dev.fencing.code.Outside;
 import dev.fencing.code.classpath.ClassPath;
+import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.table.TableIndex;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,6 +14,7 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -33,6 +35,7 @@ public final class ProjectClassPath implements AutoCloseable {
     private static final Pattern IDENTIFIER = Pattern.compile("[A-Za-z_]\\w*");
 
     private final List<Path> entries;
+    private final List<String> entities = new ArrayList<>();
     private Optional<Outside> lookup = Optional.empty();
     private Optional<StandardJavaFileManager> files = Optional.empty();
 
@@ -80,13 +83,26 @@ public final class ProjectClassPath implements AutoCloseable {
                 task.getElements(),
                 Optional.ofNullable(task.getElements().getModuleElement("")),
                 task.getTypes(),
-                List.of(),
+                entities,
                 false,
-                names::contains);
+                names::contains,
+                name -> classFile(manager, name));
     }
 
-    /** Collects the names in the classes that use Fencing, and returns whether the entry is readable. */
-    private static boolean scan(Path entry, Set<String> names) {
+    private static Optional<byte[]> classFile(StandardJavaFileManager manager, String binaryName) {
+        try {
+            JavaFileObject file =
+                    manager.getJavaFileForInput(StandardLocation.CLASS_PATH, binaryName, JavaFileObject.Kind.CLASS);
+            return file == null ? Optional.empty() : Optional.of(Files.readAllBytes(manager.asPath(file)));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /**
+     * Collects the entities and the names in the classes that use Fencing, and returns whether the entry is readable.
+     */
+    private boolean scan(Path entry, Set<String> names) {
         try {
             if (Files.isDirectory(entry)) {
                 scanClasses(entry, names);
@@ -104,11 +120,17 @@ public final class ProjectClassPath implements AutoCloseable {
         }
     }
 
-    private static void scanClasses(Path root, Set<String> names) throws IOException {
+    private void scanClasses(Path root, Set<String> names) throws IOException {
         try (Stream<Path> paths = Files.walk(root)) {
             for (Path path : paths.filter(each -> each.toString().endsWith(".class") && Files.isRegularFile(each))
                     .toList()) {
                 String content = Files.readString(path, StandardCharsets.ISO_8859_1);
+                if (ManagedEntities.mayBeEntityOrRepository(content)) {
+                    entities.add(root.relativize(path)
+                            .toString()
+                            .replaceFirst("\\.class$", "")
+                            .replaceAll("[/\\\\$]", "."));
+                }
                 if (content.contains("dev/fencing/")) {
                     IDENTIFIER.matcher(content).results().forEach(name -> names.add(name.group()));
                 }

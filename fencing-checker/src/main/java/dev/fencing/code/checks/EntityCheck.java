@@ -2,11 +2,16 @@ package dev.fencing.code.checks;
 
 import dev.fencing.code.dataflow.ExpressionEvaluator;
 import dev.fencing.code.library.EntityMapping;
+import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.library.MyBatisPlus;
+import dev.fencing.code.library.Operation;
 import dev.fencing.code.library.SpringData;
 import dev.fencing.code.library.SqlAnnotations;
+import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.mapping.Entities.Entity;
+import dev.fencing.code.models.mapping.FencedEntities;
+import dev.fencing.code.models.mapping.FencedEntities.EpochMapping;
 import dev.fencing.code.models.orm.ImplicitWrites;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
@@ -17,24 +22,28 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.TypeDeclaration;
+import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.Rule;
 import dev.fencing.table.Declarations;
+import dev.fencing.table.FencedTable;
+import dev.fencing.text.Expansion;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * What a provider writes by itself: changed entities, entities behind others, and what a repository's method is called.
- */
+/** Checks entity mappings, and records the writes of derived repository methods. */
 public final class EntityCheck {
 
-    private static final Set<String> PASSED_ON =
+    private static final Set<String> CASCADES =
             Set.of("ALL", "REMOVE", "MERGE", "DELETE", "DELETE_ORPHAN", "SAVE_UPDATE");
 
-    public static final String KEEP_APART =
-            "Leave out the cascade and orphanRemoval, and write the rows by statements that carry the epoch.";
+    public static final String REMOVE_CASCADE =
+            "Remove the cascade and orphanRemoval, and write the child rows explicitly.";
+
+    private static final Pattern UPDATE = Pattern.compile("(?i)\\s*update\\s+(\\w+)");
 
     private final ProgramIndex module;
     private final Declarations declarations;
@@ -44,42 +53,51 @@ public final class EntityCheck {
         this.declarations = declarations;
     }
 
-    /**
-     * {@code flushed} is whether the statement by which the provider writes a changed entity is written out, and
-     * fenced.
-     */
+    /** Checks an entity of a table with an epoch column. {@code flushed} is whether it has a fenced custom update. */
     public void type(MethodState body, Known known, boolean flushed) {
         Optional<Entity> entity = Entities.of(module).of(known.type().qualifiedName());
-        Optional<String> table = entity.flatMap(this::fenced);
+        Optional<FencedTable> table = entity.flatMap(this::withEpoch);
         if (table.isPresent() && entity.get().tracked() && !flushed) {
             Span at = known.type().annotations().stream()
                     .filter(each -> EntityMapping.isEntity(body.qualified(each.type())))
                     .findFirst()
                     .map(Annotation::span)
                     .orElse(known.type().span());
-            body.problems()
-                    .add(new Problem(
-                            Rule.MutableFencedEntity,
-                            at,
-                            table,
-                            "The provider writes each changed "
-                                    + known.type().name() + " to the fenced table " + table.get()
-                                    + " by itself, without the epoch of the claim.",
-                            Optional.of("Change it only in a fenced transaction, with guards installed, and say so with"
-                                    + " @UnfencedWriteAllowed. Use Hibernate's @Immutable only if nothing changes"
-                                    + " the entity: it discards changes without an error.")));
+            EpochMapping mapping = new FencedEntities(module, declarations).epochMapping(entity.get(), table.get());
+            boolean strict = table.get().comparison() == FencedTable.Comparison.STRICT;
+            if (mapping != EpochMapping.SAFE || strict) {
+                String name = table.get().name().toString();
+                body.problems()
+                        .add(
+                                new Problem(
+                                        Rule.MutableFencedEntity,
+                                        at,
+                                        Optional.of(name),
+                                        mapping == EpochMapping.WRITABLE
+                                                ? known.type().name() + " maps the epoch column of " + name
+                                                        + " as writable, so saving it can restore an old epoch."
+                                                : "Dirty checking writes "
+                                                        + known.type().name() + " to the fenced table " + name
+                                                        + " without an epoch predicate.",
+                                        Optional.of(
+                                                (mapping == EpochMapping.SAFE
+                                                                ? ""
+                                                                : OrmMessages.mapEpoch(table.get()) + " ")
+                                                        + (strict ? "Declare the table REENTRANT. " : "")
+                                                        + "Or declare it with fence = Fence.TRANSACTION, which needs no epoch column.")));
+            }
         }
     }
 
-    /** A relation that hands on to a fenced entity what is done to the one that holds it. */
+    /** Reports a cascade to a table with an epoch column. Other cascades are checked where the parent is written. */
     void relation(MethodState body, List<Annotation> annotations, String type, List<String> arguments) {
         for (Annotation annotation : annotations) {
             boolean passes = EntityMapping.isRelation(body.qualified(annotation.type()))
-                    && (passesOn(annotation.value("cascade"))
-                            || isTrue(annotation.value("orphanRemoval"))
+                    && (cascades(annotation, "cascade")
+                            || Attribute.constants(annotation, "orphanRemoval").contains("true")
                             || annotations.stream()
                                     .filter(each -> EntityMapping.isCascade(body.qualified(each.type())))
-                                    .anyMatch(each -> passesOn(each.value("value"))));
+                                    .anyMatch(each -> cascades(each, "value")));
             if (!passes) {
                 continue;
             }
@@ -89,40 +107,55 @@ public final class EntityCheck {
                             .map(each -> ((Expression.ClassLiteral) each).type()),
                     arguments.isEmpty() ? Stream.of(type) : arguments.stream());
             targets.map(body::qualified)
-                    .flatMap(each -> Entities.of(module).of(each).flatMap(this::fenced).stream())
+                    .flatMap(each -> Entities.of(module).of(each).flatMap(this::withEpoch).stream())
+                    .map(table -> table.name().toString())
                     .findFirst()
                     .ifPresent(table -> body.problems()
                             .add(new Problem(
                                     Rule.IndirectWrite,
                                     annotation.span(),
                                     Optional.of(table),
-                                    handedOn(table),
-                                    Optional.of(KEEP_APART))));
+                                    cascadeMessage(table),
+                                    Optional.of(REMOVE_CASCADE
+                                            + " To keep them, declare the table with fence = Fence.TRANSACTION."))));
         }
     }
 
-    /** What is wrong with a relation to the rows of a table. */
-    public static String handedOn(String table) {
-        return "What is done to this entity is handed on to the rows of the fenced table " + table
-                + ", without the epoch of the claim.";
+    public static String cascadeMessage(String table) {
+        return "This association cascades to the fenced table " + table + " without an epoch predicate.";
     }
 
-    private static boolean passesOn(Optional<Expression> cascade) {
-        Function<Expression, String> name = each -> each instanceof Expression.Select select
-                ? select.name()
-                : each instanceof Expression.Name simple ? simple.name() : "";
-        return cascade.map(value -> value instanceof Expression.Array array ? array.elements() : List.of(value))
-                .filter(all -> all.stream().map(name).anyMatch(PASSED_ON::contains))
-                .isPresent();
+    private static boolean cascades(Annotation annotation, String element) {
+        return Attribute.constants(annotation, element).stream().anyMatch(CASCADES::contains);
     }
 
-    private static boolean isTrue(Optional<Expression> value) {
-        return value.filter(each -> each instanceof Expression.Value literal
-                        && literal.asWritten().equals("true"))
-                .isPresent();
+    /** Hibernate 7 rejects an update query of an immutable entity when the application starts. */
+    void updates(MethodState body) {
+        for (SqlUse use : body.uses()) {
+            if (use.language() == Operation.Language.ENTITIES) {
+                Expansion.of(use.text()).stream()
+                        .map(each -> UPDATE.matcher(each.atUse().text()))
+                        .filter(Matcher::lookingAt)
+                        .flatMap(update -> new FencedEntities(module, declarations)
+                                .all().stream()
+                                        .filter(entity -> !entity.tracked()
+                                                && entity.name().equals(update.group(1))))
+                        .flatMap(entity -> entity.rows().stream())
+                        .flatMap(table -> declarations.fenced(table).stream())
+                        .filter(table ->
+                                !table.hasEpochColumn() || module.outside().exists(ManagedEntities.HIBERNATE_7))
+                        .forEach(table -> body.problems()
+                                .add(new Problem(
+                                        Rule.MutableFencedEntity,
+                                        use.at(),
+                                        Optional.of(table.name().toString()),
+                                        "Hibernate 7 rejects this update, because the entity is @Immutable.",
+                                        Optional.of(OrmMessages.MUTABLE))));
+            }
+        }
     }
 
-    /** A method of a repository that is only declared, and runs by its name. */
+    /** Records the write of a repository method whose statement is derived from its name or annotation. */
     void derived(ExpressionEvaluator evaluator, Known known, Method method) {
         if (method.annotations().stream()
                 .anyMatch(each ->
@@ -156,10 +189,10 @@ public final class EntityCheck {
         return mapper ? MyBatisPlus.writes(method) : SpringData.removes(method) || SpringData.writes(method);
     }
 
-    private Optional<String> fenced(Entity entity) {
+    private Optional<FencedTable> withEpoch(Entity entity) {
         return entity.tables().stream()
                 .flatMap(each -> declarations.fenced(each).stream())
-                .map(each -> each.name().toString())
+                .filter(FencedTable::hasEpochColumn)
                 .findFirst();
     }
 }

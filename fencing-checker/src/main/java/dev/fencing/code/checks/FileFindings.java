@@ -1,16 +1,22 @@
 package dev.fencing.code.checks;
 
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.state.Allowance;
 import dev.fencing.code.state.EnclosingMember;
 import dev.fencing.code.state.Problem;
+import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.tree.Span;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.table.Declarations;
+import dev.fencing.table.TableName;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -56,6 +62,17 @@ public final class FileFindings {
     public Optional<Allowance> add(EnclosingMember place, Set<String> constants, Finding finding) {
         List<Allowance> here = new ArrayList<>(place.allowances());
         constants.forEach(name -> here.addAll(ofField(name)));
+        return add(here, finding);
+    }
+
+    /** The same for a member that need not have been evaluated. */
+    Optional<Allowance> add(Member member, Rule rule, Span at, TableName table, String message, String fix) {
+        return add(
+                allowances(member),
+                new Problem(rule, at, Optional.of(table.toString()), message, Optional.of(fix)).in(file));
+    }
+
+    Optional<Allowance> add(List<Allowance> here, Finding finding) {
         for (Allowance allowance : here) {
             if (finding.table().map(Names::table).filter(allowance::covers).isPresent()) {
                 used.add(allowance);
@@ -64,6 +81,14 @@ public final class FileFindings {
         }
         put(finding);
         return Optional.empty();
+    }
+
+    List<Allowance> allowances(Member member) {
+        return allowances(CallGraph.of(module).annotations(member), member.in());
+    }
+
+    List<Allowance> allowances(List<Annotation> annotations, Known in) {
+        return Allowance.in(annotations, in, module, declarations, today);
     }
 
     /** The allowances at the declaration of a constant. */

@@ -1,5 +1,6 @@
 package dev.fencing.code.checks;
 
+import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.heuristics.SqlShapes;
 import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.models.mybatis.MapperScripts;
@@ -62,6 +63,7 @@ public final class MemberChecker {
     private final EntityQueries queries;
     private final FencedTransactions transactions;
     private final NonJobWriters nonJobWriters;
+    private final OrmCheck orm;
 
     public MemberChecker(
             ProgramIndex module,
@@ -70,6 +72,7 @@ public final class MemberChecker {
             FenceChecker checker,
             EntityQueries queries,
             MethodSummaries summaries,
+            OrmAnalysis analysis,
             LocalDate today) {
         this.module = module;
         this.file = file;
@@ -78,7 +81,8 @@ public final class MemberChecker {
         this.queries = queries;
         this.transactions = new FencedTransactions(module, file);
         this.nonJobWriters = new NonJobWriters(module);
-        this.findings = new SqlCheck(module, file, declarations, checker, queries, transactions);
+        this.orm = new OrmCheck(analysis, file, inFile);
+        this.findings = new SqlCheck(module, file, declarations, checker, queries, transactions, orm);
         this.messages = new MessageStrings(module);
         this.templates = new TemplateSites(module, checker);
         this.summaries = summaries;
@@ -93,6 +97,7 @@ public final class MemberChecker {
 
     /** Runs the checks that look at the whole file. */
     public void checkFile(List<MethodState> bodies) {
+        orm.checkFile(file);
         transactions.earlyCommits(bodies).forEach(inFile::put);
         file.types()
                 .forEach(type -> nonJobWriters
@@ -102,6 +107,9 @@ public final class MemberChecker {
 
     /** A fenced transaction throws when the claim is lost, so only an epoch predicate makes a result significant. */
     private boolean isFencedByTransaction(CallSite call, Span at) {
+        if (orm.needsTransaction(at)) {
+            return true;
+        }
         return transactions.covers(at)
                 && call.callee()
                         .filter(Callee::isFencedWrite)
@@ -120,12 +128,10 @@ public final class MemberChecker {
     }
 
     public void check(MethodState body) {
-        body.problems()
-                .addAll(nonJobWriters.callsFromJobs(
-                        body, callee -> summaries.hasEffect(callee) || summaries.mayWrite(callee)));
+        new EntityCheck(module, declarations).updates(body);
         Set<SqlUse> counted = new HashSet<>();
         for (SqlUse use : body.uses()) {
-            if (use(body, use)) {
+            if (!orm.accepts(use) && use(body, use)) {
                 counted.add(use);
             }
         }

@@ -42,7 +42,8 @@ record SqlCheck(
         Declarations declarations,
         FenceChecker checker,
         EntityQueries queries,
-        FencedTransactions transactions) {
+        FencedTransactions transactions,
+        OrmCheck orm) {
 
     /** What is wrong with a text wherever it is used, rather than with the place that uses it. */
     private static final Set<Rule> STATEMENT_RULES = EnumSet.of(
@@ -104,7 +105,7 @@ record SqlCheck(
             if (use.generated().isPresent()) {
                 placed = generated(placed, use.generated().get(), context(body, use));
             }
-            all.add(placed);
+            all.add(orm.explain(placed, use));
         }
         if (UnprovedWrites.looksFenced(found)) {
             if (use.is(SqlUse.Trait.INCOMPLETE)) {
@@ -165,7 +166,7 @@ record SqlCheck(
                 body,
                 use,
                 new WriteContext(
-                        transactions.covers(body.place(), use),
+                        transactions.covers(body.place(), use) || orm.covers(use),
                         use.generated().isPresent(),
                         unseen ? Map.of() : new NonJobWriters(module).at(body, use)));
     }
@@ -212,7 +213,7 @@ record SqlCheck(
     private Finding generated(Finding finding, String by, WriteContext context) {
         String table = finding.table()
                 .map(name -> "The fenced table " + name + " is written by ")
-                .orElse("What is written here may be a row of a fenced table, by ");
+                .orElse("A fenced table may be written by ");
         Optional<FencedTable> declared = finding.table().map(Names::table).flatMap(declarations::fenced);
         if (declared.filter(each -> !each.hasEpochColumn()).isPresent()) {
             return finding.saying(
@@ -224,8 +225,7 @@ record SqlCheck(
                     table + by + ", which may write back an old epoch.",
                     "Use a statement that leaves out the epoch column.");
         }
-        String message = table + by + ", which cannot carry the epoch of the claim.";
-        return finding.saying(
-                message, "Write the statement out, with the epoch of the claim, in a @FencedWrite method.");
+        String message = table + by + ", whose generated SQL has no epoch predicate.";
+        return finding.saying(message, "Use an explicit statement with the epoch predicate in a @FencedWrite method.");
     }
 }

@@ -4,6 +4,7 @@ import dev.fencing.code.Outside;
 import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.value.Callee;
 import java.util.ArrayDeque;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -23,6 +25,7 @@ import java.util.stream.Stream;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.ExecutableElement;
+import javax.lang.model.element.Modifier;
 import javax.lang.model.element.ModuleElement;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.element.VariableElement;
@@ -40,12 +43,15 @@ public final class ClassPath implements Outside {
     private final List<String> entities;
     private final boolean hasClaimStatements;
     private final Predicate<String> mayUseFencing;
+    private final Function<String, Optional<byte[]>> classFiles;
+    private final Map<String, Optional<Bytecode>> bytecode = new HashMap<>();
     private final Map<String, Optional<TypeElement>> known = new HashMap<>();
     private final Map<String, List<String>> supertypes = new HashMap<>();
     private final Map<String, Map<String, List<Element>>> members = new HashMap<>();
 
     /**
      * Creates a lookup. Without a {@code module} to look from, javac searches every module of the JDK for each name.
+     * {@code classFiles} returns the content of a class by its binary name.
      */
     public ClassPath(
             Elements elements,
@@ -53,7 +59,9 @@ public final class ClassPath implements Outside {
             Types types,
             List<String> entities,
             boolean hasClaimStatements,
-            Predicate<String> mayUseFencing) {
+            Predicate<String> mayUseFencing,
+            Function<String, Optional<byte[]>> classFiles) {
+        this.classFiles = classFiles;
         this.elements = elements;
         this.module = module;
         this.types = types;
@@ -148,6 +156,37 @@ public final class ClassPath implements Outside {
     @Override
     public Optional<TypeDeclaration> signature(String type) {
         return type(type).flatMap(found -> unlessMissing(() -> ClassSignatures.of(found)));
+    }
+
+    @Override
+    public List<Method> code(String type, String name) {
+        return members(type, name).stream()
+                .filter(ExecutableElement.class::isInstance)
+                .map(ExecutableElement.class::cast)
+                .flatMap(method -> unlessMissing(() -> withBody(type, method)).stream())
+                .toList();
+    }
+
+    private Method withBody(String type, ExecutableElement element) {
+        Method method = ClassSignatures.method(element);
+        List<String> erased = element.getParameters().stream()
+                .map(each -> ClassSignatures.name(types.erasure(each.asType())))
+                .toList();
+        return bytecode.computeIfAbsent(
+                        type,
+                        key -> type(type)
+                                .flatMap(found -> classFiles.apply(
+                                        elements.getBinaryName(found).toString()))
+                                .map(Bytecode::new))
+                .map(file -> CompiledBody.of(file, method, erased))
+                .orElse(method);
+    }
+
+    @Override
+    public boolean isPublic(String type) {
+        return type(type)
+                .filter(found -> found.getModifiers().contains(Modifier.PUBLIC))
+                .isPresent();
     }
 
     @Override

@@ -63,7 +63,9 @@ public final class ClassSignatures {
                         Field.Visibility.PACKAGE,
                         member.getModifiers().contains(Modifier.FINAL),
                         Optional.empty(),
-                        annotations(member)));
+                        member.getModifiers().contains(Modifier.TRANSIENT)
+                                ? List.of(new Annotation(NOWHERE, "Transient", Map.of()))
+                                : annotations(member)));
             }
         }
         return new TypeDeclaration(
@@ -86,7 +88,7 @@ public final class ClassSignatures {
                 .toList();
     }
 
-    private static Method method(ExecutableElement method) {
+    static Method method(ExecutableElement method) {
         List<Parameter> parameters = new ArrayList<>();
         for (VariableElement each : method.getParameters()) {
             boolean many = method.isVarArgs()

@@ -1,5 +1,6 @@
 package dev.fencing.code.resolve;
 
+import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.value.Callee;
 import java.util.List;
@@ -30,7 +31,7 @@ public interface ClasspathLookup {
         return !supertypes(type).isEmpty();
     }
 
-    /** The qualified names of compiled entities, which a query can name without an import. */
+    /** The qualified names of compiled entities and repositories, which code can use without an import. */
     default List<String> entities() {
         return List.of();
     }
@@ -51,6 +52,15 @@ public interface ClasspathLookup {
      * Whether a constructor of a compiled class may take an epoch or token. This is cheaper than {@link #signature}.
      */
     default boolean mayHoldEpoch(String type) {
+        return true;
+    }
+
+    /** Returns the methods of this name that a compiled class declares, with bodies derived from their bytecode. */
+    default List<Method> code(String type, String name) {
+        return List.of();
+    }
+
+    default boolean isPublic(String type) {
         return true;
     }
 }

@@ -30,7 +30,7 @@ public final class WriteClassifier {
     }
 
     /** Whether a text is run that writes a fenced table. */
-    boolean areFenced(SqlUse use) {
+    public boolean areFenced(SqlUse use) {
         return use.isRun() && Expansion.of(use.text()).stream().anyMatch(each -> isAny(use, each, Outcomes::areFenced));
     }
 

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Resolves the variable names of one file to their declarations. */
-final class FileScopes {
+public final class FileScopes {
 
     /**
      * A field, parameter or local variable.
@@ -28,7 +28,8 @@ final class FileScopes {
      * @param declaration its tree node
      * @param type as written
      */
-    record Variable(Object declaration, String name, String type, Span scope, Optional<Expression> initializer) {}
+    public record Variable(
+            Object declaration, String name, String type, Span scope, Optional<Expression> initializer) {}
 
     private final List<Expression> expressions = new ArrayList<>();
     private final List<Variable> variables = new ArrayList<>();
@@ -49,13 +50,21 @@ final class FileScopes {
         sortAndResolve();
     }
 
+    /** Resolves the parameters and local variables of one method. */
+    public FileScopes(Method method) {
+        declareParameters(method.parameters(), method.span());
+        Trees.forEachExpression(method, this::visit);
+        Trees.forEachStatement(method, this::visit);
+        sortAndResolve();
+    }
+
     private void sortAndResolve() {
         expressions.sort(Comparator.comparingInt(expression -> expression.span().start()));
         variables.sort(Comparator.comparingInt(variable -> variable.scope().start()));
         resolveAll();
     }
 
-    List<Expression> expressions() {
+    public List<Expression> expressions() {
         return expressions;
     }
 
@@ -68,7 +77,7 @@ final class FileScopes {
     }
 
     /** Returns the variable that {@code name} or {@code this.name} refers to. */
-    Optional<Variable> variable(Expression expression) {
+    public Optional<Variable> variable(Expression expression) {
         return Optional.ofNullable(resolved.get(expression));
     }
 

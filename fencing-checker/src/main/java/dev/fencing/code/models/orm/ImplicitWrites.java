@@ -22,6 +22,7 @@ import dev.fencing.code.value.Variable;
 import dev.fencing.rule.Rule;
 import dev.fencing.sql.SqlText;
 import dev.fencing.table.TableName;
+import dev.fencing.text.Expansion;
 import dev.fencing.text.TextExpression;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +34,9 @@ import java.util.stream.Stream;
 
 /** Records writes whose SQL a library generates from an entity or a table name. */
 public final class ImplicitWrites {
+
+    /** Stands for a generated statement, because no predicate can fence it. */
+    private static final String PLACEHOLDER = "TRUNCATE TABLE ";
 
     private static final Pattern TYPE_ARGUMENT = Pattern.compile("new\\s+[\\w.]+\\s*<\\s*([\\w.]+)");
 
@@ -139,9 +143,8 @@ public final class ImplicitWrites {
                         call.span(),
                         Optional.empty(),
                         call.name()
-                                + "() writes a row of the table that was read, which may be a fenced one, and carries"
-                                + " no epoch of a claim.",
-                        Optional.of("Write the statement out, with the epoch of the claim, in a @FencedWrite method."),
+                                + "() writes the queried table without an epoch predicate, and that table may be fenced.",
+                        Optional.of("Use an explicit statement with the epoch predicate in a @FencedWrite method."),
                         query));
     }
 
@@ -222,7 +225,7 @@ public final class ImplicitWrites {
         if (name.isPresent()) {
             add(body, name.get(), table.span(), call.name());
         } else {
-            TextExpression unknown = literal("TRUNCATE TABLE ", table.span())
+            TextExpression unknown = literal(PLACEHOLDER, table.span())
                     .then(TextExpression.hole(table.span().start()));
             body.uses().add(new SqlUse(unknown, table.span(), true, Optional.empty()));
         }
@@ -230,11 +233,20 @@ public final class ImplicitWrites {
 
     /** A table is written by a statement that carries no epoch, whatever it is. */
     public static SqlUse add(MethodState body, TextExpression table, Span at, String method) {
-        SqlUse use = new SqlUse(
-                literal("TRUNCATE TABLE ", at).then(table), at, true, Optional.empty(), Operation.Language.SQL);
-        use.generated(method + "(), whose statement the library makes up");
+        SqlUse use =
+                new SqlUse(literal(PLACEHOLDER, at).then(table), at, true, Optional.empty(), Operation.Language.SQL);
+        use.generated(method + "()");
         body.uses().add(use);
         return use;
+    }
+
+    /** Returns the table of a generated write, if it is known. */
+    public static Optional<TableName> table(SqlUse generated) {
+        return Expansion.of(generated.text()).stream()
+                .map(each -> each.atUse())
+                .filter(text -> !text.hasHoles() && text.text().startsWith(PLACEHOLDER))
+                .map(text -> Names.table(text.text().substring(PLACEHOLDER.length())))
+                .findFirst();
     }
 
     private static TextExpression literal(String text, Span at) {

@@ -2,7 +2,6 @@ package com.example.shop;
 
 import dev.fencing.annotations.Fence;
 import dev.fencing.annotations.FencedTable;
-import dev.fencing.annotations.UnfencedWriteAllowed;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Version;
@@ -15,7 +14,6 @@ import lombok.Setter;
 @Setter
 @NoArgsConstructor
 @FencedTable(fence = Fence.TRANSACTION)
-@UnfencedWriteAllowed(tables = "product", reason = "guards refuse changes outside a fenced or non-job transaction")
 public class Product {
 
     @Id
@@ -29,5 +27,9 @@ public class Product {
 
     public Product(String sku) {
         this.sku = sku;
+    }
+
+    public void reprice(int cents) {
+        setPrice(cents);
     }
 }

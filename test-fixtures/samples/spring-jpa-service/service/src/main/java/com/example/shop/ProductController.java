@@ -1,7 +1,6 @@
 package com.example.shop;
 
 import dev.fencing.annotations.NonJobWriter;
-import dev.fencing.runtime.spring.FencedTransactions;
 import lombok.RequiredArgsConstructor;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -14,13 +13,11 @@ import org.springframework.web.bind.annotation.RestController;
 @NonJobWriter(tables = "product", reason = "edits in the web UI")
 class ProductController {
 
-    private final FencedTransactions transactions;
     private final Products products;
 
     @PutMapping("/products/{sku}/name")
     @Transactional
     public void rename(@PathVariable String sku, @RequestBody String name) {
-        transactions.declareNonJobWrite();
         Product product = products.findById(sku).orElseGet(() -> new Product(sku));
         product.setName(name);
         products.save(product);

@@ -1,6 +1,5 @@
 package com.example.shop;
 
-import dev.fencing.annotations.UnfencedWriteAllowed;
 import dev.fencing.runtime.spring.FencedJobs;
 import java.io.IOException;
 import lombok.RequiredArgsConstructor;
@@ -20,12 +19,11 @@ class Repricing {
         jobs.runIfFree("repricing", tx -> feed.read().forEach(this::apply));
     }
 
-    @UnfencedWriteAllowed(tables = "product", reason = "runs in the fenced transaction of run()")
     private void apply(String sku, int price) {
         if (price == 0) {
             products.deleteById(sku);
         } else {
-            products.findById(sku).orElseGet(() -> products.save(new Product(sku))).setPrice(price);
+            products.findById(sku).orElseGet(() -> products.save(new Product(sku))).reprice(price);
         }
     }
 }

@@ -48,6 +48,7 @@ class ShopTest {
                 "--spring.datasource.url=" + postgres.getJdbcUrl("postgres", "postgres"),
                 "--server.address=127.0.0.1",
                 "--server.port=0",
+                "--spring.data.rest.base-path=/rest",
                 "--shop.repricing=-",
                 "--fencing.runtime.lease=1h",
                 "--fencing.runtime.ignored-findings=ForgetfulCommits");
@@ -120,11 +121,22 @@ class ShopTest {
                 .hasMessageContaining("can write back");
     }
 
+    @Test
+    void springDataRestWritesOnlyThroughExportedRepositories() throws Exception {
+        assertThat(put("/rest/stocks/1", "application/json", "{}")).isEqualTo(404);
+        assertThat(put("/rest/products/cocoa", "application/json", "{}")).as("refused by the guards").isEqualTo(500);
+        assertThat(products.existsById("cocoa")).isFalse();
+    }
+
     private static int rename(String sku, String name) throws Exception {
+        return put("/products/" + sku + "/name", "text/plain", name);
+    }
+
+    private static int put(String path, String type, String body) throws Exception {
         String port = context.getEnvironment().getProperty("local.server.port");
-        var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/products/" + sku + "/name"))
-                .header("Content-Type", "text/plain")
-                .PUT(HttpRequest.BodyPublishers.ofString(name))
+        var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
+                .header("Content-Type", type)
+                .PUT(HttpRequest.BodyPublishers.ofString(body))
                 .build();
         return HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
     }

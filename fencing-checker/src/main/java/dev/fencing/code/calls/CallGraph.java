@@ -1,0 +1,233 @@
+package dev.fencing.code.calls;
+
+import dev.fencing.code.library.Libraries;
+import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.models.mapping.Entities.Entity;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.tree.Annotation;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Field;
+import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.tree.Statement;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.tree.TypeDeclaration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Finds the members of the application, their callees and their callers. Everything is computed on demand. */
+public final class CallGraph {
+
+    public record Site(Member caller, Expression.Call call) {}
+
+    /** The length up to which the first part of a package is taken for a top-level domain. */
+    private static final int DOMAIN_LENGTH = 3;
+
+    private final ProgramIndex module;
+    private final Set<String> roots = new HashSet<>();
+    private final Map<String, Boolean> application = new HashMap<>();
+    private final IdentityHashMap<SourceFile, List<Member>> members = new IdentityHashMap<>();
+    private final IdentityHashMap<Method, TypedBody> bodies = new IdentityHashMap<>();
+    private final Map<String, List<Member>> declared = new HashMap<>();
+    private final Map<String, Set<Member>> mentions = new HashMap<>();
+    private final Map<Member, List<Site>> callers = new HashMap<>();
+
+    private CallGraph(ProgramIndex module) {
+        this.module = module;
+        module.files().forEach(file -> roots.add(root(file.packageName() + ".")));
+        Entities.of(module)
+                .all()
+                .forEach(entity -> roots.add(root(entity.in().type().qualifiedName())));
+    }
+
+    public static CallGraph of(ProgramIndex module) {
+        return module.shared(CallGraph.class, "", () -> new CallGraph(module));
+    }
+
+    public ProgramIndex module() {
+        return module;
+    }
+
+    /**
+     * Whether a type has source, shares a root package with the sources or an entity, or uses Fencing's annotations.
+     */
+    public boolean isApplication(String type) {
+        return application.computeIfAbsent(
+                type,
+                key -> module.type(type).isPresent()
+                        || (!Libraries.ALL.knows(type)
+                                && !type.startsWith("dev.fencing.runtime.")
+                                && module.signature(type)
+                                        .filter(known -> roots.contains(root(type))
+                                                || module.mappedType(type).isPresent()
+                                                || usesFencing(known.type()))
+                                        .isPresent()));
+    }
+
+    public TypedBody body(Member member) {
+        return bodies.computeIfAbsent(member.method(), key -> new TypedBody(this, member));
+    }
+
+    /** Returns the members of a file. Each initializer counts as a constructor. */
+    public List<Member> members(SourceFile file) {
+        return members.computeIfAbsent(
+                file,
+                key -> Known.in(file).stream()
+                        .flatMap(in -> {
+                            List<Method> all = new ArrayList<>(in.type().methods());
+                            all.removeIf(method -> isGenerated(in, method));
+                            in.type().initializers().forEach(block -> all.add(initializer(block, List.of())));
+                            for (Field field : in.type().fields()) {
+                                if (field.initializer().isPresent()) {
+                                    all.add(initializer(
+                                            new Statement.Local(
+                                                    field.span(),
+                                                    field.type(),
+                                                    field.arguments(),
+                                                    "",
+                                                    field.initializer(),
+                                                    List.of()),
+                                            field.annotations()));
+                                }
+                            }
+                            return all.stream().map(method -> new Member(in, method));
+                        })
+                        .toList());
+    }
+
+    /** Returns the methods of this name that a type of the application declares itself. */
+    public List<Member> declared(String type, String name) {
+        return declared.computeIfAbsent(
+                type + "#" + name,
+                key -> module.signature(type).filter(in -> isApplication(type)).stream()
+                        .flatMap(in -> (module.type(type).isPresent()
+                                        ? module.methods().of(in, name).stream()
+                                                .filter(method -> !isGenerated(in, method))
+                                        : module.outside().code(type, name).stream())
+                                .map(method -> new Member(in, method)))
+                        .toList());
+    }
+
+    /** Returns the methods of the application that a method overrides. */
+    public Stream<Member> overridden(Member member) {
+        return module.withSupertypes(member.className()).stream()
+                .skip(1)
+                .flatMap(type -> declared(type, member.method().name()).stream())
+                .filter(each -> !each.method().isPrivate()
+                        && each.method().parameters().size()
+                                == member.method().parameters().size());
+    }
+
+    /** Returns the known subtypes of a type of the application. */
+    Stream<String> subtypes(String type) {
+        return !isApplication(type)
+                ? Stream.empty()
+                : Stream.concat(
+                                module.implementations().subclasses(type).stream(),
+                                Entities.of(module).below(type).stream().map(Entity::in))
+                        .map(each -> each.type().qualifiedName())
+                        .filter(each -> !each.equals(type)
+                                && module.withSupertypes(each).contains(type))
+                        .distinct();
+    }
+
+    /** Returns the calls in the sources that may reach a member. */
+    public List<Site> callers(Member member) {
+        if (mentions.isEmpty()) {
+            module.files().forEach(file -> members(file).forEach(this::index));
+        }
+        String name = member.method().name();
+        Set<Member> candidates = mentions.remove(name);
+        for (Member caller : candidates == null ? Set.<Member>of() : candidates) {
+            TypedBody body = body(caller);
+            body.syntax().calls().stream()
+                    .filter(call -> call.name().equals(name))
+                    .forEach(call -> body.targets(call).stream()
+                            .filter(target -> !target.equals(caller)
+                                    || body.syntax().enclosingClosure(call).isPresent())
+                            .forEach(target -> callers.computeIfAbsent(target, key -> new ArrayList<>())
+                                    .add(new Site(caller, call))));
+        }
+        mentions.put(name, Set.of());
+        return callers.getOrDefault(member, List.of());
+    }
+
+    /** Returns the annotations of a member and of the classes around it, innermost first. */
+    public List<Annotation> annotations(Member member) {
+        List<Annotation> all = new ArrayList<>(member.method().annotations());
+        enclosing(member.in()).forEach(type -> all.addAll(type.type().annotations()));
+        return all;
+    }
+
+    /** Returns an annotation and, if the application declares it, those that it is composed of. */
+    public Stream<Annotation> withMetaAnnotations(Known in, Annotation annotation) {
+        String type =
+                module.names(in.file()).qualified(annotation.type(), in.type().qualifiedName());
+        return Stream.concat(
+                Stream.of(annotation),
+                module.signature(type).filter(known -> isApplication(type)).stream()
+                        .flatMap(known -> known.type().annotations().stream()));
+    }
+
+    /** Returns a class and those around it. */
+    public List<Known> enclosing(Known type) {
+        return !type.file().text().isEmpty()
+                ? module.withEnclosing(type)
+                : Stream.iterate(type.type().qualifiedName(), name -> !name.isEmpty(), Names::parent)
+                        .flatMap(name -> module.signature(name).stream())
+                        .toList();
+    }
+
+    private void index(Member member) {
+        Trees.forEachExpression(
+                member.method(),
+                each -> BodySyntax.calledName(each)
+                        .ifPresent(name -> mentions.computeIfAbsent(name, key -> new LinkedHashSet<>())
+                                .add(member)));
+    }
+
+    /** Lombok's methods exist only under javac and have no source. Both front ends go by their names instead. */
+    private static boolean isGenerated(Known in, Method method) {
+        return !in.file()
+                .text()
+                .startsWith(method.body().isPresent() ? "}" : ";", method.span().end() - 1);
+    }
+
+    private static Method initializer(Statement code, List<Annotation> annotations) {
+        return new Method(
+                code.span(),
+                Member.CONSTRUCTOR,
+                List.of(),
+                "void",
+                List.of(),
+                List.of(),
+                List.of(),
+                false,
+                annotations,
+                Optional.of(new Statement.Block(code.span(), List.of(code))));
+    }
+
+    private static boolean usesFencing(TypeDeclaration type) {
+        return Stream.concat(
+                        type.annotations().stream(),
+                        type.methods().stream().flatMap(method -> method.annotations().stream()))
+                .anyMatch(each -> each.type().startsWith("dev.fencing.annotations."));
+    }
+
+    /** Returns {@code com.example} for {@code com.example.shop.Product}, and {@code shop} for {@code shop.web.Form}. */
+    private static String root(String type) {
+        int first = type.indexOf('.');
+        return type.substring(
+                0, Math.max(0, first > DOMAIN_LENGTH ? first : Math.max(first, type.indexOf('.', first + 1))));
+    }
+}

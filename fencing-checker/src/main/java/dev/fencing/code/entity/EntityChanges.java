@@ -1,0 +1,302 @@
+package dev.fencing.code.entity;
+
+import dev.fencing.code.calls.BodySyntax;
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.Member;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.cfg.Fixpoint;
+import dev.fencing.code.entity.Change.Origin;
+import dev.fencing.code.entity.Change.Source;
+import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.ManagedEntities;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.models.mapping.Attribute;
+import dev.fencing.code.models.mapping.Entities.Entity;
+import dev.fencing.code.models.mapping.FencedEntities;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.tree.Annotation;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.tree.TypeDeclaration;
+import dev.fencing.table.FencedTable;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Finds the expressions that change entities. A change to a parameter or to {@code this} is attributed to the callers.
+ */
+public final class EntityChanges {
+
+    public record Site(Expression at, Origin origin) {}
+
+    private record Result(Member method, Change change) {}
+
+    private static final Pattern VALUE_TYPE =
+            Pattern.compile("[a-z]+|Boolean|Double|java\\.(?:lang\\.(?!Object)|math\\.|time\\.|util\\.UUID).*");
+
+    private final CallGraph graph;
+    private final FencedEntities entities;
+    private final TransactionScopes scopes;
+    private final IdentityHashMap<Object, ReachingUses> variables = new IdentityHashMap<>();
+    private final Fixpoint<Member, Integer> savedParameters = new Fixpoint<>(this::findSavedParameters);
+    private final Fixpoint<Result, Origin> results = new Fixpoint<>(this::traceResult);
+    private final Fixpoint<Member, Origin> summaries = new Fixpoint<>(this::summarize);
+
+    public EntityChanges(CallGraph graph, FencedEntities entities, TransactionScopes scopes) {
+        this.graph = graph;
+        this.entities = entities;
+        this.scopes = scopes;
+    }
+
+    /** Returns the changes that a member makes, itself or by passing an object to a callee. */
+    public List<Site> in(Member member) {
+        TypedBody body = graph.body(member);
+        List<Site> sites = new ArrayList<>();
+        for (Expression each : body.syntax().expressions()) {
+            assigned(body, each).ifPresent(target -> {
+                OriginTrace trace = trace(body);
+                body.field(target).ifPresent(field -> trace.followField(target, field, Change.ANY));
+                if (target instanceof Expression.Element element) {
+                    trace.follow(element.array(), Change.ANY);
+                }
+                trace.origins().forEach(origin -> sites.add(new Site(each, origin)));
+            });
+        }
+        body.syntax()
+                .calls()
+                .forEach(call -> changedBy(body, call).forEach(origin -> sites.add(new Site(call, origin))));
+        return sites;
+    }
+
+    /** Returns the entities that a change may affect. */
+    public List<Entity> affected(Change change) {
+        return !change.entity().isEmpty()
+                ? entities.of(change.entity())
+                : change.attribute()
+                        .map(Attribute::owner)
+                        .filter(entities::isEmbeddable)
+                        .map(entities::embedding)
+                        .orElse(List.of());
+    }
+
+    /**
+     * Whether a change is checked where the member is called, or affects an object that a framework has just created.
+     */
+    public boolean isLeftToCallers(Member member, Site site) {
+        int position = site.origin().parameter();
+        if (site.origin().source() == Source.PARAMETER
+                && position >= 0
+                && has(member.method().parameters().get(position).annotations(), ManagedEntities.DESERIALIZED)) {
+            return true;
+        }
+        return isPassedOn(member, site)
+                && !scopes.isEntryPoint(member)
+                && (member.isCompiled()
+                        || isMapped(member.className())
+                        || has(graph.annotations(member), "Generated")
+                        || member.method().annotations().stream()
+                                .anyMatch(each -> ManagedEntities.isWriteCallback(Names.simple(each.type())))
+                        || scopes.needsCallersTransaction(member)
+                        || !graph.callers(member).isEmpty());
+    }
+
+    /** Returns the origins of the entities that a call saves or deletes. */
+    public Set<Origin> saved(TypedBody body, Expression.Call call) {
+        String type = call.arguments().size() == 1
+                ? body.type(call.arguments().get(0)).content().name()
+                : "";
+        if (entities.of(type).isEmpty()) {
+            return Set.of(Change.ANY.from(Source.MANAGED));
+        }
+        OriginTrace trace = trace(body);
+        trace.follow(call.arguments(), Change.ANY.of(type).inElement());
+        return trace.origins();
+    }
+
+    /** Whether a call is one of a library's methods that save or delete entities. */
+    public boolean saves(TypedBody body, Expression.Call call) {
+        return body.targets(call).stream().allMatch(Member::isCompiled)
+                && body.operations(call).stream()
+                        .anyMatch(
+                                each -> each instanceof Operation.WritesOwn || each instanceof Operation.WritesEntity);
+    }
+
+    /** Whether an argument is saved, by the call or by a method that it reaches. */
+    boolean isSaved(TypedBody body, Expression use) {
+        return body.syntax()
+                .consumer(use)
+                .filter(call -> saves(body, call)
+                        || (isMapped(body.type(use).content().name())
+                                && body.targets(call).stream()
+                                        .anyMatch(callee -> savedParameters
+                                                .get(callee)
+                                                .contains(BodySyntax.position(call.arguments(), use)))))
+                .isPresent();
+    }
+
+    private Set<Integer> findSavedParameters(Member member) {
+        TypedBody body = graph.body(member);
+        return body.syntax().calls().stream()
+                .flatMap(call -> call.arguments().stream())
+                .filter(argument -> isSaved(body, argument))
+                .flatMap(body.syntax()::chain)
+                .flatMap(each -> body.syntax().variable(each).stream())
+                .map(variable -> BodySyntax.position(member.method().parameters(), variable.declaration()))
+                .collect(Collectors.toSet());
+    }
+
+    /** Whether a call returns a new object: a constructor, a generated builder or a converter. */
+    boolean creates(TypedBody body, Expression.Call call) {
+        if (call.name().equals(Member.CONSTRUCTOR) || ManagedEntities.isConverter(Names.simple(body.owner(call)))) {
+            return true;
+        }
+        List<Member> targets = body.targets(call);
+        if (call.name().equals("build")) {
+            return targets.stream().allMatch(Member::isCompiled) && !Containers.isContainer(body.owner(call));
+        }
+        return !targets.isEmpty()
+                && targets.stream()
+                        .allMatch(each -> each.method().body().isEmpty()
+                                && mappingTargets(each).isEmpty()
+                                && each.in().type().annotations().stream()
+                                        .anyMatch(annotation -> graph.module()
+                                                .names(each.in().file())
+                                                .qualified(annotation.type(), "")
+                                                .equals(ManagedEntities.MAPPER)));
+    }
+
+    /** Whether a callee may store entities in an argument. */
+    boolean mayFill(TypedBody body, Expression.Call call, Expression argument) {
+        return mayHoldEntity(body.type(argument).content().name())
+                && body.targets(call).stream()
+                        .filter(callee -> !isMapped(callee.className()))
+                        .anyMatch(callee -> {
+                            TypedBody code = graph.body(callee);
+                            return code.syntax().calls().stream()
+                                    .anyMatch(inner -> (Containers.mutates(inner.name())
+                                                    || !code.targets(inner).isEmpty())
+                                            && inner.arguments().stream()
+                                                    .anyMatch(each -> isMapped(code.type(each)
+                                                            .content()
+                                                            .name())));
+                        });
+    }
+
+    boolean mayHoldEntity(String type) {
+        return !VALUE_TYPE.matcher(type).matches()
+                && graph.module()
+                        .type(type)
+                        .filter(known -> known.type().kind() == TypeDeclaration.Kind.ENUM)
+                        .isEmpty();
+    }
+
+    ReachingUses reachingUses(TypedBody body, Object declaration) {
+        return variables.computeIfAbsent(
+                declaration,
+                key -> new ReachingUses(
+                        body,
+                        declaration,
+                        use -> body.syntax().parent(use).orElse(null) instanceof Expression.Assignment
+                                || isSaved(body, use)));
+    }
+
+    Set<Origin> returned(Member method, Change change) {
+        return results.get(new Result(method, change));
+    }
+
+    private Set<Origin> traceResult(Result result) {
+        TypedBody body = graph.body(result.method());
+        OriginTrace trace = trace(body);
+        trace.follow(body.syntax().results(result.method().method()), result.change());
+        return trace.origins();
+    }
+
+    private Set<Origin> summarize(Member member) {
+        TypedBody body = graph.body(member);
+        List<Site> sites = new ArrayList<>(in(member));
+        // Only the caller knows whether an entity that is saved to an epoch table came from a locked load.
+        body.syntax().calls().stream()
+                .filter(call -> saves(body, call))
+                .forEach(call -> saved(body, call).stream()
+                        .filter(origin -> affected(origin.change()).stream()
+                                        .flatMap(entity -> entities.fenced(entity.rows()).stream())
+                                        .anyMatch(FencedTable::hasEpochColumn)
+                                && scopes.isFenced(member, call))
+                        .forEach(origin -> sites.add(new Site(call, origin))));
+        Set<Origin> summary = new LinkedHashSet<>(mappingTargets(member));
+        sites.stream().filter(site -> isPassedOn(member, site)).forEach(site -> summary.add(site.origin()));
+        return summary;
+    }
+
+    private boolean isPassedOn(Member member, Site site) {
+        return site.origin().source() == Source.PARAMETER
+                && scopes.runsInCallersTransaction(member, site.at())
+                && (site.origin().change().entity().isEmpty()
+                        || !scopes.isDeclaredWriter(member, isMapped(member.className())));
+    }
+
+    private static List<Origin> mappingTargets(Member member) {
+        List<Parameter> parameters = member.method().parameters();
+        return IntStream.range(0, parameters.size())
+                .filter(i -> has(parameters.get(i).annotations(), ManagedEntities.MAPPING_TARGET))
+                .mapToObj(i -> new Origin(Change.ANY, Source.PARAMETER, i))
+                .toList();
+    }
+
+    private Set<Origin> changedBy(TypedBody body, Expression.Call call) {
+        OriginTrace trace = trace(body);
+        body.targets(call)
+                .forEach(callee -> summaries.get(callee).forEach(origin -> trace.resume(call, callee, origin)));
+        if (body.passesValue(call) && !call.name().startsWith("with")) {
+            body.field(call).ifPresent(field -> trace.followField(call, field, Change.ANY));
+        }
+        String owner = body.owner(call);
+        if ((Containers.mutates(call.name()) || Containers.reorders(call.name()))
+                && (Containers.isContainer(owner) || Containers.isMutableValue(owner))) {
+            boolean isStatic =
+                    call.receiver().filter(each -> !BodySyntax.isTypeName(each)).isEmpty();
+            trace.follow(
+                    body.operands(call, isStatic ? 0 : TypedBody.RECEIVER, false),
+                    new Change("", Optional.empty(), Change.Depth.SELF, Containers.reorders(call.name())));
+        }
+        graph.module().withSupertypes(owner).stream()
+                .flatMap(type -> ManagedEntities.copiesInto(type, call.name()).stream())
+                .forEach(position -> trace.follow(body.operands(call, position, false), Change.ANY));
+        return trace.origins();
+    }
+
+    private static Optional<Expression> assigned(TypedBody body, Expression expression) {
+        if (expression instanceof Expression.Assignment assignment) {
+            // A loaded entity never has a null collection, so a getter that creates one on demand changes nothing.
+            boolean lazy = body.member().method().name().startsWith("get")
+                    && body.type(assignment.target()).isContainer()
+                    && body.syntax().initialValue(assignment.value()).orElse(assignment.value())
+                            instanceof Expression.New created
+                    && created.arguments().isEmpty();
+            return lazy ? Optional.empty() : Optional.of(assignment.target());
+        }
+        return expression instanceof Expression.Operation step
+                        && (step.operator().contains("++") || step.operator().contains("--"))
+                ? step.operands().stream().findFirst()
+                : Optional.empty();
+    }
+
+    private boolean isMapped(String type) {
+        return !entities.of(type).isEmpty() || entities.isEmbeddable(type);
+    }
+
+    private OriginTrace trace(TypedBody body) {
+        return new OriginTrace(this, entities, graph.module(), body);
+    }
+
+    private static boolean has(List<Annotation> annotations, String name) {
+        return annotations.stream().anyMatch(each -> each.is(name));
+    }
+}

@@ -1,0 +1,296 @@
+package dev.fencing.code.entity;
+
+import dev.fencing.code.calls.BodySyntax;
+import dev.fencing.code.calls.Member;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.entity.Change.Depth;
+import dev.fencing.code.entity.Change.Origin;
+import dev.fencing.code.entity.Change.Source;
+import dev.fencing.code.library.Callbacks;
+import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.ManagedEntities;
+import dev.fencing.code.models.mapping.Attribute;
+import dev.fencing.code.models.mapping.FencedEntities;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Statement;
+import dev.fencing.code.tree.Trees;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Follows a changed object backwards through one body. An entity that is not proved new counts as managed. */
+final class OriginTrace {
+
+    private record Step(Expression value, Change change) {}
+
+    private final EntityChanges analysis;
+    private final FencedEntities entities;
+    private final ProgramIndex module;
+    private final TypedBody body;
+    private final BodySyntax syntax;
+    private final Deque<Step> pending = new ArrayDeque<>();
+    private final IdentityHashMap<Expression, Set<Change>> visited = new IdentityHashMap<>();
+    private final Set<Origin> origins = new LinkedHashSet<>();
+
+    OriginTrace(EntityChanges analysis, FencedEntities entities, ProgramIndex module, TypedBody body) {
+        this.analysis = analysis;
+        this.entities = entities;
+        this.module = module;
+        this.body = body;
+        this.syntax = body.syntax();
+    }
+
+    void follow(List<Expression> values, Change change) {
+        values.forEach(value -> follow(value, change));
+    }
+
+    void follow(Expression value, Change change) {
+        if (visited.computeIfAbsent(value, key -> new HashSet<>()).add(change)) {
+            pending.add(new Step(value, change));
+        }
+    }
+
+    /** Continues a trace that ended in a callee. */
+    void resume(Expression.Call call, Member callee, Origin origin) {
+        if (origin.source() == Source.PARAMETER) {
+            int position = origin.parameter();
+            follow(
+                    body.operands(
+                            call,
+                            position,
+                            position >= 0
+                                    && callee.method()
+                                            .parameters()
+                                            .get(position)
+                                            .many()),
+                    origin.change());
+        } else {
+            origins.add(origin);
+        }
+    }
+
+    /** Continues at the object whose field is accessed. */
+    void followField(Expression access, KnownField field, Change change) {
+        List<Expression> holders = access instanceof Expression.Call call
+                ? body.operands(call, TypedBody.RECEIVER, false)
+                : List.of(body.receiver(access));
+        Attribute attribute = Attribute.of(module, field);
+        boolean isEntity = !entities.of(attribute.owner()).isEmpty();
+        if (change.entity().isEmpty()) {
+            boolean stored = isEntity
+                    ? entities.of(attribute.owner()).stream()
+                            .anyMatch(each -> !entities.changed(
+                                            each, change.in(attribute).attribute())
+                                    .isEmpty())
+                    : entities.isPart(attribute.owner());
+            if (stored && attribute.isPersistent() && (!change.onlyOrder() || attribute.isOrdered())) {
+                follow(holders, change.in(attribute).of(isEntity ? attribute.owner() : ""));
+            }
+        } else if (isEntity || entities.isEmbeddable(attribute.owner())) {
+            follow(holders, change.at(Depth.REACHABLE));
+        } else if (!(change.depth() == Depth.SELF
+                && field.field().isFinal()
+                && field.field().initializer().orElse(null) instanceof Expression.New)) {
+            origins.add(change.from(Source.MANAGED));
+        }
+    }
+
+    Set<Origin> origins() {
+        while (!pending.isEmpty()) {
+            Step step = pending.pop();
+            String type = body.type(step.value()).content().name();
+            Change change = step.change();
+            if (change.entity().isEmpty()) {
+                boolean found = !body.type(step.value()).isContainer()
+                        && !entities.of(type).isEmpty();
+                visit(step.value(), found ? change.of(type) : change);
+            } else if (analysis.mayHoldEntity(type)
+                    || body.type(step.value()).arguments().size() > 1) {
+                boolean narrower = change.depth() != Depth.REACHABLE
+                        && module.withSupertypes(type).contains(change.entity());
+                visit(step.value(), narrower ? change.of(type) : change);
+            }
+        }
+        return origins;
+    }
+
+    private void visit(Expression value, Change change) {
+        if (Trees.isItself(value)) {
+            origins.add(new Origin(change, Source.PARAMETER, TypedBody.RECEIVER));
+        } else if (value instanceof Expression.Call call) {
+            call(call, change);
+        } else if (value instanceof Expression.New created) {
+            created(value, created.arguments(), change);
+        } else if (value instanceof Expression.Array array) {
+            follow(array.elements(), change);
+        } else if (value instanceof Expression.Cast cast) {
+            follow(cast.value(), change);
+        } else if (value instanceof Expression.Conditional choice) {
+            follow(List.of(choice.whenTrue(), choice.whenFalse()), change);
+        } else if (value instanceof Expression.Switch choice) {
+            choice.cases()
+                    .forEach(each -> each.body()
+                            .forEach(code -> Trees.forEachStatement(code, statement -> {
+                                if (statement instanceof Statement.Yield result) {
+                                    follow(result.value(), change);
+                                }
+                            })));
+        } else if (value instanceof Expression.Element element) {
+            follow(element.array(), change.inElement());
+        } else if (value instanceof Expression.Lambda || value instanceof Expression.Reference) {
+            follow(syntax.results(value), change);
+        } else if (syntax.variable(value).isPresent()) {
+            variable(value, syntax.variable(value).get().declaration(), change);
+        } else if (body.field(value).isPresent()) {
+            followField(value, body.field(value).get(), change);
+        } else if (!(value instanceof Expression.Value
+                || value instanceof Expression.Concatenation
+                || (value instanceof Expression.Operation operation
+                        && !operation.operands().isEmpty()))) {
+            initialValue(value, change);
+        }
+    }
+
+    private void variable(Expression name, Object declaration, Change change) {
+        ReachingUses flow = analysis.reachingUses(body, declaration);
+        int position = BodySyntax.position(body.member().method().parameters(), declaration);
+        if (flow.hasInitialValue(name)) {
+            if (position >= 0) {
+                origins.add(new Origin(change, Source.PARAMETER, position));
+            } else if (!(declaration instanceof Statement.Local)
+                    || syntax.initialValue(name).isPresent()) {
+                initialValue(name, change);
+            }
+        }
+        for (Expression use : syntax.uses(declaration)) {
+            if (syntax.parent(use).orElse(null) instanceof Expression.Assignment assignment) {
+                if (flow.reaches(use, name)) {
+                    follow(assignment.value(), change);
+                }
+            } else if (analysis.isSaved(body, use)) {
+                if (flow.reaches(use, name)) {
+                    origins.add(change.from(Source.SAVED));
+                }
+            } else if (includesContents(name, change)) {
+                stored(use, change);
+            }
+        }
+    }
+
+    private void initialValue(Expression name, Change change) {
+        Optional<Expression> container = syntax.input(name)
+                .flatMap(input -> syntax.consumer(input.closure()))
+                .map(body::receiver)
+                .filter(receiver -> body.type(receiver).isContainer());
+        if (container.isPresent()) {
+            follow(container.get(), change.inElement());
+        } else {
+            syntax.initialValue(name)
+                    .ifPresentOrElse(value -> follow(value, change), () -> origins.add(change.from(Source.MANAGED)));
+        }
+    }
+
+    /** Follows what this use of a variable may store in the object. */
+    private void stored(Expression use, Change change) {
+        Expression operand = use;
+        for (Optional<Expression> parent = syntax.parent(use); parent.isPresent(); parent = syntax.parent(operand)) {
+            if (parent.get() instanceof Expression.Assignment assignment) {
+                follow(assignment.value(), change);
+            } else if (parent.get() instanceof Expression.Call call) {
+                if (syntax.consumer(operand).isPresent() && analysis.mayFill(body, call, operand)) {
+                    origins.add(change.from(Source.MANAGED));
+                } else if (body.type(operand).isContainer()
+                                || syntax.consumer(operand).isPresent()
+                        ? Containers.mutates(call.name())
+                        : change.depth() == Depth.REACHABLE) {
+                    // Only an entity is changed while it is the key of a map.
+                    follow(change.entity().isEmpty() ? lastArgument(call) : call.arguments(), change);
+                }
+            }
+            operand = parent.get();
+        }
+        if (includesContents(operand, change)) {
+            syntax.initialized(operand)
+                    .filter(alias ->
+                            body.member().isCompiled() || syntax.parent(use).isEmpty())
+                    .ifPresent(alias -> follow(syntax.uses(alias), change));
+        }
+    }
+
+    private boolean includesContents(Expression value, Change change) {
+        return change.depth() == Depth.REACHABLE
+                || (change.depth() == Depth.ELEMENT && body.type(value).isContainer());
+    }
+
+    private void created(Expression value, List<Expression> parts, Change change) {
+        if (includesContents(value, change)) {
+            follow(parts, change);
+        }
+    }
+
+    private void call(Expression.Call call, Change change) {
+        List<Expression> receiver = body.operands(call, TypedBody.RECEIVER, false);
+        List<Member> callees = body.targets(call).stream()
+                .filter(each -> each.method().body().isPresent())
+                .toList();
+        if (analysis.creates(body, call)) {
+            syntax.chain(call)
+                    .forEach(step -> created(
+                            call,
+                            step instanceof Expression.Call part
+                                    ? part.arguments()
+                                    : BodySyntax.isTypeName(step) ? List.of() : List.of(step),
+                            change));
+        } else if (!callees.isEmpty()) {
+            callees.forEach(
+                    callee -> analysis.returned(callee, change).forEach(origin -> resume(call, callee, origin)));
+        } else if (body.field(call).isPresent()) {
+            if (!body.passesValue(call)) {
+                followField(call, body.field(call).get(), change);
+            } else {
+                // A chained setter returns its receiver, and so does a wither if the value is unchanged.
+                follow(receiver, change);
+                created(call, call.arguments(), change);
+            }
+        } else if (ManagedEntities.isLockedLoad(body.owner(call)) && change.depth() != Depth.REACHABLE) {
+            origins.add(change.from(Source.LOCKED));
+        } else if (Containers.returnsArgument(call.name())) {
+            follow(call.arguments(), change);
+        } else if (analysis.saves(body, call)) {
+            origins.add(change.from(Source.SAVED));
+            follow(call.arguments(), change);
+        } else if (Containers.isContainer(body.owner(call))) {
+            container(call, receiver, change);
+        } else {
+            origins.add(change.from(Source.MANAGED));
+        }
+    }
+
+    private void container(Expression.Call call, List<Expression> receiver, Change change) {
+        if (receiver.isEmpty() && !body.type(call).isContainer()) {
+            follow(call.arguments(), change.inElement());
+        } else if (Containers.returnsElement(call.name(), call.arguments().size())
+                || call.name().equals("getKey")) {
+            follow(receiver, change.inElement());
+            follow(Containers.hasFallback(call.name()) ? lastArgument(call) : List.of(), change);
+        } else if (change.depth() != Depth.SELF || Containers.returnsView(call.name())) {
+            Callbacks.Flow flow = Callbacks.flow(call.name());
+            follow(flow == Callbacks.Flow.MAP ? List.of() : receiver, change);
+            follow(flow == Callbacks.Flow.FILTER || flow == Callbacks.Flow.PEEK ? List.of() : call.arguments(), change);
+        }
+    }
+
+    private static List<Expression> lastArgument(Expression.Call call) {
+        return call.arguments()
+                .subList(
+                        Math.max(0, call.arguments().size() - 1),
+                        call.arguments().size());
+    }
+}

@@ -1,0 +1,166 @@
+package dev.fencing.code.entity;
+
+import dev.fencing.code.calls.BodySyntax;
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.Member;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.cfg.Fixpoint;
+import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.ThreadTransactions;
+import dev.fencing.code.models.mapping.Attribute;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Statement;
+import dev.fencing.code.tree.WrittenType;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Determines where the code in a lambda, method reference or anonymous class runs, relative to the enclosing member.
+ */
+final class Placements {
+
+    enum Placement {
+        /** In the transaction in which the member is called. */
+        INLINE,
+        /** In a fenced Spring transaction that the member opens. */
+        FENCED,
+        /** Later, on another thread, or where the analysis cannot tell. */
+        ELSEWHERE
+    }
+
+    /** A parameter or local variable that holds a callback. */
+    private record Holder(Member member, Object declaration) {}
+
+    private static final Set<Placement> ELSEWHERE = Set.of(Placement.ELSEWHERE);
+
+    private final CallGraph graph;
+    private final Fixpoint<Holder, Placement> holders = new Fixpoint<>(this::ofUses);
+    private final Map<Member, Boolean> leaving = new HashMap<>();
+
+    Placements(CallGraph graph) {
+        this.graph = graph;
+    }
+
+    Set<Placement> of(Member member, Expression code) {
+        Optional<Expression> closure = graph.body(member).syntax().enclosingClosure(code);
+        return closure.isPresent()
+                ? ofCallback(member, closure.get())
+                : leaving.computeIfAbsent(member, this::leaves) ? ELSEWHERE : Set.of(Placement.INLINE);
+    }
+
+    /**
+     * Whether a proxy runs the method outside its caller's transaction. The nearest annotation of each type applies.
+     */
+    private boolean leaves(Member member) {
+        Set<String> seen = new HashSet<>();
+        return !member.method().isPrivate()
+                && Stream.concat(Stream.of(member), graph.overridden(member))
+                        .flatMap(each -> Stream.concat(
+                                        each.method().annotations().stream(), each.in().type().annotations().stream())
+                                .flatMap(annotation -> graph.withMetaAnnotations(each.in(), annotation)))
+                        .filter(each -> seen.add(Names.simple(each.type())))
+                        .anyMatch(each -> ThreadTransactions.leavesTransaction(
+                                Names.simple(each.type()),
+                                each.values().keySet().stream()
+                                        .flatMap(element -> Attribute.constants(each, element).stream())
+                                        .toList()));
+    }
+
+    private Set<Placement> ofUses(Holder holder) {
+        List<Expression> uses = graph.body(holder.member()).syntax().uses(holder.declaration());
+        return uses.isEmpty()
+                ? ELSEWHERE
+                : uses.stream()
+                        .flatMap(use -> ofCallback(holder.member(), use).stream())
+                        .collect(Collectors.toSet());
+    }
+
+    private Set<Placement> ofCallback(Member member, Expression callback) {
+        TypedBody body = graph.body(member);
+        Optional<Statement.Local> variable = body.syntax().initialized(callback);
+        Expression parent = body.syntax().parent(callback).orElse(null);
+        if (variable.isPresent()) {
+            return holders.get(new Holder(member, variable.get()));
+        } else if (parent instanceof Expression.Cast
+                || (parent instanceof Expression.Call check && Containers.returnsArgument(check.name()))) {
+            return ofCallback(member, parent);
+        }
+        if (!(parent instanceof Expression.Call call)) {
+            return ELSEWHERE;
+        }
+        int position = BodySyntax.position(call.arguments(), callback);
+        if (position < 0) {
+            // An anonymous thread or task runs its own body, and a composed function runs later.
+            return body.syntax().chain(callback).anyMatch(Expression.New.class::isInstance)
+                            || call.name().equals("andThen")
+                    ? ELSEWHERE
+                    : of(member, call);
+        } else if (ThreadTransactions.opensFencedTransaction(body.owner(call), call.name())) {
+            return Set.of(Placement.FENCED);
+        }
+        List<Member> callees = body.targets(call).stream()
+                .filter(each -> each.method().body().isPresent())
+                .toList();
+        if (callees.isEmpty()) {
+            return runsInPlace(body, call) ? of(member, call) : ELSEWHERE;
+        }
+        return callees.stream()
+                .flatMap(callee -> holders
+                        .get(new Holder(
+                                callee,
+                                callee.method()
+                                        .parameters()
+                                        .get(Math.min(
+                                                position,
+                                                callee.method().parameters().size() - 1))))
+                        .stream())
+                .flatMap(each -> each == Placement.INLINE ? of(member, call).stream() : Stream.of(each))
+                .collect(Collectors.toSet());
+    }
+
+    private boolean runsInPlace(TypedBody body, Expression.Call call) {
+        String owner = body.owner(call);
+        boolean untyped = owner.isEmpty() || owner.equals(WrittenType.ANY);
+        boolean container = graph.module().withSupertypes(owner).stream().anyMatch(Containers::isSynchronous)
+                || (untyped && Containers.isTerminal(last(body.syntax(), call).name()));
+
+        return container
+                ? !Containers.stores(call.name()) && !isParallel(body.syntax(), call)
+                : ThreadTransactions.runsCallbackInPlace(owner, call.name());
+    }
+
+    /** Returns the last call of a pipeline. */
+    private static Expression.Call last(BodySyntax syntax, Expression.Call call) {
+        Expression.Call last = call;
+        while (syntax.parent(last).orElse(null) instanceof Expression.Call next
+                && (syntax.consumer(last).isEmpty() || next.name().equals("collect"))) {
+            last = next;
+        }
+        return last;
+    }
+
+    /** One call anywhere in a pipeline makes all of it parallel. */
+    private static boolean isParallel(BodySyntax syntax, Expression.Call call) {
+        Stream<Expression> after = syntax.chain(last(syntax, call)).takeWhile(each -> !each.equals(call));
+        Stream<Expression> before = Stream.concat(
+                Stream.of(call),
+                syntax.chain(call)
+                        .skip(1)
+                        .takeWhile(each -> !(each instanceof Expression.Call step
+                                && (step.name().equals("toList") || step.name().equals("collect")))));
+        return Stream.concat(before, after)
+                .anyMatch(each -> each instanceof Expression.Call step
+                        && (step.name().startsWith("parallel")
+                                || (step.name().equals("stream")
+                                        && step.arguments().size() == 2
+                                        && step.arguments().get(1) instanceof Expression.Value flag
+                                        && flag.asWritten().equals("true"))));
+    }
+}

@@ -1,0 +1,106 @@
+package dev.fencing.code.entity;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.Member;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.library.FencingRuntime;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.state.Permissions;
+import dev.fencing.code.tree.Annotation;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Method;
+import dev.fencing.code.value.Callee;
+import dev.fencing.rule.JavaPlace.Permission;
+import dev.fencing.table.TableName;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Reads from annotations and signatures whether code belongs to a job or to a writer that is not a job. */
+public final class Roles {
+
+    private static final Set<String> CLAIMS =
+            Set.of(FencingRuntime.TOKEN, FencingRuntime.CLAIM, FencingRuntime.EXECUTION, FencingRuntime.TRANSACTION);
+
+    private final ProgramIndex module;
+
+    public Roles(ProgramIndex module) {
+        this.module = module;
+    }
+
+    /** Returns the tables that {@code @NonJobWriter} declares on a method or around it, each with its reason. */
+    public Map<TableName, String> nonJobTables(Known in, Optional<Method> method) {
+        Map<TableName, String> tables = new HashMap<>();
+        method.ifPresent(each -> collect(in, each.annotations(), tables));
+        CallGraph.of(module)
+                .enclosing(in)
+                .forEach(type -> collect(type, type.type().annotations(), tables));
+        return tables.isEmpty()
+                        || method.filter(each -> isJob(new Member(in, each))).isPresent()
+                ? Map.of()
+                : tables;
+    }
+
+    public Map<TableName, String> nonJobTables(Member member) {
+        return nonJobTables(member.in(), Optional.of(member.method()));
+    }
+
+    public boolean isJob(Member member) {
+        Permissions permissions = Permissions.of(module, member.in());
+        return permissions.rights(member.method()).permission() instanceof Permission.FencedWrite
+                || permissions.handles(member.method())
+                || takesEpoch(member)
+                || CLAIMS.stream().anyMatch(type -> takes(member, type));
+    }
+
+    /** Whether code is in a callback that the runtime runs under a claim. */
+    public boolean isInExecution(TypedBody body, Expression code) {
+        return body.syntax()
+                .enclosingClosure(code)
+                .filter(closure -> isInExecution(body, closure)
+                        || body.syntax().consumer(closure).stream()
+                                .flatMap(call -> body.operations(call).stream())
+                                .anyMatch(each ->
+                                        each instanceof Operation.Passes passes && CLAIMS.contains(passes.type())))
+                .isPresent();
+    }
+
+    /**
+     * Returns the tables of the {@code @FencedWrite} on a method or on one that it overrides; an empty list means all.
+     */
+    public Optional<List<TableName>> fencedWrite(Member member) {
+        return module.methods()
+                .callee(member.in(), member.method())
+                .fencedTables()
+                .or(() ->
+                        module.methods().declared(member.in(), member.method()).flatMap(Callee::fencedTables))
+                .map(names -> names.stream().map(Names::table).toList());
+    }
+
+    public boolean takesEpoch(Member member) {
+        return !module.methods().callee(member.in(), member.method()).epochs().isEmpty()
+                || takes(member, FencingRuntime.TOKEN)
+                || takes(member, FencingRuntime.CLAIM);
+    }
+
+    boolean takes(Member member, String type) {
+        return module.methods()
+                .callee(member.in(), member.method())
+                .parameterTypes()
+                .contains(type);
+    }
+
+    private void collect(Known in, List<Annotation> annotations, Map<TableName, String> tables) {
+        module.names(in.file())
+                .ours(annotations, "NonJobWriter")
+                .ifPresent(annotation -> module.strings(annotation, "tables", in)
+                        .forEach(table -> tables.putIfAbsent(
+                                Names.table(table),
+                                module.string(annotation, "reason", in).strip())));
+    }
+}

@@ -1,0 +1,88 @@
+package dev.fencing.code.library;
+
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Collections, optionals, streams, pages and queries: library types that hold other objects. */
+public final class Containers {
+
+    private static final Pattern SYNCHRONOUS = Pattern.compile(
+            "(?:(?:java|javax|jakarta|org\\.springframework\\.data|org\\.hibernate|com\\.google\\.common|com\\.querydsl)\\.[\\w.]*"
+                    + "|Array|Linked|Hash|LinkedHash|Tree|Sorted|Int|Long|Map\\.|Typed)?"
+                    + "(?:Lists?|Set|Map|Entry|Queue|Deque|Collections?|Collectors|Comparator|Arrays|Iterable|Iterator|Optional"
+                    + "|Stream|StreamSupport|Streamable|Page|Slice|Window|Query)|org\\.springframework\\.batch\\..*\\.Chunk");
+    private static final Pattern DEFERRED =
+            Pattern.compile("java\\..*(?:Future|Stage|Supplier|Function|Reference|ThreadLocal)");
+    private static final Pattern ELEMENT = Pattern.compile(
+            "(?:get|remove|poll|peek)(?:First|Last)?|getOrDefault|getValue|compute\\w*|next|previous|pop|take|element|first|last"
+                    + "|orElse\\w*|join|apply|getSingleResult\\w*|uniqueResult|fetchOne|fetchFirst");
+    private static final Pattern MUTATOR = Pattern.compile(
+            "(?:add|remove|put|poll|offer|compute|replace|retain|set)(?:[A-Z]\\w*)?|clear|merge|push|pop|fill");
+    private static final Set<String> REORDERING = Set.of("sort", "reverse", "shuffle", "swap", "rotate");
+    private static final Set<String> VIEWS =
+            Set.of("iterator", "listIterator", "subList", "reversed", "values", "keySet", "entrySet");
+
+    private Containers() {}
+
+    public static boolean isContainer(String type) {
+        return type.endsWith("[]")
+                || isSynchronous(type)
+                || DEFERRED.matcher(type).matches();
+    }
+
+    /** Whether the methods of the type run their callbacks on the calling thread, unless a stream is parallel. */
+    public static boolean isSynchronous(String type) {
+        return SYNCHRONOUS.matcher(type).matches();
+    }
+
+    public static boolean returnsElement(String method, int arguments) {
+        return ELEMENT.matcher(method).matches() && !(method.equals("peek") && arguments > 0);
+    }
+
+    /** Whether a method that returns an element may return its last argument, or the result of that callback. */
+    public static boolean hasFallback(String method) {
+        return method.equals("orElse")
+                || method.equals("orElseGet")
+                || method.equals("getOrDefault")
+                || method.startsWith("compute");
+    }
+
+    /** Whether a method ends a synchronous pipeline. This identifies a stream or optional whose type is unknown. */
+    public static boolean isTerminal(String method) {
+        return Stream.of("forEach", "ifPresent", "orElse", "toList", "findFirst")
+                        .anyMatch(method::startsWith)
+                || method.equals("collect");
+    }
+
+    /** Whether a change to the result changes the receiver. */
+    public static boolean returnsView(String method) {
+        return VIEWS.contains(method);
+    }
+
+    public static boolean returnsArgument(String method) {
+        return method.startsWith("requireNonNull")
+                || method.equals("checkNotNull")
+                || method.equals("unproxy")
+                || method.equals("cast");
+    }
+
+    public static boolean mutates(String method) {
+        return MUTATOR.matcher(method).matches();
+    }
+
+    public static boolean reorders(String method) {
+        return REORDERING.contains(method);
+    }
+
+    /** Whether the method keeps its argument, rather than calling it. */
+    public static boolean stores(String method) {
+        return Stream.of("add", "put", "of", "push", "set", "asList").anyMatch(method::startsWith);
+    }
+
+    /** Whether the type is a basic attribute type that has setters. */
+    public static boolean isMutableValue(String type) {
+        return Stream.of("Date", "Calendar", "Timestamp", "ObjectNode")
+                .anyMatch(type.substring(type.lastIndexOf('.') + 1)::equals);
+    }
+}

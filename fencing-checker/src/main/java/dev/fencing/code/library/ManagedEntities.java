@@ -1,0 +1,84 @@
+package dev.fencing.code.library;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** How libraries create, change and expose the entities of a persistence context. */
+public final class ManagedEntities {
+
+    /** On the class path if Spring Data REST exports repositories. */
+    public static final String DATA_REST = "org.springframework.data.rest.webmvc.RepositoryRestController";
+
+    /** On the class path from Hibernate 7 on. */
+    public static final String HIBERNATE_7 = "org.hibernate.Timeouts";
+
+    /** Annotations by simple name, because a wildcard import cannot be resolved without a class path. */
+    public static final String DESERIALIZED = "RequestBody";
+
+    public static final String MAPPER = "org.mapstruct.Mapper";
+    public static final String MAPPING_TARGET = "MappingTarget";
+
+    private static final Set<String> SESSIONS =
+            Set.of(Persistence.MANAGER, "javax.persistence.EntityManager", "org.hibernate.Session");
+    private static final Set<String> CONVERTERS = Set.of("ObjectMapper", "JsonMapper", "ModelMapper", "Gson");
+    private static final Map<String, Integer> COPIERS = Map.of(
+            "org.springframework.beans.BeanUtils.copyProperties", 1,
+            "org.apache.commons.beanutils.BeanUtils.copyProperties", 0,
+            "org.modelmapper.ModelMapper.map", 1,
+            "com.fasterxml.jackson.databind.ObjectMapper.updateValue", 0,
+            "com.fasterxml.jackson.databind.ObjectMapper.readerForUpdating", 0,
+            "tools.jackson.databind.ObjectMapper.updateValue", 0,
+            "tools.jackson.databind.ObjectMapper.readerForUpdating", 0);
+
+    private ManagedEntities() {}
+
+    public static boolean isLockedLoad(String type) {
+        return type.equals("dev.fencing.runtime.spring.LockedLoad") || type.equals("LockedLoad");
+    }
+
+    public static boolean isSession(String type) {
+        return SESSIONS.contains(type);
+    }
+
+    /** Whether the method opens a session that is not part of the thread's transaction. */
+    public static boolean opensSession(String type, String method) {
+        return method.equals("createEntityManager")
+                || method.equals("openSession")
+                || (isSession(type) && method.equals("getTransaction"));
+    }
+
+    /** Whether objects of the type, given by its simple name, return new objects rather than managed ones. */
+    public static boolean isConverter(String type) {
+        return CONVERTERS.contains(type);
+    }
+
+    /** Returns the argument whose properties the method sets by reflection. */
+    public static Optional<Integer> copiesInto(String type, String method) {
+        return Optional.ofNullable(COPIERS.get(type + "." + method));
+    }
+
+    /** Whether an inherited repository method returns an entity, rather than a container of them. */
+    public static boolean returnsEntity(String method) {
+        return method.startsWith("get") || (method.startsWith("save") && !method.startsWith("saveAll"));
+    }
+
+    public static boolean deletes(String method) {
+        return method.startsWith("delete") || method.startsWith("remove");
+    }
+
+    /** Whether source code may keep a session of its own in a field. */
+    public static boolean mayOpenSession(String source) {
+        return source.contains(".createEntityManager(") || source.contains(".openSession(");
+    }
+
+    /** Whether the content of a class file may be that of an entity or a Spring Data repository. */
+    public static boolean mayBeEntityOrRepository(String content) {
+        return content.contains("/persistence/Entity;") || content.contains("Repository<L");
+    }
+
+    /** Whether an entity listener with this annotation runs as part of a write that is checked elsewhere. */
+    public static boolean isWriteCallback(String annotation) {
+        return annotation.matches("(Pre|Post)(Persist|Update|Remove)");
+    }
+}

@@ -1,0 +1,60 @@
+package dev.fencing.code.library;
+
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Which calls open, join or leave a fenced Spring transaction. Annotations are given by their simple names. */
+public final class ThreadTransactions {
+
+    private static final String RUNTIME = "dev.fencing.runtime.spring.";
+    private static final Set<String> SCHEDULES = Set.of("Scheduled", "Schedules", "SchedulerLock", "Job", "Recurring");
+    private static final Pattern ENTRY_POINT = Pattern.compile(
+            "\\w+(?:Listener|Mapping|Operation)|(?:Kafka|Rabbit|Exception)Handler|PostConstruct|PreDestroy|PostLoad|Bean|ModelAttribute|GET|POST|PUT|PATCH|DELETE");
+    private static final Set<String> SUSPENDING = Set.of("REQUIRES_NEW", "NOT_SUPPORTED", "NEVER");
+
+    private ThreadTransactions() {}
+
+    /** Whether source code may open a fenced Spring transaction. */
+    public static boolean isUsedIn(String source) {
+        return source.contains(RUNTIME);
+    }
+
+    public static boolean opensFencedTransaction(String type, String method) {
+        return type.startsWith(RUNTIME)
+                && Libraries.ALL.operations(type, method).contains(new Operation.Passes(FencingRuntime.TRANSACTION));
+    }
+
+    /**
+     * Whether the callback runs in the caller's fenced transaction. The runtime refuses a template that would suspend
+     * it.
+     */
+    public static boolean runsCallbackInPlace(String type, String method) {
+        return Transactions.bindsToThread(type, method)
+                || Transactions.joins(type)
+                || type.endsWith(".RetryTemplate")
+                || type.startsWith("io.micrometer.");
+    }
+
+    /** Whether a repository with these supertypes uses the thread's transaction. */
+    public static boolean isBlockingRepository(List<String> types) {
+        return types.stream().anyMatch(type -> type.startsWith("org.springframework.") && SpringData.isRepository(type))
+                && types.stream().noneMatch(type -> type.contains(".reactive.") || type.contains(".r2dbc."));
+    }
+
+    public static boolean isSchedule(String annotation) {
+        return SCHEDULES.contains(annotation);
+    }
+
+    /** Whether a framework calls a method with this annotation. */
+    public static boolean isEntryPoint(String annotation) {
+        return isSchedule(annotation) || ENTRY_POINT.matcher(annotation).matches();
+    }
+
+    /** Whether a method with this annotation and these enum values runs outside its caller's transaction. */
+    public static boolean leavesTransaction(String annotation, List<String> values) {
+        return annotation.equals("Async")
+                || (annotation.equals(Transactions.ANNOTATION)
+                        && values.stream().anyMatch(SUSPENDING::contains));
+    }
+}

@@ -1,0 +1,102 @@
+package dev.fencing.code.models.mapping;
+
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.tree.Annotation;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Field;
+import dev.fencing.code.tree.Trees;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** A field of an entity or embeddable, with the mapping annotations of the field and its getter. */
+public record Attribute(
+        String owner,
+        String name,
+        String target,
+        boolean isCollection,
+        boolean isPersistent,
+        List<Annotation> annotations) {
+
+    private static final Pattern NOT_STORED = Pattern.compile("\\b(?:static|transient)\\s");
+    private static final Set<String> DELETING = Set.of("ALL", "REMOVE", "DELETE", "DELETE_ORPHAN");
+    private static final Set<String> SAVING = Set.of("ALL", "PERSIST", "MERGE", "SAVE_UPDATE");
+
+    public static Attribute of(ProgramIndex module, KnownField known) {
+        return module.shared(Attribute.class, known.qualifiedName(), () -> {
+            Field field = known.field();
+            String owner = known.in().type().qualifiedName();
+            List<Annotation> annotations = new ArrayList<>(field.annotations());
+            known.in().type().methods().stream()
+                    .filter(method -> method.parameters().isEmpty()
+                            && Names.property(method.name()).equals(field.name()))
+                    .forEach(getter -> annotations.addAll(getter.annotations()));
+            String target = annotations.stream()
+                    .flatMap(each -> constants(each, "targetEntity").stream())
+                    .findFirst()
+                    .orElse(
+                            field.arguments().isEmpty()
+                                    ? field.type()
+                                    : field.arguments().get(field.arguments().size() - 1));
+            boolean persistent = annotations.stream().noneMatch(each -> each.is("Transient") || each.is("Formula"))
+                    && !NOT_STORED
+                            .matcher(known.in().file().written(field.span()))
+                            .find();
+            return new Attribute(
+                    owner,
+                    field.name(),
+                    module.names(known.in().file()).qualified(target, owner),
+                    !field.arguments().isEmpty(),
+                    persistent,
+                    annotations);
+        });
+    }
+
+    /** Returns the enum constants, literals or class names that an annotation element holds. */
+    public static List<String> constants(Annotation annotation, String element) {
+        return annotation.value(element).stream()
+                .flatMap(value -> Trees.elements(value).stream())
+                .map(value -> value instanceof Expression.ClassLiteral literal
+                        ? literal.type()
+                        : value instanceof Expression.Value literal ? literal.asWritten() : Trees.nameOf(value))
+                .toList();
+    }
+
+    public Optional<Annotation> annotation(String simpleName) {
+        return annotations.stream().filter(each -> each.is(simpleName)).findFirst();
+    }
+
+    /** Whether the other side of the association stores it. */
+    boolean isInverse() {
+        return annotations.stream().anyMatch(each -> each.value("mappedBy").isPresent());
+    }
+
+    /** Whether the collection is stored as a column in the rows of its elements. */
+    boolean ownsTargetColumn() {
+        return annotation("OneToMany").isPresent()
+                && (isInverse()
+                        ? isOrdered()
+                        : (annotation("JoinColumn").isPresent()
+                                        || annotation("JoinColumns").isPresent())
+                                && !has("updatable", "false"));
+    }
+
+    public boolean isOrdered() {
+        return annotation("OrderColumn").isPresent();
+    }
+
+    boolean cascades(boolean deletes) {
+        return (deletes && has("orphanRemoval", "true"))
+                || annotations.stream()
+                        .flatMap(each -> constants(each, each.is("Cascade") ? "value" : "cascade").stream())
+                        .anyMatch((deletes ? DELETING : SAVING)::contains);
+    }
+
+    boolean has(String element, String value) {
+        return annotations.stream().anyMatch(each -> constants(each, element).contains(value));
+    }
+}

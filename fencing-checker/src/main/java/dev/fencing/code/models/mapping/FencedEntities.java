@@ -1,0 +1,252 @@
+package dev.fencing.code.models.mapping;
+
+import dev.fencing.code.models.mapping.Entities.Entity;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.table.Declarations;
+import dev.fencing.table.FencedTable;
+import dev.fencing.table.MappedClass;
+import dev.fencing.table.TableName;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Determines which fenced tables JPA writes when an entity is changed, saved or deleted. */
+public final class FencedEntities {
+
+    /** How an entity maps the epoch column of its table. */
+    public enum EpochMapping {
+        ABSENT,
+        SAFE,
+        WRITABLE
+    }
+
+    private final ProgramIndex module;
+    private final Declarations declarations;
+    private final Entities entities;
+    private final Set<String> parts = new HashSet<>();
+    private final Map<String, List<Attribute>> attributes = new HashMap<>();
+
+    public FencedEntities(ProgramIndex module, Declarations declarations) {
+        this.module = module;
+        this.declarations = declarations;
+        this.entities = Entities.of(module);
+    }
+
+    /** Returns the JPA entities that an object of this type may be. */
+    public List<Entity> of(String type) {
+        if (type.isEmpty()
+                || type.startsWith("java.")
+                || (entities.of(type).isEmpty() && module.signature(type).isEmpty())) {
+            return List.of();
+        }
+        return entities.below(type).stream()
+                .filter(each -> isJpa(each) && module.withSupertypes(name(each)).contains(type))
+                .toList();
+    }
+
+    public List<Entity> all() {
+        return entities.all().stream().filter(FencedEntities::isJpa).toList();
+    }
+
+    public boolean isEmbeddable(String type) {
+        return !type.isEmpty()
+                && module.mappedType(type)
+                        .filter(known -> has(known, "Embeddable"))
+                        .isPresent();
+    }
+
+    /** Whether objects of a type may be stored within an entity, as an embeddable or a converted value. */
+    public boolean isPart(String type) {
+        if (parts.isEmpty()) {
+            Deque<String> pending =
+                    all().stream().map(FencedEntities::name).collect(Collectors.toCollection(ArrayDeque::new));
+            while (!pending.isEmpty()) {
+                module.withSupertypes(pending.pop()).stream()
+                        .filter(parts::add)
+                        .flatMap(each -> module.signature(each).stream())
+                        .forEach(in -> in.type()
+                                .fields()
+                                .forEach(field -> pending.add(Attribute.of(module, new KnownField(in, field))
+                                        .target())));
+            }
+        }
+        return parts.contains(type) || isEmbeddable(type);
+    }
+
+    /** Returns the entities that embed a type, directly or not. */
+    public List<Entity> embedding(String type) {
+        return all().stream()
+                .filter(entity -> attributes(entity).stream()
+                        .anyMatch(each -> each.target().equals(type)))
+                .toList();
+    }
+
+    public List<FencedTable> fenced(List<TableName> tables) {
+        return tables.stream()
+                .flatMap(each -> declarations.fenced(each).stream())
+                .distinct()
+                .toList();
+    }
+
+    /**
+     * Returns the tables that dirty checking writes after an attribute has changed; any attribute, if none is given.
+     */
+    public Set<FencedTable> changed(Entity entity, Optional<Attribute> changed) {
+        Set<FencedTable> tables = new LinkedHashSet<>();
+        if (changed.filter(Attribute::isInverse).isEmpty()) {
+            tables.addAll(fenced(entity.rows()));
+            // A custom update statement is checked where it is declared.
+            if (has(entity.in(), "SQLUpdate")
+                    || module.mapped(name(entity)).flatMap(MappedClass::update).isPresent()) {
+                tables.removeIf(FencedTable::hasEpochColumn);
+            }
+        }
+        for (Attribute attribute : changed.map(List::of).orElseGet(() -> attributes(entity))) {
+            tables.addAll(collectionTables(entity, attribute));
+            tables.addAll(cascaded(List.of(attribute), false));
+            if (attribute.has("orphanRemoval", "true")) {
+                tables.addAll(cascaded(List.of(attribute), true));
+            }
+        }
+        return tables;
+    }
+
+    /** Returns the tables of other entities, and the collection tables, that saving or deleting an entity writes. */
+    public Set<FencedTable> cascaded(Entity entity, boolean deletes) {
+        Set<FencedTable> tables = cascaded(attributes(entity), deletes);
+        attributes(entity).forEach(attribute -> tables.addAll(collectionTables(entity, attribute)));
+        fenced(entity.tables()).forEach(tables::remove);
+        return tables;
+    }
+
+    private Set<FencedTable> cascaded(List<Attribute> start, boolean deletes) {
+        Set<FencedTable> tables = new LinkedHashSet<>();
+        Set<String> visited = new HashSet<>();
+        for (Deque<Attribute> pending = new ArrayDeque<>(start); !pending.isEmpty(); ) {
+            Attribute attribute = pending.pop();
+            for (Entity target : of(attribute.target())) {
+                if (attribute.cascades(deletes) && visited.add(name(target))) {
+                    tables.addAll(fenced(target.tables()));
+                    pending.addAll(attributes(target));
+                } else if (attribute.ownsTargetColumn()) {
+                    tables.addAll(fenced(target.rows()));
+                }
+            }
+        }
+        return tables;
+    }
+
+    private List<FencedTable> collectionTables(Entity entity, Attribute attribute) {
+        if (!attribute.isCollection() || attribute.isInverse() || attribute.ownsTargetColumn()) {
+            return List.of();
+        }
+        Optional<String> declared =
+                text(attribute, "JoinTable", "name").or(() -> text(attribute, "CollectionTable", "name"));
+        List<String> suffixes = new ArrayList<>(List.of(Names.snakeCase(attribute.name())));
+        of(attribute.target()).forEach(target -> target.rows().forEach(table -> suffixes.add(table.name())));
+        return fenced(declared.map(Stream::of)
+                .orElseGet(() -> Stream.concat(
+                                Stream.of(Names.snakeCase(entity.name())),
+                                entity.rows().stream().map(TableName::name))
+                        .flatMap(prefix -> suffixes.stream().map(suffix -> prefix + "_" + suffix)))
+                .map(Names::table)
+                .toList());
+    }
+
+    /** Applies the test of the runtime's {@code LockedLoad} to the annotations. */
+    public EpochMapping epochMapping(Entity entity, FencedTable table) {
+        List<Attribute> mapped =
+                attributes(entity).stream().filter(each -> isEpoch(each, table)).toList();
+        boolean safe = module.mapped(name(entity)).isEmpty()
+                && mapped.stream()
+                        .allMatch(each -> each.has("insertable", "false")
+                                && (each.has("updatable", "false")
+                                        || text(each, "ColumnTransformer", "write")
+                                                .map(FencedEntities::normalized)
+                                                .equals(Optional.of("greatest(" + table.epochColumn() + ",?)"))));
+        // An override or a getter may map the column under a name that no field shows.
+        boolean hidden = mapped.isEmpty()
+                && (!entities.attribute(entity, table.epochColumn()).equals(Entities.camelCase(table.epochColumn()))
+                        || Stream.concat(
+                                        entity.in().type().annotations().stream(),
+                                        attributes(entity).stream().flatMap(each -> each.annotations().stream()))
+                                .anyMatch(each -> each.type().contains("AttributeOverride")));
+        return !safe || hidden ? EpochMapping.WRITABLE : mapped.isEmpty() ? EpochMapping.ABSENT : EpochMapping.SAFE;
+    }
+
+    /** Whether Spring Data inserts a new object, rather than merging it into the row with its id. */
+    public boolean isInsertedWhenNew(Entity entity) {
+        return attributes(entity).stream()
+                .anyMatch(each -> each.annotation("GeneratedValue").isPresent()
+                        || (each.annotation("Version").isPresent()
+                                && each.target().contains(".")));
+    }
+
+    /** Whether an attribute maps the epoch or sequence column. */
+    public boolean isEpoch(Attribute attribute, FencedTable table) {
+        String column = text(attribute, "Column", "name").orElse(attribute.name());
+        return Stream.of(column, Names.snakeCase(column))
+                .map(FencedEntities::normalized)
+                .anyMatch(each -> each.equals(table.epochColumn())
+                        || table.sequenceColumn().equals(Optional.of(each)));
+    }
+
+    /** Returns the persistent attributes, including inherited and embedded ones. */
+    private List<Attribute> attributes(Entity entity) {
+        return attributes.computeIfAbsent(name(entity), key -> {
+            List<Attribute> all = new ArrayList<>();
+            Set<String> visited = new HashSet<>();
+            for (Deque<String> pending = new ArrayDeque<>(List.of(key)); !pending.isEmpty(); ) {
+                module.withSupertypes(pending.pop()).stream()
+                        .filter(visited::add)
+                        .flatMap(type -> module.mappedType(type).stream())
+                        .flatMap(in -> in.type().fields().stream()
+                                .map(field -> Attribute.of(module, new KnownField(in, field))))
+                        .filter(Attribute::isPersistent)
+                        .forEach(attribute -> {
+                            all.add(attribute);
+                            if (isEmbeddable(attribute.target())) {
+                                pending.add(attribute.target());
+                            }
+                        });
+            }
+            return all;
+        });
+    }
+
+    private Optional<String> text(Attribute attribute, String annotation, String element) {
+        return attribute
+                .annotation(annotation)
+                .flatMap(found -> module.signature(attribute.owner())
+                        .flatMap(in -> new EntityTables(module).text(found, element, in)));
+    }
+
+    private static String normalized(String sql) {
+        return sql.replaceAll("[\\s\"`]", "").toLowerCase(Locale.ROOT);
+    }
+
+    private static boolean isJpa(Entity entity) {
+        return entity.tracked() || has(entity.in(), "Entity");
+    }
+
+    private static boolean has(Known known, String annotation) {
+        return known.type().annotations().stream().anyMatch(each -> each.is(annotation));
+    }
+
+    private static String name(Entity entity) {
+        return entity.in().type().qualifiedName();
+    }
+}

@@ -1,0 +1,124 @@
+package dev.fencing.code.models.orm;
+
+import dev.fencing.code.library.ManagedEntities;
+import dev.fencing.code.library.SpringData;
+import dev.fencing.code.models.mapping.Attribute;
+import dev.fencing.code.models.mapping.FencedEntities;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.state.Problem;
+import dev.fencing.code.tree.Annotation;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.TypeDeclaration;
+import dev.fencing.code.types.Repositories;
+import dev.fencing.rule.Rule;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Finds the repositories through which Spring Data REST writes fenced tables. */
+public final class RestExports {
+
+    private final ProgramIndex module;
+    private final FencedEntities entities;
+
+    public RestExports(ProgramIndex module, FencedEntities entities) {
+        this.module = module;
+        this.entities = entities;
+    }
+
+    /**
+     * Returns the exports to report at a type. Those by default are reported at the application class, because only its
+     * module need have Spring Data REST on the class path.
+     */
+    public List<Problem> at(Known type) {
+        Optional<Annotation> explicit = resource(type.type().annotations());
+        if (explicit.isPresent()) {
+            return problems(type, explicit.get().span()).toList();
+        }
+        return type.type().annotations().stream()
+                .filter(each -> (each.is("SpringBootApplication")
+                                || each.is("EnableAutoConfiguration")
+                                || each.is("EnableJpaRepositories"))
+                        && module.outside().exists(ManagedEntities.DATA_REST))
+                .limit(1)
+                .flatMap(application -> Stream.concat(
+                                module.allTypes(),
+                                module.outside().entities().stream().flatMap(name -> module.signature(name).stream()))
+                        .filter(each -> resource(each.type().annotations()).isEmpty() && isPublic(each))
+                        .flatMap(each -> problems(each, application.span())))
+                .toList();
+    }
+
+    private Stream<Problem> problems(Known repository, Span at) {
+        String name = repository.type().qualifiedName();
+        if (repository.type().kind() != TypeDeclaration.Kind.INTERFACE
+                || isHidden(repository.type().annotations())
+                || repository.type().annotations().stream().anyMatch(each -> each.is("NoRepositoryBean"))
+                || !exportsWrites(name)) {
+            return Stream.empty();
+        }
+        return new Repositories(module)
+                .of(name).stream()
+                        .flatMap(rows -> rows.types().stream())
+                        .flatMap(type -> entities.of(type).stream())
+                        .flatMap(entity -> Stream.of(
+                                        entities.fenced(entity.tables()),
+                                        entities.cascaded(entity, false),
+                                        entities.cascaded(entity, true))
+                                .flatMap(Collection::stream))
+                        .distinct()
+                        .map(
+                                table -> new Problem(
+                                        Rule.UnfencedWrite,
+                                        at,
+                                        Optional.of(table.name().toString()),
+                                        "Spring Data REST exports "
+                                                + repository.type().name()
+                                                + ", so HTTP requests write the fenced table " + table.name() + ".",
+                                        Optional.of(
+                                                "Annotate the repository with @RepositoryRestResource(exported = false), and write through a @NonJobWriter controller.")));
+    }
+
+    private boolean exportsWrites(String repository) {
+        List<String> types = module.withSupertypes(repository);
+        boolean inherited = types.stream()
+                .anyMatch(type -> SpringData.isRepository(type)
+                        && (type.endsWith("CrudRepository") || type.endsWith("JpaRepository")));
+        Map<String, Boolean> exported = new HashMap<>();
+        types.stream()
+                .filter(type -> !SpringData.isRepository(type) && !type.startsWith("org.springframework.data."))
+                .flatMap(type -> module.signature(type).stream())
+                .flatMap(type -> type.type().methods().stream())
+                .filter(method -> SpringData.writes(method.name())
+                        || method.annotations().stream().anyMatch(each -> each.is("Modifying")))
+                .forEach(method -> exported.putIfAbsent(method.name(), !isHidden(method.annotations())));
+        return exported.containsValue(true)
+                || (inherited && !exported.keySet().containsAll(List.of("save", "delete", "deleteById")));
+    }
+
+    private boolean isPublic(Known type) {
+        return type.file().text().isEmpty()
+                ? module.outside().isPublic(type.type().qualifiedName())
+                : Pattern.compile("\\bpublic\\s+interface\\s+"
+                                + Pattern.quote(type.type().name()) + "\\b")
+                        .matcher(type.file().text())
+                        .find();
+    }
+
+    private static boolean isHidden(List<Annotation> annotations) {
+        return resource(annotations)
+                .filter(each -> Attribute.constants(each, "exported").contains("false"))
+                .isPresent();
+    }
+
+    private static Optional<Annotation> resource(List<Annotation> annotations) {
+        return annotations.stream()
+                .filter(each -> each.is("RepositoryRestResource") || each.is("RestResource"))
+                .findFirst();
+    }
+}
