@@ -25,11 +25,17 @@ final class UnseenTables {
     private static final Pattern WORD = Pattern.compile("[\\p{L}_][\\p{L}\\p{N}_$]*+");
 
     /** Naming a table there is not using it. */
-    private static final Pattern ANNOTATION = Pattern.compile(
-            "@(?:[\\w.]{1,200}\\.)?(?:FencedTable|ClaimTable|FencedWrite|UnfencedWriteAllowed)\\s*+\\([^)]{0,2000}+\\)");
+    private static final List<String> ANNOTATIONS =
+            List.of("FencedTable", "ClaimTable", "FencedWrite", "UnfencedWriteAllowed");
 
+    private static final Pattern ANNOTATION =
+            Pattern.compile("@(?:[\\w.]{1,200}\\.)?(?:" + String.join("|", ANNOTATIONS) + ")\\s*+\\([^)]{0,2000}+\\)");
+
+    private static final String[] BEFORE_TABLE = {"update", "into", "from", "join", "table"};
+
+    /** The name after one of {@link #BEFORE_TABLE}. */
     private static final Pattern TABLE = Pattern.compile(
-            "\\b(?:UPDATE|INTO|FROM|JOIN|TABLE)\\s{1,100}+(?:IF\\s{1,100}+(?:NOT\\s{1,100}+)?EXISTS\\s{1,100}+|ONLY\\s{1,100}+)?"
+            "\\s{1,100}+(?:IF\\s{1,100}+(?:NOT\\s{1,100}+)?EXISTS\\s{1,100}+|ONLY\\s{1,100}+)?"
                     + "[\"`\\[]?(?:\\w{1,100}+[\"`\\]]?\\.[\"`\\[]?)?(\\w{1,100}+)",
             Pattern.CASE_INSENSITIVE);
 
@@ -51,9 +57,11 @@ final class UnseenTables {
             Declarations declared, Declarations all, Set<TableName> fencedWrites, Collection<Chars> texts) {
         UnseenTables unseen = new UnseenTables(texts);
         List<String> said = new ArrayList<>();
-        for (TableName table : unseen.unseen(names(declared))) {
+        Collection<TableName> missing = unseen.unseen(names(declared));
+        Set<String> used = missing.isEmpty() ? Set.of() : unseen.tablesOfTexts();
+        for (TableName table : missing) {
             said.add("No scanned file mentions the declared table " + table + ": "
-                    + Misspellings.nearest(table.name(), unseen.tablesOfTexts())
+                    + Misspellings.nearest(table.name(), used)
                             .map(near -> "the closest name is " + near + ".")
                             .orElse("correct its name, or add the missing files with -Dfencing.migrations,"
                                     + " -Dfencing.mappers or -Dfencing.sources."));
@@ -94,7 +102,7 @@ final class UnseenTables {
     }
 
     private static Chars withoutAnnotations(Chars text) {
-        return text.indexOf("@", 0) < 0
+        return ANNOTATIONS.stream().allMatch(name -> text.indexOf(name, 0) < 0)
                 ? text
                 : SqlText.of(text).replace(ANNOTATION, "").chars();
     }
@@ -106,14 +114,17 @@ final class UnseenTables {
         Set<String> found = new HashSet<>();
         int start = 0;
         int letters = 0;
-        for (int at = 0; at <= text.length() && found.size() < wanted.size(); at++) {
+        boolean done = wanted.isEmpty();
+        for (int at = 0; at <= text.length() && !done; at++) {
             char c = at < text.length() ? text.charAt(at) : ' ';
-            if (Character.isLetter(c) || (at > start && (Character.isDigit(c) || c == '$'))) {
+            // Testing ASCII directly is faster, and this loop sees every character of a project.
+            boolean letter = c < 128 ? (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') : Character.isLetterOrDigit(c);
+            if (letter || (at > start && ((c >= '0' && c <= '9') || c == '$'))) {
                 letters++;
             } else if (c != '_') {
-                String word = lengths.get(letters) ? joined(text.substring(start, at)) : "";
-                if (wanted.contains(word)) {
-                    found.add(word);
+                if (letters > 0 && lengths.get(letters)) {
+                    String word = joined(text.substring(start, at));
+                    done = wanted.contains(word) && found.add(word) && found.size() == wanted.size();
                 }
                 start = at + 1;
                 letters = 0;
@@ -128,14 +139,34 @@ final class UnseenTables {
     }
 
     private Set<String> tablesOfTexts() {
-        Set<String> tables = new TreeSet<>();
-        for (Chars text : texts) {
-            Matcher table = TABLE.matcher(withoutAnnotations(text));
-            while (table.find()) {
-                tables.add(table.group(1).toLowerCase(Locale.ROOT));
+        Set<String> tables = new HashSet<>();
+        for (Chars written : texts) {
+            Chars text = withoutAnnotations(written);
+            Matcher table = TABLE.matcher(text);
+            int start = 0;
+            for (int at = 0; at < text.length(); at++) {
+                char c = text.charAt(at);
+                if ((c < 'a' || c > 'z') && (c < 'A' || c > 'Z') && c != '_') {
+                    if (at > start
+                            && c <= ' '
+                            && precedesTable(text, start, at)
+                            && table.region(at, text.length()).lookingAt()) {
+                        tables.add(table.group(1).toLowerCase(Locale.ROOT));
+                    }
+                    start = at + 1;
+                }
             }
         }
-        return tables;
+        return new TreeSet<>(tables);
+    }
+
+    private static boolean precedesTable(Chars text, int start, int end) {
+        for (String word : BEFORE_TABLE) {
+            if (word.length() == end - start && text.regionMatches(true, start, word, 0, word.length())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static Set<String> tables(Set<TableName> names) {

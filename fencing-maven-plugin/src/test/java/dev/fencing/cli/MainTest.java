@@ -10,6 +10,7 @@ import java.io.StringWriter;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
@@ -96,6 +97,27 @@ final class MainTest {
     @Test
     void singleFilesNeedNotMentionEveryTable() {
         assertThat(run(0, CHECK + "--tables shipment db/good.sql")).hasLineCount(1);
+    }
+
+    @Test
+    void scriptsCheckedInParallelHaveTheFindingsOfSeparateRuns() throws IOException {
+        List<String> separate = new ArrayList<>();
+        for (int i = 10; i < 30; i++) {
+            write(
+                    "many/" + i + ".sql",
+                    "CREATE VIEW v AS SELECT * FROM " + (i % 2 == 0 ? "inventory" : "other") + ";\nDELETE FROM v;");
+            separate.addAll(findings(run(1 - i % 2, CHECK + "many/" + i + ".sql")));
+        }
+        assertThat(findings(run(1, CHECK + "many"))).hasSize(10).isEqualTo(separate);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"\\i ", "\\. ", ":r ", ".read ", "@@", "RUNSCRIPT FROM ", "runscript from ", "START ", "source "
+            })
+    void followsIncludesFromASingleFile(String include) throws IOException {
+        write("db/all.sql", "SELECT 1;\r\n \t" + include + "bad.sql");
+        assertThat(run(1, CHECK + "db/all.sql")).contains("db/bad.sql:1:1");
     }
 
     @Test
@@ -227,6 +249,10 @@ final class MainTest {
         errors = err.toString();
         assertThat(exit).as("%s%s", out, err).isEqualTo(expectedExit);
         return out.toString();
+    }
+
+    private static List<String> findings(String output) {
+        return output.lines().filter(line -> line.contains(": error: ")).toList();
     }
 
     private void write(String name, String text) throws IOException {

@@ -51,7 +51,8 @@ public final class ScriptIncludes {
         Matcher command = COMMAND.matcher(sql.chars());
         // Trying only the starts of lines is much faster than find().
         for (int line = 0; line < sql.length(); line = nextLine(sql.chars(), line)) {
-            if (!command.region(line, sql.length()).lookingAt()) {
+            if (!mayBeCommand(sql.chars(), line)
+                    || !command.region(line, sql.length()).lookingAt()) {
                 continue;
             }
             String path = command.group("path").replaceAll("^['\"]|['\"]$", "");
@@ -67,6 +68,15 @@ public final class ScriptIncludes {
             }
         }
         return found;
+    }
+
+    /** Whether a line starts with a character that can start a {@link #COMMAND}. */
+    private static boolean mayBeCommand(Chars text, int line) {
+        int at = line;
+        while (at < text.length() && (text.charAt(at) == ' ' || text.charAt(at) == '\t')) {
+            at++;
+        }
+        return at < text.length() && "\\:.@rRsS".indexOf(text.charAt(at)) >= 0;
     }
 
     private static int nextLine(Chars text, int from) {
