@@ -272,7 +272,7 @@ abstract class AbstractFencingMojo extends AbstractMojo {
         Report report;
         try {
             threshold = FailOn.named(failOn);
-            report = CheckRun.of(config(), progress());
+            report = CheckRun.of(config(), moduleLog());
         } catch (ConfigurationException | DeclarationException wrong) {
             aggregate.ifPresent(
                     all -> all.addFailure(project, execution.getExecutionId(), String.valueOf(wrong.getMessage())));
@@ -285,7 +285,8 @@ abstract class AbstractFencingMojo extends AbstractMojo {
         }
         aggregate.get().add(project, execution.getExecutionId(), report, own);
         print(report, threshold.fails(report));
-        failIf(threshold, report, aggregate.get().outputs());
+        // The path of the merged report is printed once, at the end of the build.
+if (threshold.fails(report)) { throw new MojoFailureException(threshold.verdict(report)); }
     }
 
     /** Writes and prints a report that is not merged with others, and fails if a finding reaches the threshold. */
@@ -294,11 +295,12 @@ abstract class AbstractFencingMojo extends AbstractMojo {
         print(report, threshold.fails(report));
         getLog().info("Report: " + outputs.html());
         getLog().info("SARIF: " + outputs.sarif());
-        failIf(threshold, report, outputs);
+        if (threshold.fails(report)) { throw new MojoFailureException(threshold.verdict(report) + ". Report: " + outputs.html()); }
     }
 
-    final Consumer<String> progress() {
-        return line -> getLog().info(project.getFile() == null ? line : "[" + project.getArtifactId() + "] " + line);
+    /** Logs with the module's name, because modules can run in parallel or under the heading of the top module. */
+final Consumer<String> moduleLog() {
+        return line -> getLog().info(session.getProjects().size() <= 1 ? line : "[" + project.getArtifactId() + "] " + line);
     }
 
     /** Logs errors as warnings unless they fail the build. */
@@ -317,17 +319,12 @@ abstract class AbstractFencingMojo extends AbstractMojo {
                     }
                 }
                 case WARNING -> getLog().warn(message.text());
-                case INFO -> getLog().info(message.text());
+                case INFO -> moduleLog().accept(message.text());
             }
         }
     }
 
-    /** Fails the build if a finding reaches the threshold. */
-    private static void failIf(FailOn threshold, Report report, Outputs outputs) throws MojoFailureException {
-        if (threshold.fails(report)) {
-            throw new MojoFailureException(threshold.verdict(report) + ". Report: " + outputs.html());
-        }
-    }
+    
 
     /** Returns the module's report files, given their default names. */
     final Outputs outputs(String sarifName, String htmlName) {

@@ -23,10 +23,10 @@ final class BaselineMojo extends AbstractFencingMojo {
     @Override
     void run() {
         if (!prune) {
-            getLog().info(BaselineRun.write(config(), progress()));
+            moduleLog().accept(BaselineRun.write(config(), moduleLog()));
         } else if (isDelegated() && pending().isEmpty()) {
             // This module has its own plugin class loader, so the top module cannot use its configuration.
-            getLog().info(BaselineRun.prune(List.of(config()), progress()));
+            getLog().info(BaselineRun.prune(List.of(config()), moduleLog()));
         } else {
             pending().add(config());
         }

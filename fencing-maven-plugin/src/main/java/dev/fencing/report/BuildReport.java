@@ -77,7 +77,7 @@ public record BuildReport(String title, List<ModuleReport> modules) {
                         names.computeIfAbsent(sentence, key -> new TreeSet<>()).add(module.name())));
         return names.entrySet().stream()
                 .map(each ->
-                        each.getKey() + (modules.size() == 1 ? "" : " In: " + String.join(", ", each.getValue()) + "."))
+                        each.getKey() + (modules.size() == 1 ? "" : " Applies to: " + String.join(", ", each.getValue()) + "."))
                 .toList();
     }
 
