@@ -18,7 +18,7 @@
     <properties>
         <!-- Slow tests, and tests that need other programs, run in profiles. -->
         <test.groups/>
-        <test.excludedGroups>long,servers,audits,chaos,bench,gradle,pg-parser</test.excludedGroups>
+        <test.excludedGroups>long,browser,servers,audits,chaos,bench,gradle,pg-parser</test.excludedGroups>
         <javac.fencing>-XepOpt:Fencing:Tables=inventory:writer_epoch -XepOpt:Fencing:ClaimTables=jobs:lease_epoch:status:claimed:lease_expires_at</javac.fencing>
     </properties>
 
@@ -410,6 +410,14 @@
             <id>gradle</id>
             <properties>
                 <test.groups>gradle</test.groups>
+                <test.excludedGroups/>
+            </properties>
+        </profile>
+        <profile>
+            <!-- Opens the HTML report in Chromium, which must be on the PATH or named by -Dfencing.chromium. -->
+            <id>browser</id>
+            <properties>
+                <test.groups>browser</test.groups>
                 <test.excludedGroups/>
             </properties>
         </profile>
