@@ -286,7 +286,9 @@ abstract class AbstractFencingMojo extends AbstractMojo {
         aggregate.get().add(project, execution.getExecutionId(), report, own);
         print(report, threshold.fails(report));
         // The path of the merged report is printed once, at the end of the build.
-if (threshold.fails(report)) { throw new MojoFailureException(threshold.verdict(report)); }
+        if (threshold.fails(report)) {
+            throw new MojoFailureException(threshold.verdict(report));
+        }
     }
 
     /** Writes and prints a report that is not merged with others, and fails if a finding reaches the threshold. */
@@ -295,12 +297,15 @@ if (threshold.fails(report)) { throw new MojoFailureException(threshold.verdict(
         print(report, threshold.fails(report));
         getLog().info("Report: " + outputs.html());
         getLog().info("SARIF: " + outputs.sarif());
-        if (threshold.fails(report)) { throw new MojoFailureException(threshold.verdict(report) + ". Report: " + outputs.html()); }
+        if (threshold.fails(report)) {
+            throw new MojoFailureException(threshold.verdict(report) + ". Report: " + outputs.html());
+        }
     }
 
     /** Logs with the module's name, because modules can run in parallel or under the heading of the top module. */
-final Consumer<String> moduleLog() {
-        return line -> getLog().info(session.getProjects().size() <= 1 ? line : "[" + project.getArtifactId() + "] " + line);
+    final Consumer<String> moduleLog() {
+        return line ->
+                getLog().info(session.getProjects().size() <= 1 ? line : "[" + project.getArtifactId() + "] " + line);
     }
 
     /** Logs errors as warnings unless they fail the build. */
@@ -323,8 +328,6 @@ final Consumer<String> moduleLog() {
             }
         }
     }
-
-    
 
     /** Returns the module's report files, given their default names. */
     final Outputs outputs(String sarifName, String htmlName) {

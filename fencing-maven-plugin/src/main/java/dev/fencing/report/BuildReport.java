@@ -76,8 +76,8 @@ public record BuildReport(String title, List<ModuleReport> modules) {
                 .forEach(sentence ->
                         names.computeIfAbsent(sentence, key -> new TreeSet<>()).add(module.name())));
         return names.entrySet().stream()
-                .map(each ->
-                        each.getKey() + (modules.size() == 1 ? "" : " Applies to: " + String.join(", ", each.getValue()) + "."))
+                .map(each -> each.getKey()
+                        + (modules.size() == 1 ? "" : " Applies to: " + String.join(", ", each.getValue()) + "."))
                 .toList();
     }
 

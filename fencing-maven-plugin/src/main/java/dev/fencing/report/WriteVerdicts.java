@@ -17,7 +17,12 @@ final class WriteVerdicts {
     static final String NO_EPOCH_COLUMN = "The table has no epoch column.";
 
     private static final Set<Rule> UNPROVED = EnumSet.of(
-            Rule.UnverifiableWrite, Rule.UnverifiableSql, Rule.UnverifiableEpoch, Rule.UnparsableSql, Rule.UnreadInput);
+            Rule.UnverifiableWrite,
+            Rule.UnverifiableSql,
+            Rule.UnverifiableEpoch,
+            Rule.UnparsableSql,
+            Rule.UnreadInput,
+            Rule.MutableFencedEntity);
 
     /** A status with its reason. */
     record Verdict(WriteStatus status, String note) {}

@@ -67,6 +67,7 @@ class DeclaredWritersTest {
 
         assertThat(sites(CheckRun.of(config())))
                 .containsExactlyInAnyOrder(
+                        "inventory VIOLATING MutableFencedEntity",
                         "ledger ALLOWED Not a job: the form",
                         "inventory ALLOWED Not a job: the form",
                         "inventory VIOLATING UnfencedWrite",

@@ -58,4 +58,37 @@ class WriteStatusTest extends CheckedFolder {
 
         assertThat(CheckRun.of(config()).coverage().scanned()).isEqualTo("1 other file");
     }
+
+    @Test
+    void ormWritesAreListedWithTheirOwnKindsAndAllowances() throws IOException {
+        write("src/Shop.java", """
+                import dev.fencing.annotations.*;
+                import jakarta.persistence.*;
+                @Entity @Table(name = "inventory") class Item { @Id long id; }
+                interface Items extends org.springframework.data.repository.CrudRepository<Item, Long> {}
+                @Entity class Shelf {
+                  @UnfencedWriteAllowed(tables = "inventory", reason = "edited offline")
+                  @OneToMany(cascade = CascadeType.ALL) java.util.List<Item> items;
+                }
+                class Shop {
+                  @UnfencedWriteAllowed(tables = "inventory", reason = "runs at night")
+                  private static final String CLEAR = "DELETE FROM inventory";
+                  void store(Items items, Item item) { items.save(item); }
+                  void clear(java.sql.Statement sql) throws Exception { sql.execute(CLEAR); }
+                  void load(org.jooq.DSLContext dsl, org.jooq.Table<?> table) { dsl.loadInto(table); }
+                }
+                """);
+
+        assertThat(CheckRun.of(sources()).sites())
+                .extracting(each -> each.site().kind() + " " + each.site().status() + " "
+                        + each.site().note())
+                .containsExactly(
+                        "DIRTY CHECK VIOLATING MutableFencedEntity",
+                        "CASCADE ALLOWED edited offline",
+                        // An allowed constant is listed at its declaration and at each use.
+                        "DELETE ALLOWED runs at night",
+                        "save() VIOLATING UnfencedWrite",
+                        "DELETE ALLOWED runs at night",
+                        "loadInto() VIOLATING UnverifiableWrite");
+    }
 }

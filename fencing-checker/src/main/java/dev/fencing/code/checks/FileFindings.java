@@ -30,6 +30,10 @@ import java.util.Set;
 /** What was found in a file, less what is allowed there, and what is wrong with the allowances themselves. */
 public final class FileFindings {
 
+    /** The rules whose findings are writes even where there is no SQL, with the kind that reports show. */
+    private static final Map<Rule, String> WRITE_KINDS =
+            Map.of(Rule.IndirectWrite, "CASCADE", Rule.MutableFencedEntity, "DIRTY CHECK", Rule.UnfencedWrite, "CALL");
+
     private final ProgramIndex module;
     private final SourceFile file;
     private final Declarations declarations;
@@ -52,6 +56,22 @@ public final class FileFindings {
                 site.table() + "@" + site.start(),
                 site,
                 (one, other) -> one.status() == WriteSite.Status.VIOLATING ? one : other);
+    }
+
+    /** Adds a problem. If it is a write, also lists the write, so that its allowance appears in reports. */
+    void add(EnclosingMember place, Problem problem) {
+        Optional<Allowance> allowance = add(place, Set.of(), problem.in(file));
+        String kind = WRITE_KINDS.get(problem.rule());
+        if (kind != null && problem.table().isPresent()) {
+            WriteSite site = new WriteSite(
+                    problem.table().get(),
+                    kind,
+                    file.path(),
+                    problem.at().start(),
+                    WriteSite.Status.VIOLATING,
+                    problem.rule().id());
+            add(allowance.map(each -> site.allowed(each.reason())).orElse(site));
+        }
     }
 
     /**

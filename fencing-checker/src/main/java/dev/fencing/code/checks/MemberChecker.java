@@ -148,7 +148,7 @@ public final class MemberChecker {
             if (elsewhere || unconcerned) {
                 continue;
             }
-            inFile.add(body.place(), Set.of(), problem.in(file));
+            inFile.add(body.place(), problem);
         }
     }
 

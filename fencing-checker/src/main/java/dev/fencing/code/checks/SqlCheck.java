@@ -21,6 +21,7 @@ import dev.fencing.rule.JavaPlace;
 import dev.fencing.rule.Notation;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteContext;
+import dev.fencing.rule.WriteSite;
 import dev.fencing.sql.Dialects;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
@@ -117,7 +118,18 @@ record SqlCheck(
             }
         }
         boolean elsewhere = all.isEmpty() && (use.is(SqlUse.Trait.MESSAGE) || use.is(SqlUse.Trait.CHECKED_ELSEWHERE));
-        return new CheckResult(all, elsewhere ? List.of() : found.sites());
+        return new CheckResult(
+                all,
+                elsewhere
+                        ? List.of()
+                        : found.sites().stream()
+                                .map(site -> withKind(site, use))
+                                .toList());
+    }
+
+    private static WriteSite withKind(WriteSite site, SqlUse use) {
+        return new WriteSite(
+                site.table(), use.kind().orElse(site.kind()), site.path(), site.start(), site.status(), site.note());
     }
 
     /** What is wrong with a text in the place of its use. */

@@ -69,6 +69,7 @@ public final class SqlUse {
 
     private final Set<Span> discarded = new LinkedHashSet<>();
     private Optional<String> generated = Optional.empty();
+    private Optional<String> kind = Optional.empty();
     private List<TableName> among = List.of();
     private List<TableName> beside = List.of();
     private boolean amongAll;
@@ -157,6 +158,15 @@ public final class SqlUse {
 
     public Optional<String> generated() {
         return generated;
+    }
+
+    public void kind(String call) {
+        kind = Optional.of(call);
+    }
+
+    /** Returns the call that reports show instead of the verb, if the SQL is only a stand-in for a library's write. */
+    public Optional<String> kind() {
+        return kind.or(() -> generated);
     }
 
     /** The unknown table is one of these. */

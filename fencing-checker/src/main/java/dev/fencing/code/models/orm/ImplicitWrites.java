@@ -227,7 +227,9 @@ public final class ImplicitWrites {
         } else {
             TextExpression unknown = literal(PLACEHOLDER, table.span())
                     .then(TextExpression.hole(table.span().start()));
-            body.uses().add(new SqlUse(unknown, table.span(), true, Optional.empty()));
+            SqlUse use = new SqlUse(unknown, table.span(), true, Optional.empty());
+            use.kind(call.name() + "()");
+            body.uses().add(use);
         }
     }
 
