@@ -4,7 +4,6 @@ import dev.fencing.driver.CheckRun;
 import dev.fencing.driver.FailOn;
 import dev.fencing.driver.Outputs;
 import dev.fencing.report.ConsoleReport;
-import dev.fencing.report.Coverage;
 import dev.fencing.report.HtmlReport;
 import dev.fencing.report.JUnitReport;
 import dev.fencing.report.Report;
@@ -13,7 +12,6 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -63,8 +61,7 @@ final class CheckCommand implements Callable<Integer> {
         if (threshold.fails(report)) {
             return Main.FINDINGS;
         }
-        return Stream.of(Coverage.Kind.values())
-                        .anyMatch(kind -> report.coverage().count(kind) > 0)
+        return report.coverage().analysedAny()
                 ? Main.CLEAN
                 : terminal.fail(
                         "Nothing was checked, because every file is excluded or unreadable: correct the paths or --exclude.");

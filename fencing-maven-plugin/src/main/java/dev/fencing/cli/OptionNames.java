@@ -46,14 +46,17 @@ final class OptionNames {
         return result;
     }
 
-    /** Translates the fixes of the findings. Their paths and source excerpts are the user's text, and stay. */
+    /** Translates the fixes and notes. Paths and source excerpts are the user's text, and stay. */
     static Report translate(Report report) {
         return new Report(
                 report.findings().stream().map(OptionNames::translate).toList(),
                 report.baselined(),
                 report.stale(),
                 report.sites(),
-                report.coverage());
+                report.coverage()
+                        .withNotes(report.coverage().notes().stream()
+                                .map(OptionNames::translate)
+                                .toList()));
     }
 
     private static ReportedFinding translate(ReportedFinding reported) {

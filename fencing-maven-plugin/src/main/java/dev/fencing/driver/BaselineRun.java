@@ -28,7 +28,7 @@ public final class BaselineRun {
     /** Replaces the entries of the checked files with their current findings, and returns a sentence for the log. */
     public static String write(CheckConfig config, Consumer<String> progress) {
         Path file = Baselines.target(config);
-        Report report = CheckRun.withoutBaseline(config, progress);
+        Report report = check(config, progress);
         Baseline found = report.toBaseline();
         BaselineScope scope = new BaselineScope(config, report.suppressing(found));
         synchronized (WRITING) {
@@ -63,7 +63,7 @@ public final class BaselineRun {
         Map<BaselineEntry, Integer> matched = new HashMap<>();
         Set<BaselineEntry> checked = new HashSet<>();
         for (CheckConfig module : modules) {
-            Report report = CheckRun.withoutBaseline(module, progress);
+            Report report = check(module, progress);
             BaselineMatcher matcher = before.matcher();
             report.findings().forEach(each -> matcher.suppress(each.finding().path(), each.fingerprint()));
             before.entries().forEach(entry -> matched.merge(entry, entry.count() - matcher.unused(entry), Math::max));
@@ -83,5 +83,18 @@ public final class BaselineRun {
                 .sum();
         return "Removed " + Counted.of(before.size() - after.size(), "fixed finding") + " from " + file + " and kept "
                 + after.size() + (unchecked == 0 ? "." : ", of which this run did not fully check " + unchecked + ".");
+    }
+
+    /** A build may exclude a whole module, but excluding all of the named paths is a mistake. */
+    private static Report check(CheckConfig config, Consumer<String> progress) {
+        Report report = CheckRun.withoutBaseline(config, progress);
+        if (!config.allowEmpty()
+                && config.usual().isEmpty()
+                && !report.coverage().analysedAny()
+                && report.coverage().unreadable() == 0) {
+            throw new ConfigurationException(
+                    "Nothing was checked, because every file is excluded: correct the paths or fencing.excludes.");
+        }
+        return report;
     }
 }

@@ -80,7 +80,7 @@ public record Coverage(
     /** Whether no input was found, not even an unreadable or excluded one. */
     public boolean nothing() {
         return unreadable == 0
-                && counts.values().stream().allMatch(count -> count == 0)
+                && !analysedAny()
                 && overrides.excluded().values().stream().allMatch(List::isEmpty);
     }
 
@@ -95,5 +95,14 @@ public record Coverage(
         }
         int last = parts.size() - 1;
         return last == 0 ? parts.get(0) : String.join(", ", parts.subList(0, last)) + " and " + parts.get(last);
+    }
+
+    /** Whether at least one input was analysed, rather than excluded or unreadable. */
+    public boolean analysedAny() {
+        return counts.values().stream().anyMatch(count -> count > 0);
+    }
+
+    public Coverage withNotes(List<String> replaced) {
+        return new Coverage(tables, withoutEpochColumn, counts, unreadable, opaque, replaced, inputs, overrides);
     }
 }

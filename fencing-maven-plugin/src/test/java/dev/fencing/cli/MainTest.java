@@ -71,6 +71,7 @@ final class MainTest {
             check --tables t packed                             | Nothing was checked
             check --tables t --exclude ** db                    | --exclude
             check --tables t --exclude ** history               | --exclude
+            baseline --tables t --exclude ** db                 | --exclude
             check --tables t:e:LOOSE db                         | --tables
             check --claim-tables a,,b db                        | --claim-tables
             check --tables t --dialect postgres db              | --dialect
