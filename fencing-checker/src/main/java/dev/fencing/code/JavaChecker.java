@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Checks Java sources: what is wrong in a file, given all that is compiled with it. */
+/** Checks Java source files in the context of their module. */
 public final class JavaChecker {
 
     private final ProgramIndex module;
@@ -51,11 +51,10 @@ public final class JavaChecker {
     }
 
     /**
-     * A checker that knows what stands in other files.
+     * Creates a checker that also knows the project's other files.
      *
-     * @param checker judges the text that is found; it may know a schema
-     * @param answering the methods, by their fully qualified names, of which mapper files hold the text, and whose
-     *     result says whether it was fenced out
+     * @param checker checks the SQL that is found; it may know a schema
+     * @param answering the qualified names of the mapper methods whose update count must be tested
      */
     public JavaChecker(
             Module sources,
@@ -79,7 +78,7 @@ public final class JavaChecker {
         this.suppressions = suppressions;
     }
 
-    /** All findings in a file, in the order in which they stand. */
+    /** Returns the findings of a file in source order. */
     public CheckResult check(SourceFile file) {
         if (!declarations.isEmpty()) {
             // Entity changes and calls from jobs are found without evaluating any member.

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The methods of interfaces as places of statements: a mapper file holds the text, the interface what may be done. */
+/** Describes interface methods to the check of mapper files, which hold their SQL. */
 public final class MapperMethods {
 
     private MapperMethods() {}

@@ -1,12 +1,14 @@
 package dev.fencing.driver;
 
 import dev.fencing.input.mybatis.MapperStatement;
+import dev.fencing.rule.Bindings;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.FenceChecker;
 import dev.fencing.rule.JavaPlace;
 import dev.fencing.rule.Outcomes;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.SharedAllowances;
+import dev.fencing.rule.UnprovedWrites;
 import dev.fencing.rule.Variants;
 import dev.fencing.rule.WriteContext;
 import dev.fencing.sql.SqlSource;
@@ -54,7 +56,7 @@ final class MapperCheck {
                 .filter(each -> methods.containsKey(each.method()))
                 .filter(each ->
                         each.variants().stream().anyMatch(variant -> outcomes.matters(variant.text(), context(each))))
-                .filter(each -> of(each).isAccepted())
+                .filter(each -> UnprovedWrites.countMatters(of(each)))
                 .map(MapperStatement::method)
                 .collect(Collectors.toUnmodifiableSet());
     }
@@ -78,9 +80,32 @@ final class MapperCheck {
         Optional<JavaPlace> method = Optional.ofNullable(methods.get(statement.method()));
         List<CheckResult> variants = new ArrayList<>();
         for (SqlSource variant : statement.variants()) {
-            CheckResult found = checker.mapper(variant, method, statement.notation());
+            CheckResult found = method.map(place -> withBindings(variant, place, statement))
+                    .orElseGet(() -> checker.mapper(variant, method, statement.notation()));
             variants.add(statement.ofProvider() ? withoutPlace(found) : found);
         }
         return statement.inItsWords(statement.withTags(Variants.merged(variants)));
+    }
+
+    /** An epoch that cannot be traced to a parameter of the method proves nothing. */
+    private CheckResult withBindings(SqlSource variant, JavaPlace method, MapperStatement statement) {
+        List<Bindings.Source> epochs = new ArrayList<>();
+        Bindings recorded = (name, ordinal) -> {
+            Bindings.Source source = method.bindings().boundTo(name, ordinal);
+            epochs.add(source);
+            return source;
+        };
+        JavaPlace place = new JavaPlace(
+                method.permission(),
+                method.claims(),
+                method.moduleHasClaims(),
+                method.run(),
+                recorded,
+                method.method(),
+                method.context());
+        CheckResult found = checker.mapper(variant, Optional.of(place), statement.notation());
+        return UnprovedWrites.looksFenced(found) && epochs.contains(new Bindings.Source.Unknown())
+                ? UnprovedWrites.unknownEpoch(found, "Use the name of the mapper method's @FencingEpoch parameter.")
+                : found;
     }
 }

@@ -359,4 +359,15 @@ class Origins {
         form.advance();
         return dao.remove(1, form.getEpoch());
     }
+
+    static class Later extends Next {
+        Later(long epoch) {
+            super(1, epoch);
+        }
+    }
+
+    // expect: EpochNotFromClaim
+    int changedBySuperclass(@FencingEpoch long epoch) {
+        return dao.remove(1, new Later(epoch).getEpoch());
+    }
 }

@@ -107,4 +107,15 @@ class Receivers {
             return "sessions";
         }
     }
+
+    record Runner(JdbcTemplate jdbc) {
+        int run(@dev.fencing.annotations.ExecutesSql String sql) {
+            return jdbc.update(sql);
+        }
+    }
+
+    // expect: UnfencedWrite
+    int throughNewRecord(JdbcTemplate jdbc) {
+        return new Runner(jdbc).run("DELETE FROM stock");
+    }
 }

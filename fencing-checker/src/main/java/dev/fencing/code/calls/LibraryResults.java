@@ -39,7 +39,7 @@ final class LibraryResults {
             return isStatic ? ofFactory(body, call, first) : ofContainer(body, call, receiver);
         }
         for (Operation operation : body.operations(call)) {
-            if (operation instanceof Operation.Gives gives) {
+            if (operation instanceof Operation.Returns gives) {
                 return StaticType.of(gives.type());
             }
         }

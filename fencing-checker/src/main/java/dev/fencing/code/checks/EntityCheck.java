@@ -2,10 +2,9 @@ package dev.fencing.code.checks;
 
 import dev.fencing.code.dataflow.ExpressionEvaluator;
 import dev.fencing.code.library.EntityMapping;
+import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.library.ManagedEntities;
-import dev.fencing.code.library.MyBatisPlus;
 import dev.fencing.code.library.Operation;
-import dev.fencing.code.library.SpringData;
 import dev.fencing.code.library.SqlAnnotations;
 import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.models.mapping.Entities;
@@ -158,8 +157,8 @@ public final class EntityCheck {
     /** Records the write of a repository method whose statement is derived from its name or annotation. */
     void derived(ExpressionEvaluator evaluator, Known known, Method method) {
         if (method.annotations().stream()
-                .anyMatch(each ->
-                        SpringData.isLifecycleAnnotation(evaluator.body().qualified(each.type())))) {
+                .anyMatch(
+                        each -> LibraryTypes.isWriteAnnotation(evaluator.body().qualified(each.type())))) {
             List<String> entities = method.parameters().stream()
                     .flatMap(each -> Stream.concat(Stream.of(each.type().replace("[]", "")), each.arguments().stream()))
                     .map(evaluator.body()::qualified)
@@ -172,7 +171,8 @@ public final class EntityCheck {
         }
         boolean derived = known.type().kind() == TypeDeclaration.Kind.INTERFACE
                 && method.body().isEmpty()
-                && isRunByName(known, method.name())
+                && LibraryTypes.isDerivedWrite(
+                        module.withSupertypes(known.type().qualifiedName()), method.name())
                 && method.annotations().stream()
                         .noneMatch(
                                 each -> SqlAnnotations.holding(evaluator.body().qualified(each.type()), false)
@@ -181,12 +181,6 @@ public final class EntityCheck {
             new ImplicitWrites(evaluator.body(), evaluator)
                     .own(known.type().qualifiedName(), method.span(), method.name());
         }
-    }
-
-    private boolean isRunByName(Known repository, String method) {
-        boolean mapper = module.withSupertypes(repository.type().qualifiedName()).stream()
-                .anyMatch(MyBatisPlus::isRepository);
-        return mapper ? MyBatisPlus.writes(method) : SpringData.removes(method) || SpringData.writes(method);
     }
 
     private Optional<FencedTable> withEpoch(Entity entity) {

@@ -27,7 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** What was found in a file, less what is allowed there, and what is wrong with the allowances themselves. */
+/** Collects the findings of a file, applies allowances and reports invalid or unused ones. */
 public final class FileFindings {
 
     /** The rules whose findings are writes even where there is no SQL, with the kind that reports show. */
@@ -50,7 +50,7 @@ public final class FileFindings {
         this.today = today;
     }
 
-    /** Adds a write; what is violated in one of several texts is violated. */
+    /** Adds a write. It is a violation if any of its SQL strings is. */
     public void add(WriteSite site) {
         sites.merge(
                 site.table() + "@" + site.start(),
@@ -75,9 +75,8 @@ public final class FileFindings {
     }
 
     /**
-     * Adds a finding, unless it is allowed where it stands or where a constant of the text is declared.
-     *
-     * @return what allows it; not an allowance that is itself reported
+     * Adds a finding unless the member, or a constant in its SQL, has an allowance. Returns that allowance if it is
+     * valid.
      */
     public Optional<Allowance> add(EnclosingMember place, Set<String> constants, Finding finding) {
         List<Allowance> here = new ArrayList<>(place.allowances());
@@ -119,7 +118,7 @@ public final class FileFindings {
                 .orElse(List.of());
     }
 
-    /** All of it, with what is wrong with the allowances themselves. */
+    /** Returns the findings, including those about allowances. */
     public CheckResult result(List<Allowance> allowances) {
         for (Allowance allowance : allowances) {
             if (allowance.problem().isPresent()) {
@@ -145,7 +144,7 @@ public final class FileFindings {
         return new CheckResult(all, List.copyOf(sites.values()));
     }
 
-    /** That a write may be of a fenced table says nothing more where it is known to be of one. */
+    /** A possible write adds nothing to a definite one at the same position. */
     private boolean isRedundant(Finding finding) {
         return finding.rule() == Rule.UnverifiableWrite
                 && findings.containsKey(Rule.UnfencedWrite + "@" + finding.start());

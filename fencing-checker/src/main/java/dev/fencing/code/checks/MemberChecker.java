@@ -28,6 +28,7 @@ import dev.fencing.rule.Notation;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.Sentences;
 import dev.fencing.rule.Severity;
+import dev.fencing.rule.UnprovedWrites;
 import dev.fencing.rule.WriteContext;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.table.Declarations;
@@ -228,7 +229,7 @@ public final class MemberChecker {
         return accepted && counts;
     }
 
-    /** What is said of a text where it is written is not said again, and yet tells whether its outcome matters. */
+    /** SQL is reported only at its declaration, but its update count matters here only if it was accepted there. */
     private boolean isAcceptedElsewhere(MethodState body, SqlUse use, Alternative text) {
         return !use.is(SqlUse.Trait.CHECKED_ELSEWHERE)
                 || findings.check(
@@ -253,7 +254,7 @@ public final class MemberChecker {
     }
 
     /** Checks the SQL that a callee builds from the arguments of a call. */
-    private void checkTemplates(MethodState body, MethodState.Handed call) {
+    private void checkTemplates(MethodState body, MethodState.EvaluatedCall call) {
         Optional<Method> callee = module.methods().declaration(call.callee());
         if (callee.isEmpty() || call.arguments().isEmpty()) {
             return;
@@ -268,10 +269,9 @@ public final class MemberChecker {
     }
 
     /**
-     * Judges one text.
+     * Checks one SQL string and returns whether it is accepted.
      *
-     * @param knownTableOnly whether a table that only the caller's caller knows has been reported already
-     * @return whether nothing is wrong with it
+     * @param knownTableOnly whether an unknown table has already been reported in the callee
      */
     private boolean text(MethodState body, SqlUse use, Alternative text, boolean knownTableOnly) {
         Optional<List<Alternative>> variants = MapperScripts.of(text, use.language());
@@ -295,15 +295,10 @@ public final class MemberChecker {
                     .orElse(each);
             inFile.add(site);
         }
-        return new CheckResult(
-                        found.findings().stream()
-                                .filter(each -> each.rule() != Rule.UnverifiableEpoch)
-                                .toList(),
-                        List.of())
-                .isAccepted();
+        return UnprovedWrites.countMatters(found);
     }
 
-    /** A script that nobody can read. */
+    /** Reports a script that cannot be parsed. */
     private boolean malformed(SqlUse use, Alternative text) {
         if (!mentionsTable(text.atUse().text())) {
             return true;

@@ -20,6 +20,7 @@ import dev.fencing.rule.Finding;
 import dev.fencing.rule.JavaPlace;
 import dev.fencing.rule.Notation;
 import dev.fencing.rule.Rule;
+import dev.fencing.rule.UnprovedWrites;
 import dev.fencing.rule.WriteContext;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.sql.Dialects;
@@ -46,7 +47,7 @@ record SqlCheck(
         FencedTransactions transactions,
         OrmCheck orm) {
 
-    /** What is wrong with a text wherever it is used, rather than with the place that uses it. */
+    /** The rules that concern the statement itself, and are reported where it is written. */
     private static final Set<Rule> STATEMENT_RULES = EnumSet.of(
             Rule.MissingEpochPredicate,
             Rule.EpochNotFromClaim,
@@ -55,9 +56,9 @@ record SqlCheck(
             Rule.UnfencedAcknowledgement);
 
     /**
-     * What is wrong with a text, each finding where it is to be reported.
+     * Returns the findings of a SQL string at their source positions.
      *
-     * @param knownTableOnly whether a table that only the caller's caller knows has been reported already
+     * @param knownTableOnly whether an unknown table has already been reported in the callee
      */
     CheckResult of(MethodState body, SqlUse use, Alternative text, Notation notation, boolean knownTableOnly) {
         List<SqlUse.Bound> others = new ArrayList<>();
@@ -113,8 +114,7 @@ record SqlCheck(
                 return UnprovedWrites.unknownSql(found);
             }
             if (!unknown.isEmpty() && use.needsBindings() && EpochCheck.reportsUnknown(body)) {
-                return UnprovedWrites.unknownEpoch(
-                        found, "Bind the claim's epoch in this method, by name or at a constant index.");
+                return UnprovedWrites.unknownEpoch(found, bindingFix(body, use));
             }
         }
         boolean elsewhere = all.isEmpty() && (use.is(SqlUse.Trait.MESSAGE) || use.is(SqlUse.Trait.CHECKED_ELSEWHERE));
@@ -132,7 +132,7 @@ record SqlCheck(
                 site.table(), use.kind().orElse(site.kind()), site.path(), site.start(), site.status(), site.note());
     }
 
-    /** What is wrong with a text in the place of its use. */
+    /** Checks SQL with the permissions that apply at its use. */
     CheckResult check(MethodState body, SqlUse use, SqlText text, Notation notation, Bindings bindings) {
         EnclosingMember place = body.place();
         Permissions.Rights own = body.rights(use);
@@ -140,7 +140,7 @@ record SqlCheck(
         if (!use.is(SqlUse.Trait.RETURNED) || own.isSome() || found.findings().isEmpty()) {
             return found;
         }
-        // What a method only gives to its callers is run by them.
+        // SQL that a method only returns is executed by its callers.
         return place.method()
                 .map(Permissions.of(module, place.in())::ofCallers)
                 .filter(Permissions.Rights::isSome)
@@ -183,7 +183,7 @@ record SqlCheck(
                         unseen ? Map.of() : new NonJobWriters(module).at(body, use)));
     }
 
-    /** Whether a finding is of a statement that a library makes up, and nothing here says that it concerns us. */
+    /** Whether a finding is about generated SQL that cannot write a fenced table. */
     private boolean isUnrelated(SqlUse use, Finding finding) {
         if (use.generated().isEmpty() || use.isAmongAll()) {
             return false;
@@ -199,7 +199,7 @@ record SqlCheck(
                 .orElse(queries.declarations().isEmpty());
     }
 
-    /** The finding with what to do about it in the terms of the library that the statement is put together with. */
+    /** Rewords the fix in the API of the query builder. */
     private Finding withBuilderFix(Finding finding, SqlUse use, String statement, EnclosingMember place) {
         Optional<FencedTable> table = finding.table().map(Names::table).flatMap(declarations::fenced);
         if (table.filter(FencedTable::hasEpochColumn).isEmpty() || finding.rule() == Rule.UnparsableSql) {
@@ -239,5 +239,14 @@ record SqlCheck(
         }
         String message = table + by + ", whose generated SQL has no epoch predicate.";
         return finding.saying(message, "Use an explicit statement with the epoch predicate in a @FencedWrite method.");
+    }
+
+    private static String bindingFix(MethodState body, SqlUse use) {
+        if (use.is(SqlUse.Trait.RUN_BY_PROVIDER)) {
+            return "Write the entity in a fenced transaction instead, or use a query that binds the claim's epoch.";
+        }
+        return body.place().method().isEmpty()
+                ? "Execute it in a @FencedWrite method of this module, and bind the claim's epoch there."
+                : "Bind the claim's epoch in this method, by name or at a constant index.";
     }
 }

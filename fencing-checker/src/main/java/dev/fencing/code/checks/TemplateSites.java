@@ -37,7 +37,7 @@ record TemplateSites(ProgramIndex module, FenceChecker checker) {
     }
 
     /** Returns the templates of a callee that are checked at a call site, filled with its arguments. */
-    List<SqlUse> at(MethodState.Handed call, Method callee) {
+    List<SqlUse> at(MethodState.EvaluatedCall call, Method callee) {
         List<TextExpression> arguments = new ArrayList<>();
         for (Value argument : call.arguments()) {
             arguments.add(

@@ -97,13 +97,18 @@ record Beans(MethodState body, ExpressionEvaluator evaluator) {
         List<Value> scalars = arguments.stream()
                 .map(each -> each instanceof Value.Plain || each instanceof Value.Bean ? each : Value.unknown())
                 .toList();
-        return Optional.of(new Invocations(body, evaluator, new Receiver(Optional.empty(), Optional.of(fields)))
+        Invocation invocation = new Invocations(body, evaluator, new Receiver(Optional.empty(), Optional.of(fields)))
                 .evaluate(
                         body.module().type(callee.owner()).orElseThrow(),
                         method.get(),
                         scalars,
-                        Optional.of(call.span()))
-                .result());
+                        Optional.of(call.span()));
+        invocation.body().delegations().forEach((constructor, passed) -> {
+            if (!constructor.equals(callee)) {
+                run(call, constructor, fields, passed);
+            }
+        });
+        return Optional.of(invocation.result());
     }
 
     /** Returns the tracked object whose field an expression denotes. */

@@ -227,7 +227,7 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
     private void handed(Expression.Call call, Callee callee, List<Value> values, Optional<Value> given) {
         List<Span> spans = call.arguments().stream().map(Expression::span).toList();
         boolean inPlace = given.filter(Value.Text.class::isInstance).isPresent();
-        body.handed().add(new MethodState.Handed(callee, call.span(), values, spans, inPlace));
+        body.handed().add(new MethodState.EvaluatedCall(callee, call.span(), values, spans, inPlace));
     }
 
     /**

@@ -1,7 +1,7 @@
 package dev.fencing.code.library;
 
-import dev.fencing.code.library.Operation.Gives;
 import dev.fencing.code.library.Operation.IgnoresSql;
+import dev.fencing.code.library.Operation.Returns;
 
 /** Test frameworks. They compare or display strings and never execute them. */
 final class Assertions {
@@ -39,10 +39,10 @@ final class Assertions {
                     ASSERTJ + "ThrowableTypeAssert",
                     ASSERT)
             .method(new IgnoresSql(), "*")
-            .method(new Gives(ASSERT), "*")
+            .method(new Returns(ASSERT), "*")
             .types(TRUTH + "Truth", TRUTH + "StandardSubjectBuilder", TRUTH + "Subject")
             .method(new IgnoresSql(), "*")
-            .method(new Gives(TRUTH + "Subject"), "*")
+            .method(new Returns(TRUTH + "Subject"), "*")
             .build();
 
     private Assertions() {}

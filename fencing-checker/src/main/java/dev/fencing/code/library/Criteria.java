@@ -5,13 +5,13 @@ import dev.fencing.code.library.Operation.Builds;
 import dev.fencing.code.library.Operation.Combines;
 import dev.fencing.code.library.Operation.Compares;
 import dev.fencing.code.library.Operation.Executes;
-import dev.fencing.code.library.Operation.Gives;
 import dev.fencing.code.library.Operation.Joins;
 import dev.fencing.code.library.Operation.Names;
 import dev.fencing.code.library.Operation.Negates;
 import dev.fencing.code.library.Operation.NoEffect;
 import dev.fencing.code.library.Operation.Outcome;
 import dev.fencing.code.library.Operation.Restricts;
+import dev.fencing.code.library.Operation.Returns;
 import dev.fencing.code.library.Operation.Same;
 import dev.fencing.code.library.Operation.Verb;
 
@@ -29,7 +29,7 @@ final class Criteria {
             .types(BUILDER, JAVAX + "CriteriaBuilder", HIBERNATE + "HibernateCriteriaBuilder")
             .method(new Builds(Verb.UPDATE), "createCriteriaUpdate")
             .method(new Builds(Verb.DELETE), "createCriteriaDelete")
-            .method(new Gives(QUERY), "createQuery", "createTupleQuery")
+            .method(new Returns(QUERY), "createQuery", "createTupleQuery")
             .method(new Compares("<"), "lessThan", "lt")
             .method(new Compares("<="), "lessThanOrEqualTo", "le")
             .method(new Compares(">"), "greaterThan", "gt")
@@ -43,7 +43,7 @@ final class Criteria {
             .method(new Negates(), "not")
             .method(new Same(), "literal", "value")
             .types(QUERY, JAVAX + "CriteriaQuery", HIBERNATE + "JpaCriteriaQuery")
-            .method(new Gives(QUERY), "select", "multiselect", "where", "groupBy", "having", "orderBy", "distinct")
+            .method(new Returns(QUERY), "select", "multiselect", "where", "groupBy", "having", "orderBy", "distinct")
             .types(
                     JAKARTA + "CriteriaUpdate",
                     JAVAX + "CriteriaUpdate",

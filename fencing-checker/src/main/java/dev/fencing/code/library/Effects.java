@@ -1,6 +1,6 @@
 package dev.fencing.code.library;
 
-import dev.fencing.code.library.Operation.Gives;
+import dev.fencing.code.library.Operation.Returns;
 import dev.fencing.code.library.Operation.Sends;
 import java.util.Locale;
 import java.util.Set;
@@ -14,9 +14,9 @@ public final class Effects {
 
     static final Library LIBRARY = Library.named("Effects")
             .types(REQUEST)
-            .method(new Gives(REQUEST + ".Builder"), "newBuilder")
+            .method(new Returns(REQUEST + ".Builder"), "newBuilder")
             .types(REQUEST + ".Builder")
-            .method(new Gives(REQUEST + ".Builder"), "*", "POST", "PUT", "DELETE", "PATCH", "method")
+            .method(new Returns(REQUEST + ".Builder"), "*", "POST", "PUT", "DELETE", "PATCH", "method")
             .method(new Sends(), "POST", "PUT", "DELETE", "PATCH")
             .method(new Sends(0), "method")
             .types("java.net.HttpURLConnection", "javax.net.ssl.HttpsURLConnection")

@@ -2,8 +2,8 @@ package dev.fencing.code.library;
 
 import dev.fencing.code.library.Operation.BeginsExecution;
 import dev.fencing.code.library.Operation.Fences;
-import dev.fencing.code.library.Operation.Gives;
 import dev.fencing.code.library.Operation.Passes;
+import dev.fencing.code.library.Operation.Returns;
 import dev.fencing.code.library.Operation.ReturnsOutcome;
 import java.util.Set;
 
@@ -44,15 +44,15 @@ public final class FencingRuntime {
 
     static final Library LIBRARY = Library.named("Fencing")
             .types(STATEMENT)
-            .method(new Gives(STATEMENT), "update", "delete", "bulk", "upsert", "insert", "assertion")
-            .method(new Gives(BOUND), "bind")
-            .method(new Gives(BATCH), "batch")
+            .method(new Returns(STATEMENT), "update", "delete", "bulk", "upsert", "insert", "assertion")
+            .method(new Returns(BOUND), "bind")
+            .method(new Returns(BATCH), "batch")
             .types(BOUND)
-            .method(new Gives(BOUND), "set", "expect")
+            .method(new Returns(BOUND), "set", "expect")
             .method(new Operation.Binds(new Operation.Values.One()), "set")
             .method(new ReturnsOutcome(), "execute")
             .types(BATCH)
-            .method(new Gives(BATCH), "add")
+            .method(new Returns(BATCH), "add")
             .method(new Operation.Binds(new Operation.Values.ByName(0)), "add")
             .method(new ReturnsOutcome(), "execute")
             .types(BOUND, BATCH)
@@ -63,19 +63,19 @@ public final class FencingRuntime {
             .types(EXECUTION, "dev.fencing.runtime.Arbiter")
             .method(new Passes(TRANSACTION), "inTransaction", "runInTransaction")
             .types(TRANSACTION)
-            .method(new Gives("java.sql.Connection"), "connection")
+            .method(new Returns("java.sql.Connection"), "connection")
             .types(CLAIM, EXECUTION, TRANSACTION)
-            .method(new Gives(TOKEN), "token")
+            .method(new Returns(TOKEN), "token")
             .types("dev.fencing.runtime.MessageClaim.Claimed")
-            .method(new Gives(CLAIM), "claim")
+            .method(new Returns(CLAIM), "claim")
             .types("dev.fencing.runtime.NamedLeases")
-            .method(new Gives("dev.fencing.runtime.NamedLeases"), "of")
+            .method(new Returns("dev.fencing.runtime.NamedLeases"), "of")
             .method(new BeginsExecution(), "runIfFree")
             .method(new Passes(EXECUTION), "runIfFree")
             .types("dev.fencing.runtime.NonJobWrite")
             .method(new Passes("java.sql.Connection"), "inTransaction")
             .types("dev.fencing.runtime.LeaseKeeper")
-            .method(new Gives("dev.fencing.runtime.LeaseKeeper"), "of")
+            .method(new Returns("dev.fencing.runtime.LeaseKeeper"), "of")
             .method(new BeginsExecution(), "run")
             .method(new Passes(EXECUTION), "run")
             .types("dev.fencing.runtime.spring.FencedJobs")

@@ -1,6 +1,6 @@
 package dev.fencing.code.library;
 
-import dev.fencing.code.library.Operation.Gives;
+import dev.fencing.code.library.Operation.Returns;
 
 /**
  * The JDK collections that hold bind values, listed so that wildcard imports resolve, and the methods that return
@@ -28,10 +28,10 @@ final class JavaUtil {
                     UTIL + "Objects",
                     UTIL + "StringJoiner",
                     UTIL + "stream.Stream")
-            .method(new Gives("java.lang.Object[]"), "toArray")
+            .method(new Returns("java.lang.Object[]"), "toArray")
             .types(TEXT)
             .method(
-                    new Gives(TEXT),
+                    new Returns(TEXT),
                     "concat",
                     "formatted",
                     "repeat",

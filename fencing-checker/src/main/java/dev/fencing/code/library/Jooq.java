@@ -9,7 +9,6 @@ import dev.fencing.code.library.Operation.Combines;
 import dev.fencing.code.library.Operation.Compares;
 import dev.fencing.code.library.Operation.ConstantFragment;
 import dev.fencing.code.library.Operation.Executes;
-import dev.fencing.code.library.Operation.Gives;
 import dev.fencing.code.library.Operation.Joins;
 import dev.fencing.code.library.Operation.Names;
 import dev.fencing.code.library.Operation.Narrows;
@@ -20,6 +19,7 @@ import dev.fencing.code.library.Operation.Outcome;
 import dev.fencing.code.library.Operation.Passes;
 import dev.fencing.code.library.Operation.Prepares;
 import dev.fencing.code.library.Operation.Restricts;
+import dev.fencing.code.library.Operation.Returns;
 import dev.fencing.code.library.Operation.ReturnsRecord;
 import dev.fencing.code.library.Operation.ReturnsRecords;
 import dev.fencing.code.library.Operation.Runs;
@@ -64,7 +64,7 @@ public final class Jooq {
                     "executeUpdate",
                     "executeDelete")
             .types(CONFIGURATION)
-            .method(new Gives(CONTEXT), "dsl")
+            .method(new Returns(CONTEXT), "dsl")
             .types(CONTEXT, DSL)
             .method(new Builds(Verb.UPDATE), "update", "updateQuery")
             .method(new Builds(Verb.DELETE), "delete", "deleteFrom", "deleteQuery")
@@ -72,7 +72,7 @@ public final class Jooq {
             .method(new WritesTable(0), "mergeInto", "truncate", "truncateTable", "loadInto")
             .types("org.jooq.Table", "org.jooq.TableLike", "org.jooq.TableField", "org.jooq.Name", "org.jooq.Record")
             .types(DSL)
-            .method(new Gives(CONTEXT), "using")
+            .method(new Returns(CONTEXT), "using")
             .method(new Names(""), "table", "field", "name", "quotedName", "unquotedName")
             .method(new Names("EXCLUDED."), "excluded")
             .method(new Same(), "val", "value", "inline")
@@ -113,7 +113,7 @@ public final class Jooq {
             .method(new Executes(Outcome.ROWS), "fetch*")
             .parts("org.jooq.Condition", "org.jooq.Field")
             .method(
-                    new Gives("org.jooq.Condition"),
+                    new Returns("org.jooq.Condition"),
                     "in",
                     "notIn",
                     "between",

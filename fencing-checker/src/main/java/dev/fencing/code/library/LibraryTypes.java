@@ -1,5 +1,6 @@
 package dev.fencing.code.library;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -91,5 +92,17 @@ public final class LibraryTypes {
     public static boolean isFieldOfItself(String qualifiedType, String field) {
         return MyBatisPlus.SERVICES.contains(qualifiedType)
                 && (field.equals("baseMapper") || field.equals("getBaseMapper"));
+    }
+
+    /** Whether an annotation makes a repository method write the entity that it takes. */
+    public static boolean isWriteAnnotation(String type) {
+        return SpringData.isLifecycleAnnotation(type);
+    }
+
+    /** Whether a repository with these supertypes derives a write from the name of an abstract method. */
+    public static boolean isDerivedWrite(List<String> supertypes, String method) {
+        return supertypes.stream().anyMatch(MyBatisPlus::isRepository)
+                ? MyBatisPlus.writes(method)
+                : SpringData.removes(method) || SpringData.writes(method);
     }
 }

@@ -174,7 +174,7 @@ public sealed interface Operation {
     record Same() implements Operation {}
 
     /** Returns this type, which matters when the library is not on the class path. */
-    record Gives(String type) implements Operation {}
+    record Returns(String type) implements Operation {}
 
     /** Returns a record of the table that is its argument or that its receiver queries. */
     record ReturnsRecord() implements Operation {}

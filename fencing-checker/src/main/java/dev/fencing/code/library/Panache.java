@@ -1,6 +1,6 @@
 package dev.fencing.code.library;
 
-import dev.fencing.code.library.Operation.Gives;
+import dev.fencing.code.library.Operation.Returns;
 import dev.fencing.code.library.Operation.RunsPart;
 import dev.fencing.code.library.Operation.Verb;
 import dev.fencing.code.library.Operation.WritesOwn;
@@ -28,9 +28,9 @@ final class Panache {
             .method(new RunsPart(Verb.UPDATE), "update")
             .method(new RunsPart(Verb.DELETE), "delete")
             .method(new WritesOwn(), "persist*", "delete", "deleteAll", "deleteById")
-            .method(new Gives(Persistence.MANAGER), "getEntityManager")
+            .method(new Returns(Persistence.MANAGER), "getEntityManager")
             .types(ORM + "Panache")
-            .method(new Gives(Persistence.MANAGER), "getEntityManager")
+            .method(new Returns(Persistence.MANAGER), "getEntityManager")
             .build();
 
     private Panache() {}

@@ -2,11 +2,11 @@ package dev.fencing.code.library;
 
 import dev.fencing.code.library.Operation.Binds;
 import dev.fencing.code.library.Operation.Executes;
-import dev.fencing.code.library.Operation.Gives;
 import dev.fencing.code.library.Operation.Language;
 import dev.fencing.code.library.Operation.Outcome;
 import dev.fencing.code.library.Operation.Passes;
 import dev.fencing.code.library.Operation.Prepares;
+import dev.fencing.code.library.Operation.Returns;
 import dev.fencing.code.library.Operation.Values;
 import dev.fencing.code.library.Operation.WritesEntity;
 
@@ -66,18 +66,18 @@ public final class Persistence {
                     "replicate")
             // Hibernate's forms with the entity's name in front.
             .method(new WritesEntity(1), "persist", "merge", "insert", "update", "upsert", "delete", "save")
-            .method(new Gives(Criteria.BUILDER), "getCriteriaBuilder")
-            .method(new Gives(FACTORY), "getEntityManagerFactory")
-            .method(new Gives(SESSIONS), "getSessionFactory", "getFactory")
+            .method(new Returns(Criteria.BUILDER), "getCriteriaBuilder")
+            .method(new Returns(FACTORY), "getEntityManagerFactory")
+            .method(new Returns(SESSIONS), "getSessionFactory", "getFactory")
             .types("jakarta.persistence.EntityManagerFactory", "javax.persistence.EntityManagerFactory", SESSIONS)
-            .method(new Gives(Criteria.BUILDER), "getCriteriaBuilder")
-            .method(new Gives(MANAGER), "createEntityManager")
+            .method(new Returns(Criteria.BUILDER), "getCriteriaBuilder")
+            .method(new Returns(MANAGER), "createEntityManager")
             .method(new Passes(MANAGER), "runInTransaction", "callInTransaction")
             .types(SESSIONS, "org.hibernate.SessionBuilder", "org.hibernate.StatelessSessionBuilder")
-            .method(new Gives(SESSION), "getCurrentSession", "openSession")
-            .method(new Gives(STATELESS), "openStatelessSession")
-            .method(new Gives("org.hibernate.SessionBuilder"), "withOptions")
-            .method(new Gives("org.hibernate.StatelessSessionBuilder"), "withStatelessOptions")
+            .method(new Returns(SESSION), "getCurrentSession", "openSession")
+            .method(new Returns(STATELESS), "openStatelessSession")
+            .method(new Returns("org.hibernate.SessionBuilder"), "withOptions")
+            .method(new Returns("org.hibernate.StatelessSessionBuilder"), "withStatelessOptions")
             .method(new Passes(SESSION), "inSession", "inTransaction", "fromSession", "fromTransaction")
             .method(
                     new Passes(STATELESS),
@@ -88,11 +88,11 @@ public final class Persistence {
             .types(TEMPLATE, TEMPLATE_4, TEMPLATE_3)
             .method(new Passes(SESSION), "execute", "executeWithNativeSession")
             .types("org.springframework.orm.hibernate5.support.HibernateDaoSupport")
-            .method(new Gives(TEMPLATE), "getHibernateTemplate")
-            .method(new Gives(SESSION), "currentSession")
-            .method(new Gives(SESSIONS), "getSessionFactory")
+            .method(new Returns(TEMPLATE), "getHibernateTemplate")
+            .method(new Returns(SESSION), "currentSession")
+            .method(new Returns(SESSIONS), "getSessionFactory")
             .types("jakarta.persistence.Persistence", "javax.persistence.Persistence")
-            .method(new Gives(FACTORY), "createEntityManagerFactory")
+            .method(new Returns(FACTORY), "createEntityManagerFactory")
             .types(
                     "jakarta.persistence.Query",
                     "jakarta.persistence.TypedQuery",

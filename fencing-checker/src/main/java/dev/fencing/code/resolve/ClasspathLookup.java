@@ -9,7 +9,7 @@ import java.util.Optional;
 /** Looks up classes that have no source. */
 public interface ClasspathLookup {
 
-    /** The value of a constant text field. */
+    /** Returns the value of a string constant. */
     Optional<String> constant(String type, String field);
 
     /** The methods of a type, its supertypes' included, that have this name and so many parameters. */

@@ -142,7 +142,7 @@ public final class TypeVariables {
      *
      * @return {@link Names#OBJECT} among them if it may be any
      */
-    public Set<String> standsFor(String name, Scope scope) {
+    public Set<String> possibleTypes(String name, Scope scope) {
         record Asked(String name, Scope scope) {}
         Set<String> found = new LinkedHashSet<>();
         Set<String> asked = new HashSet<>();

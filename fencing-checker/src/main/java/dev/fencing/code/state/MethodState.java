@@ -37,7 +37,7 @@ public final class MethodState {
     public record Passed(String to, Span at, Source source) {}
 
     /** A call with its evaluated arguments. {@code inPlace} is set if the returned string was inlined. */
-    public record Handed(Callee callee, Span call, List<Value> arguments, List<Span> spans, boolean inPlace) {}
+    public record EvaluatedCall(Callee callee, Span call, List<Value> arguments, List<Span> spans, boolean inPlace) {}
 
     /** An assignment to a local variable, or to a {@code field} of {@code this}, with the resulting value. */
     public record Assigned(Expression.Assignment at, Optional<KnownField> field, Value value) {
@@ -64,7 +64,7 @@ public final class MethodState {
     private final Set<Span> claimLoops = new HashSet<>();
     private final List<Statement> code = new ArrayList<>();
     private final List<Passed> passed = new ArrayList<>();
-    private final List<Handed> handed = new ArrayList<>();
+    private final List<EvaluatedCall> handed = new ArrayList<>();
     private final Map<Callee, List<Value>> delegations = new HashMap<>();
     private final List<Problem> problems = new ArrayList<>();
     private final List<Assigned> assigned = new ArrayList<>();
@@ -232,7 +232,7 @@ public final class MethodState {
         return passed;
     }
 
-    public List<Handed> handed() {
+    public List<EvaluatedCall> handed() {
         return handed;
     }
 

@@ -29,7 +29,7 @@ public final class WriteClassifier {
         return isAny(use, text, (each, sql) -> each.matters(sql, each.equals(outcomes) ? tables : entities));
     }
 
-    /** Whether a text is run that writes a fenced table. */
+    /** Whether executed SQL writes a fenced table. */
     public boolean areFenced(SqlUse use) {
         return use.isRun() && Expansion.of(use.text()).stream().anyMatch(each -> isAny(use, each, Outcomes::areFenced));
     }

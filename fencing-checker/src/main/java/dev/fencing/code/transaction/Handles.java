@@ -60,8 +60,8 @@ final class Handles {
     }
 
     private String resultOf(Expression.Call call) {
-        return operations(call, Operation.Gives.class)
-                .map(Operation.Gives::type)
+        return operations(call, Operation.Returns.class)
+                .map(Operation.Returns::type)
                 .findFirst()
                 .orElse("");
     }

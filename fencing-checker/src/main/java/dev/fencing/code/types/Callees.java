@@ -181,7 +181,7 @@ public final class Callees {
     /** Returns the result type from the library tables. */
     private Optional<String> given(Expression.Call call, Optional<String> owner) {
         for (Operation operation : operations(owner.or(() -> ownerOfItself(call)), call.name())) {
-            if (operation instanceof Operation.Gives gives) {
+            if (operation instanceof Operation.Returns gives) {
                 return Optional.of(gives.type());
             }
         }

@@ -133,8 +133,11 @@ public record ElementTypes(MethodState body, TypeResolver resolver) {
     /** Returns the types that an expression of type {@code Class} may denote. */
     public Set<String> ofClass(Expression expression) {
         return named(List.of(expression)).stream()
-                .flatMap(type ->
-                        body.module().variables().standsFor(type, body.place().scope()).stream())
+                .flatMap(type -> body
+                        .module()
+                        .variables()
+                        .possibleTypes(type, body.place().scope())
+                        .stream())
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 

@@ -68,7 +68,7 @@ public record Repositories(ProgramIndex module) {
                 .argumentsOf(repository, scope, type -> isOne(type, module))
                 .map(arguments -> row(arguments, scope))
                 .map(row -> new Rows(
-                        module.variables().standsFor(row, scope),
+                        module.variables().possibleTypes(row, scope),
                         !module.variables().isVariable(row, scope)));
     }
 

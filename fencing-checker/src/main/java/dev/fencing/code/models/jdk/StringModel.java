@@ -238,12 +238,18 @@ public record StringModel(MethodState body, Evaluator evaluator, StringListModel
 
     private Value joined(List<Expression> arguments) {
         List<Expression> separator = arguments.subList(0, 1);
-        List<Value> parts = arguments.stream().skip(1).map(evaluator::read).toList();
-        Value only = parts.size() == 1 ? parts.get(0) : Value.unknown();
-        Expression at = arguments.get(Math.min(1, parts.size()));
-        return only instanceof Value.StringList list
-                ? listed.joined(list, separator, at)
-                : listed.joined(only instanceof Value.Row row ? row : new Value.Row(parts), separator, at);
+        List<Value> parts = new ArrayList<>();
+        for (Expression argument : arguments.subList(1, arguments.size())) {
+            Value value = evaluator.read(argument);
+            if (arguments.size() == 2 && value instanceof Value.StringList list) {
+                return listed.joined(list, separator, argument);
+            }
+            if (arguments.size() == 2 && value instanceof Value.Row row) {
+                return listed.joined(row, separator, argument);
+            }
+            parts.add(new Value.Text(evaluator.text(value, argument.span())));
+        }
+        return listed.joined(new Value.Row(parts), separator, arguments.get(0));
     }
 
     /** {@code new StringBuilder("…")}, {@code new String("…")} */

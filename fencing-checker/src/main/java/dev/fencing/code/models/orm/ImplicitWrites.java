@@ -53,7 +53,7 @@ public final class ImplicitWrites {
         Expression passed = call.arguments().get(writes.entity());
         List<String> variables = types(passed).filter(this::isVariable).toList();
         if (!variables.isEmpty()) {
-            variables.forEach(each -> open(call.span(), call.name(), standsFor(each)));
+            variables.forEach(each -> open(call.span(), call.name(), possibleTypes(each)));
             return;
         }
         boolean known = false;
@@ -101,8 +101,8 @@ public final class ImplicitWrites {
         return body.module().variables().isVariable(type, body.place().scope());
     }
 
-    private Set<String> standsFor(String type) {
-        return body.module().variables().standsFor(type, body.place().scope());
+    private Set<String> possibleTypes(String type) {
+        return body.module().variables().possibleTypes(type, body.place().scope());
     }
 
     /** An object is written of which only types above are known. */
@@ -300,6 +300,6 @@ public final class ImplicitWrites {
             candidates.addAll(method.resultArguments());
         });
         String type = candidates.stream().findFirst().map(body::qualified).orElse(WrittenType.ANY);
-        rows(new Rows(standsFor(type), !isVariable(type)), created, "write");
+        rows(new Rows(possibleTypes(type), !isVariable(type)), created, "write");
     }
 }

@@ -1,9 +1,5 @@
-package dev.fencing.code.checks;
+package dev.fencing.rule;
 
-import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.Finding;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.WriteSite;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +31,7 @@ public final class UnprovedWrites {
                 fix);
     }
 
-    static CheckResult unknownSql(CheckResult found) {
+    public static CheckResult unknownSql(CheckResult found) {
         return report(
                 found,
                 Rule.UnverifiableSql,
