@@ -84,7 +84,14 @@ public final class StatementModel implements LibraryModel {
             wrapped(call, owner);
         }
         boolean writesRow = operations.stream().anyMatch(Operation.WritesRow.class::isInstance);
-        return !writesRow && evaluator.callees().isDeclaredHere(call, owner)
+        // A repository's @FencedWrite method is checked at its declaration, also if that is in another module.
+        boolean fencedRepositoryMethod = operations.stream().anyMatch(Operation.WritesOwn.class::isInstance)
+                && evaluator
+                        .callees()
+                        .callee(call, owner)
+                        .filter(callee -> callee.isFencedWrite())
+                        .isPresent();
+        return fencedRepositoryMethod || (!writesRow && evaluator.callees().isDeclaredHere(call, owner))
                 ? Optional.empty()
                 : call(call, owner.orElse(""), operations);
     }
