@@ -11,6 +11,9 @@ import java.lang.annotation.Target;
  * {@link FencingEpoch} or {@code FencingToken} parameter. Writes to a {@link Fence#TRANSACTION} table must instead run
  * in a fenced transaction or check the claim.
  *
+ * <p>A method that writes through JPA or an injected {@code JdbcTemplate} in a fenced Spring transaction needs no
+ * token. Its call sites are checked instead.
+ *
  * <p>On an interface method, it also applies to the implementations. If the return value shows whether the write was
  * fenced out, callers must check it.
  */

@@ -11,10 +11,11 @@ import java.lang.annotation.Target;
  *
  * <p>Its statements must leave the epoch and sequence columns alone, so they neither let a stale worker back in nor
  * lock out a later claim. They are not ordered against jobs: a job may overwrite them. Each is listed in the report
- * with the reason. Where guards are installed, run them through the runtime's {@code NonJobWrite}.
+ * with the reason. Where guards are installed, run them through the runtime's {@code NonJobWrite}. The Spring Boot
+ * integration does that for the transactions of an annotated bean.
  *
  * <p>The declaration does not cover job code: {@link FencedWrite} and {@link FencedHandler} methods, and methods that
- * take a claim or its epoch.
+ * take a claim or its epoch. Job code that calls a non-job writer, directly or indirectly, is reported.
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)

@@ -8,7 +8,7 @@ import dev.fencing.rule.Rule;
 
 /** The rule {@link Rule#MutableFencedEntity}. */
 @BugPattern(
-        summary = "JPA dirty checking can write a fenced table",
+        summary = "A JPA mapping is incompatible with its table's fence",
         severity = WARNING,
         linkType = CUSTOM,
         link = Rule.EXPLAIN + "docs/rules/MutableFencedEntity.md")

@@ -22,7 +22,7 @@ public enum Rule {
     EpochColumnMissing(Severity.ERROR, "The migrations never add the epoch column to a fenced table or claim table"),
     EpochColumnNullable(Severity.WARNING, "A row whose epoch is NULL can never be written again"),
     IndirectWrite(Severity.ERROR, "A cascade, trigger or rule writes a fenced table without the predicate"),
-    MutableFencedEntity(Severity.WARNING, "JPA dirty checking can write a fenced table"),
+    MutableFencedEntity(Severity.WARNING, "A JPA mapping is incompatible with its table's fence"),
     InvalidAllowance(Severity.ERROR, "An allowance has no reason, or is expired, misspelt or misplaced"),
     UnusedAllowance(Severity.WARNING, "An allowance suppresses no finding"),
     UnmediatedEffect(Severity.OFF, "An external side effect has no idempotency key or precondition"),

@@ -11,7 +11,7 @@ final class FencedResultIgnoredTest {
                 .addSourceLines("A.java", Compiling.inA("""
                         @FencedWrite("inventory")
                         void dropped(FencingToken token) {
-                          // BUG: Diagnostic contains: update count is never tested
+                          // BUG: Diagnostic contains: update count is not reliably tested
                           jdbc.update("DELETE FROM inventory WHERE writer_epoch < ?", token.epoch());
                         }
 
@@ -21,12 +21,12 @@ final class FencedResultIgnoredTest {
                         }
 
                         void droppedByTheCaller(FencingToken token) {
-                          // BUG: Diagnostic contains: result of counted
+                          // BUG: Diagnostic contains: result of 'counted'
                           counted(token);
                         }
 
                         void acknowledgement(long job, FencingToken token) {
-                          // BUG: Diagnostic contains: update count is never tested
+                          // BUG: Diagnostic contains: update count is not reliably tested
                           jdbc.update("UPDATE jobs SET status = 'done' WHERE id = ? AND lease_epoch = ?", job, token.epoch());
                         }
                         """))

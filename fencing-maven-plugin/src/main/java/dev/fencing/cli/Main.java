@@ -23,7 +23,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
         abbreviateSynopsis = true,
         usageHelpWidth = 100,
         description = "Finds writes to protected tables that lack the fencing token.",
-        footer = "%nExit codes: 0 clean, 1 findings, 2 bad usage or an incomplete run. Manual: explain cli")
+        footer = "%nExit codes: 0 clean, 1 findings, 2 bad usage or an incomplete run.%nRun 'explain cli' for the"
+                + " manual.")
 public final class Main implements Callable<Integer> {
 
     static final int CLEAN = 0;

@@ -180,7 +180,7 @@ public final class CheckRun {
             throw new ConfigurationException(NOTHING_DECLARED + " (or set -Dfencing.allowEmpty=true).");
         }
         if (coverage.nothing()) {
-            throw new ConfigurationException("Nothing was found to scan: name the files or folders with"
+            throw new ConfigurationException("No SQL, mapper or Java file was found: correct or add paths with"
                     + " -Dfencing.migrations, -Dfencing.mappers or -Dfencing.sources"
                     + " (or set -Dfencing.allowEmpty=true).");
         }

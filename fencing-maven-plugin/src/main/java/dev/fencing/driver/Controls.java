@@ -95,7 +95,7 @@ public record Controls(Map<String, Severity> severities, List<String> excludes) 
                                         id,
                                         Stream.of(Rule.values()).map(Rule::id).toList())
                                 .map(near -> "the closest is " + near)
-                                .orElse("use an id that explain lists")));
+                                .orElse("run 'explain' to list the rules")));
     }
 
     private static Severity severity(String name) {

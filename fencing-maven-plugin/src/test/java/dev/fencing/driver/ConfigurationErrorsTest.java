@@ -69,7 +69,7 @@ class ConfigurationErrorsTest extends CheckedFolder {
         write("db/notes.txt", "");
 
         assertOneSentence(config().withTables("", ""), "No table is declared");
-        assertOneSentence(config(), "Nothing was found to scan");
+        assertOneSentence(config(), "No SQL, mapper or Java file was found");
         assertOneSentence(config().withMigrations("gone"), "'gone'");
         assertOneSentence(config().withMigrations("a\0b"), "fencing.migrations");
         assertOneSentence(config().withDialect("sybase"), "fencing.dialect");

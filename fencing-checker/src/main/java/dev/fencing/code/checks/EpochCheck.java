@@ -21,8 +21,7 @@ final class EpochCheck {
                 body.report(
                         Rule.EpochNotFromClaim,
                         passed.at(),
-                        "The epoch passed to " + passed.to() + " is " + other.what()
-                                + ", which does not come from the claim.",
+                        "The epoch passed to '" + passed.to() + "' does not come from the claim: " + other.what() + ".",
                         FIX);
             } else if ((passed.source() instanceof Source.Unknown
                             || body.budget().isExhausted())
@@ -31,7 +30,7 @@ final class EpochCheck {
                 body.report(
                         Rule.UnverifiableEpoch,
                         passed.at(),
-                        "The origin of the epoch passed to " + passed.to() + " cannot be determined.",
+                        "The origin of the epoch passed to '" + passed.to() + "' cannot be determined.",
                         FIX);
             }
         }

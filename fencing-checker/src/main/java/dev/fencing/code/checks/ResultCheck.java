@@ -41,7 +41,8 @@ final class ResultCheck {
             case RETRIED ->
                 swallowed(
                         defect,
-                        "This write is retried after it changed no row, although the worker may have lost its claim.",
+                        "This write can run again after it changed no row, although the worker may have"
+                                + " lost its claim.",
                         STOP);
             case CONTINUED ->
                 swallowed(

@@ -32,9 +32,10 @@ public record Problem(
                 Rule.FencedResultIgnored,
                 at,
                 Optional.empty(),
-                (method.isEmpty() ? "The update count" : "The result of " + method)
-                        + " is never tested, so a rejected write goes unnoticed.",
-                Optional.of("Return it, or stop the job when no row was written."));
+                (method.isEmpty() ? "The update count" : "The result of '" + method + "'")
+                        + " is not reliably tested, so a rejected write can go unnoticed.",
+                Optional.of("Return it, or stop the job when no row was written."
+                        + " An assert, or a test after the value is overwritten, does not count."));
     }
 
     public Finding in(SourceFile file) {
