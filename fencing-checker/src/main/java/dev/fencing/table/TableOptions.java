@@ -82,6 +82,12 @@ public final class TableOptions {
     }
 
     private static FencedTable fenced(Entry entry) {
+        if (entry.fields().size() == 2
+                && List.of("STRICT", "REENTRANT", "TRANSACTION")
+                        .contains(entry.fields().get(1))) {
+            throw entry.wrong(
+                    "the epoch column is missing: write table:epochColumn:STRICT|REENTRANT or table:-:TRANSACTION");
+        }
         if (entry.field(2).filter("TRANSACTION"::equalsIgnoreCase).isPresent()) {
             if (entry.field(3).isPresent()) {
                 throw entry.wrong("a TRANSACTION table has no sequence column: write table:-:TRANSACTION");

@@ -1,6 +1,7 @@
 package dev.fencing.cli;
 
 import dev.fencing.driver.CheckRun;
+import dev.fencing.driver.ConfigurationException;
 import dev.fencing.driver.FailOn;
 import dev.fencing.driver.Outputs;
 import dev.fencing.report.ConsoleReport;
@@ -8,6 +9,10 @@ import dev.fencing.report.HtmlReport;
 import dev.fencing.report.JUnitReport;
 import dev.fencing.report.Report;
 import dev.fencing.report.SarifReport;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
@@ -19,6 +24,8 @@ import picocli.CommandLine.Option;
 /** Prints the findings, writes the requested reports, and fails at the threshold. */
 @Command(name = "check", description = "Checks files and folders for unfenced writes.")
 final class CheckCommand implements Callable<Integer> {
+
+    private static final int HEAD_BYTES = 1_024;
 
     @Mixin
     InputOptions input = new InputOptions();
@@ -49,11 +56,18 @@ final class CheckCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         FailOn threshold = FailOn.named(failOn);
+        sarif.ifPresent(file -> requireReplaceable("--sarif", file, "sarif-schema"));
+        html.ifPresent(file -> requireReplaceable("--html", file, "<title>Fencing"));
+        junit.ifPresent(file -> requireReplaceable("--junit", file, "<testsuite"));
         Report report = OptionNames.translate(CheckRun.of(input.config(folder), terminal.err()::println));
         for (ConsoleReport.Message message : ConsoleReport.of(report)) {
             // Only findings have several lines, and they are already translated.
             terminal.out()
-                    .println(message.text().contains("\n") ? message.text() : OptionNames.translate(message.text()));
+                    .println(
+                            message.text().contains("\n")
+                                    ? message.text()
+                                    : (message.level() == ConsoleReport.Level.WARNING ? "warning: " : "")
+                                            + OptionNames.translate(message.text()));
         }
         sarif.ifPresent(file -> write(file, SarifReport.of(report, Main.version())));
         html.ifPresent(file -> write(file, HtmlReport.of(report, Objects.toString(folder.getFileName(), "/"))));
@@ -65,6 +79,26 @@ final class CheckCommand implements Callable<Integer> {
                 ? Main.CLEAN
                 : terminal.fail(
                         "Nothing was checked, because every file is excluded or unreadable: correct the paths or --exclude.");
+    }
+
+    /**
+     * A report option that is mistaken for a switch takes the next input file as its value, and must not destroy it.
+     */
+    private void requireReplaceable(String option, Path name, String marker) {
+        Path file = folder.resolve(name);
+        if (!Files.isRegularFile(file)) {
+            return;
+        }
+        try (InputStream content = Files.newInputStream(file)) {
+            String head = new String(content.readNBytes(HEAD_BYTES), StandardCharsets.UTF_8);
+            if (!head.isEmpty() && !head.contains(marker)) {
+                throw new ConfigurationException("The option " + option + " would overwrite '" + name
+                        + "', which is not such a report: name another output file.");
+            }
+        } catch (IOException unreadable) {
+            throw new ConfigurationException(
+                    "The option " + option + " names '" + name + "', which cannot be read: name another output file.");
+        }
     }
 
     private void write(Path file, String text) {

@@ -1,9 +1,13 @@
 package dev.fencing.cli;
 
 import dev.fencing.driver.ConfigurationException;
+import dev.fencing.driver.Misspellings;
 import dev.fencing.report.HelpPage;
+import dev.fencing.rule.Rule;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -33,8 +37,12 @@ final class ExplainCommand implements Callable<Integer> {
     }
 
     private static String text(String name) {
+        List<String> pages = Stream.concat(Stream.of(Rule.values()).map(Rule::id), HelpPage.GUIDES.stream())
+                .toList();
         return HelpPage.named(name)
-                .orElseThrow(() -> new ConfigurationException(
-                        "There is no rule or topic '" + name + "': run explain without an argument to list them."));
+                .orElseThrow(() -> new ConfigurationException("There is no rule or topic '" + name + "': "
+                        + Misspellings.nearest(name, pages)
+                                .map(near -> "did you mean " + near + "?")
+                                .orElse("run explain without an argument to list them.")));
     }
 }

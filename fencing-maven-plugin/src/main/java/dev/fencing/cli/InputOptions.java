@@ -95,7 +95,7 @@ final class InputOptions {
             throw new ConfigurationException("No path was given: name the files or folders to check, such as db/.");
         }
         List<Path> folders = paths.stream()
-                .map(name -> existing(folder, "path", name))
+                .map(name -> existing(folder, name.startsWith("@") ? "argument file" : "path", name))
                 .filter(Files::isDirectory)
                 .toList();
         List<Path> libraries = Stream.of(classPath.split(File.pathSeparator))

@@ -95,6 +95,8 @@ public final class BaselineRun {
             throw new ConfigurationException(
                     "Nothing was checked, because every file is excluded: correct the paths or fencing.excludes.");
         }
+        // A misspelt table makes all of its findings look fixed.
+        report.coverage().notes().forEach(note -> progress.accept("warning: " + note));
         return report;
     }
 }

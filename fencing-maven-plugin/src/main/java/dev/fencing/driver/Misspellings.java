@@ -4,12 +4,12 @@ import java.util.Collection;
 import java.util.Optional;
 
 /** Suggests the name that a user probably meant. */
-final class Misspellings {
+public final class Misspellings {
 
     private Misspellings() {}
 
     /** Returns the closest name, unless even that is too different. */
-    static Optional<String> nearest(String written, Collection<String> names) {
+    public static Optional<String> nearest(String written, Collection<String> names) {
         Optional<String> nearest = Optional.empty();
         int least = Math.max(1, written.length() / 4) + 1;
         for (String name : names) {

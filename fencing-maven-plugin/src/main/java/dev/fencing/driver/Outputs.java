@@ -51,6 +51,10 @@ public record Outputs(Path sarif, Path html, Optional<Path> junit, SarifReport.O
 
     /** Writes all of a text or, if that cannot be done, leaves what was there. */
     public static void write(Path file, String text) {
+        if (Files.exists(file) && !Files.isRegularFile(file)) {
+            throw new ConfigurationException(
+                    "Cannot write " + file + ": it is a folder or device, so name a file instead.");
+        }
         try {
             Path folder = Optional.ofNullable(file.toAbsolutePath().getParent()).orElse(file.toAbsolutePath());
             Files.createDirectories(folder);

@@ -72,6 +72,10 @@ final class MainTest {
             check --tables t --exclude ** db                    | --exclude
             check --tables t --exclude ** history               | --exclude
             baseline --tables t --exclude ** db                 | --exclude
+            check --tables t:REENTRANT db                       | epoch column is missing
+            check --tables t --html notes db                    | is a folder
+            check @nope                                         | argument file
+            explain unfencedwrit                                | did you mean UnfencedWrite
             check --tables t:e:LOOSE db                         | --tables
             check --claim-tables a,,b db                        | --claim-tables
             check --tables t --dialect postgres db              | --dialect
@@ -119,6 +123,27 @@ final class MainTest {
     void followsIncludesFromASingleFile(String include) throws IOException {
         write("db/all.sql", "SELECT 1;\r\n \t" + include + "bad.sql");
         assertThat(run(1, CHECK + "db/all.sql")).contains("db/bad.sql:1:1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--sarif", "--html", "--junit"})
+    void aReportReplacesAnEarlierReportButNoOtherFile(String option) {
+        run(2, CHECK + option + " db/bad.sql db/good.sql");
+        assertThat(folder.resolve("db/bad.sql")).hasContent(UNFENCED);
+        run(1, CHECK + option + " report db");
+        run(0, CHECK + option + " report db/good.sql");
+        assertThat(folder.resolve("report")).content().doesNotContain("bad.sql");
+    }
+
+    @Test
+    void everyCommandWarnsAboutAMisspeltTable() {
+        assertThat(run(0, "check --tables inventroy db"))
+                .startsWith("warning: ")
+                .contains("inventory");
+        for (String command : List.of("baseline", "baseline --prune")) {
+            run(0, command + " --tables inventroy db");
+            assertThat(errors).startsWith("warning: ").contains("inventory");
+        }
     }
 
     @Test
