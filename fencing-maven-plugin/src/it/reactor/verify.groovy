@@ -27,6 +27,7 @@ for (run in ['parallel', 'selected']) {
 // The root's files cover the build, although modules fail, run in parallel or are not selected.
 assert findings('fresh.sarif') == expected
 assert new File(basedir, 'fresh.sarif').text =~ /Module \S*service was not checked/
+assert !new JsonSlurper().parse(new File(basedir, 'fresh.sarif')).runs[0].invocations[0].executionSuccessful
 for (run in ['parallel', 'selected']) {
     assert findings("${run}.sarif") == expected + findings("service/${run}.sarif")
 }

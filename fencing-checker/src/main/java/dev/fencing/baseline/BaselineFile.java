@@ -33,7 +33,9 @@ public final class BaselineFile {
         } catch (CharacterCodingException e) {
             problem = "it is not UTF-8 text";
         } catch (IOException e) {
-            problem = e.toString();
+            problem = Files.isDirectory(file)
+                    ? "it is a folder"
+                    : Files.isReadable(file) ? e.getMessage() : "access is denied";
         } catch (IllegalArgumentException malformed) {
             problem = malformed.getMessage();
         }

@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.apache.maven.execution.AbstractExecutionListener;
+import org.apache.maven.execution.BuildSuccess;
 import org.apache.maven.execution.ExecutionListener;
 import org.apache.maven.execution.MavenSession;
 import org.apache.maven.plugin.logging.Log;
@@ -26,6 +27,9 @@ import org.apache.maven.project.MavenProject;
  * because any module may be the last one to run. Results come only from this session, never from files.
  */
 final class AggregateReport {
+
+    private static final String STOPPED =
+            "The build stopped early. Run mvn fencing:check to check all modules without compiling.";
 
     private final MavenSession session;
     private final MavenProject root;
@@ -95,6 +99,9 @@ final class AggregateReport {
                 // An aggregator that is not the parent is built last, so its clean phase deletes the files.
                 outputs.write(report, version);
                 log.info("Fencing, all modules: " + report.summary() + ". Report: " + outputs.html());
+                if (report.modules().stream().map(ModuleReport::description).anyMatch(STOPPED::equals)) {
+                    log.warn(STOPPED);
+                }
             } catch (ConfigurationException unwritable) {
                 log.error(unwritable.getMessage());
             }
@@ -109,20 +116,28 @@ final class AggregateReport {
             if (executions != null) {
                 executions.values().forEach(result -> reports.add(ModuleReport.from(result)));
             } else if (configured || !module.getPackaging().equals("pom")) {
-                reports.add(ModuleReport.missing(
-                        module.getArtifactId(), ModuleReport.State.NOT_CHECKED, reason(module, configured)));
+                reports.add(missing(module, configured));
             }
         }
         return new BuildReport(ProjectLayout.title(root), reports);
     }
 
-    private String reason(MavenProject module, boolean configured) {
+    private ModuleReport missing(MavenProject module, boolean configured) {
+        String reason;
         if (!session.getProjects().contains(module)) {
-            return "It was not selected for this build.";
+            reason = "It was not selected for this build.";
+        } else if (!configured) {
+            reason = "Its POM does not run the plugin.";
+        } else if (session.getResult().getBuildSummary(module) instanceof BuildSuccess
+                || new ModulePom(module)
+                        .first("skip", session.getUserProperties())
+                        .filter(Boolean::parseBoolean)
+                        .isPresent()) {
+            reason = "The check was skipped.";
+        } else {
+            return ModuleReport.missing(module.getArtifactId(), ModuleReport.State.FAILED, STOPPED);
         }
-        return configured
-                ? "The check was skipped, or the build stopped before it."
-                : "Its POM does not run the plugin.";
+        return ModuleReport.missing(module.getArtifactId(), ModuleReport.State.NOT_CHECKED, reason);
     }
 
     /** Maven offers a plugin no callback for the end of a build, so this wraps the listener that logs it. */

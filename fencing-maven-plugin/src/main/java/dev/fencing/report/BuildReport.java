@@ -26,10 +26,12 @@ public record BuildReport(String title, List<ModuleReport> modules) {
         return new BuildReport(title, List.of(ModuleReport.of(title, report, UnaryOperator.identity())));
     }
 
-    /** Returns the result in words: {@code 2 errors; 1 module not checked}. */
+    /** Returns the result in words: {@code incomplete, 1 module not checked; 2 errors so far}. */
     public String summary() {
-        return FindingRow.summary(findings())
-                + (unchecked().isEmpty() ? "" : "; " + Counted.of(unchecked().size(), "module") + " not checked");
+        String findings = FindingRow.summary(findings());
+        return unchecked().isEmpty()
+                ? findings
+                : "incomplete, " + Counted.of(unchecked().size(), "module") + " not checked; " + findings + " so far";
     }
 
     List<ModuleReport> unchecked() {

@@ -35,7 +35,8 @@ class BuildReportTest {
                         module(Reports.of("a.sql", "")),
                         ModuleReport.missing("billing", ModuleReport.State.NOT_CHECKED, "Skipped.")));
 
-        assertThat(HtmlReport.of(build)).contains("class=\"warning\">no findings; 1 module not checked", "billing");
+        assertThat(HtmlReport.of(build))
+                .contains("class=\"warning\">incomplete, 1 module not checked; no findings so far", "billing");
         assertThat(SarifReport.of(build, "1", SarifReport.Options.DEFAULT)).contains("Module billing was not checked.");
         assertThat(JUnitReport.of(build)).contains("name=\"billing\"><skipped");
     }
