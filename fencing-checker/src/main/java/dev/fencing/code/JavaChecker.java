@@ -41,10 +41,10 @@ public final class JavaChecker {
     private final Set<String> answering;
 
     /**
-     * A checker that knows no schema.
+     * Creates a checker without schema information.
      *
-     * @param today the day on which allowances must still hold
-     * @param suppressions whether {@code @SuppressWarnings} is honoured here, and not by the caller
+     * @param today the date used to expire allowances
+     * @param suppressions whether the checker applies {@code @SuppressWarnings} instead of leaving it to the caller
      */
     public JavaChecker(Module module, Declarations declarations, LocalDate today, boolean suppressions) {
         this(module, declarations, new FenceChecker(declarations, today), today, suppressions, Set.of());
