@@ -82,7 +82,7 @@ public final class BaselineRun {
                 .mapToLong(BaselineEntry::count)
                 .sum();
         return "Removed " + Counted.of(before.size() - after.size(), "fixed finding") + " from " + file + " and kept "
-                + after.size() + (unchecked == 0 ? "." : ", of which this run did not fully check " + unchecked + ".");
+                + after.size() + (unchecked == 0 ? "." : " (" + unchecked + " not rechecked).");
     }
 
     /** A build may exclude a whole module, but excluding all of the named paths is a mistake. */
