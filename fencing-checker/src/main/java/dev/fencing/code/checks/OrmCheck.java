@@ -1,5 +1,7 @@
 package dev.fencing.code.checks;
 
+import dev.fencing.code.checks.OrmRules.Fault;
+import dev.fencing.code.checks.OrmRules.Write;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.Member;
 import dev.fencing.code.calls.TypedBody;
@@ -41,14 +43,10 @@ import java.util.stream.Collectors;
 /** Checks that the JPA writes of a file happen in a fenced transaction or in a writer that is not a job. */
 final class OrmCheck {
 
-    private record Fault(String problem, String fix) {}
-
-    /** {@code locked} is whether the row is new or came from a locked load. */
-    private record Write(Member member, Span at, Set<Scope> scopes, FencedTable table, boolean locked) {}
-
     private final OrmAnalysis orm;
     private final FencedEntities entities;
     private final Roles roles;
+private final OrmRules rules;
     private final FileFindings findings;
     private final List<Member> members;
     private final Map<Span, CallGraph.Site> calls = new HashMap<>();
@@ -57,7 +55,8 @@ final class OrmCheck {
         this.orm = orm;
         this.entities = orm.entities();
         this.roles = new Roles(orm.graph().module());
-        this.findings = findings;
+        this.rules = new OrmRules(orm, entities, roles);
+this.findings = findings;
         this.members = orm.isNeeded() ? orm.graph().members(file) : List.of();
         for (Member member : members) {
             for (Expression.Call call : orm.graph().body(member).syntax().calls()) {
@@ -85,7 +84,7 @@ final class OrmCheck {
             for (Expression.Call call : body.syntax().calls()) {
                 for (FencedTable table : orm.requiredBy(body, call)) {
                     Write write = new Write(member, call.span(), orm.scopes().at(member, call), table, true);
-                    record(write, "CALL", Rule.UnfencedWrite, call.name() + "() writes", outside(write));
+                    record(write, "CALL", Rule.UnfencedWrite, call.name() + "() writes", rules.outside(write));
                 }
             }
         }
@@ -121,11 +120,11 @@ final class OrmCheck {
                 .flatMap(entity -> entities.cascaded(entity, deletes).stream())
                 .distinct()
                 .toList();
-        boolean accepted = writes.stream().allMatch(write -> fault(write).isEmpty());
+        boolean accepted = writes.stream().allMatch(write -> rules.fault(write).isEmpty());
         for (Write write : writes(use, cascaded)) {
             Write child = new Write(write.member(), write.at(), write.scopes(), write.table(), false);
             if (accepted || !findings.allowances(write.member()).isEmpty()) {
-                record(child, "CASCADE", Rule.IndirectWrite, "A cascade or owning collection writes", fault(child));
+                record(child, "CASCADE", Rule.IndirectWrite, "A cascade or owning collection writes", rules.fault(child));
             }
         }
         if (accepted) {
@@ -153,7 +152,7 @@ final class OrmCheck {
                             OrmMessages.markMethod(table));
         }
         return writes(use, saved(use).isEmpty() ? List.of() : tables).stream()
-                .flatMap(write -> fault(write).stream())
+                .flatMap(write -> rules.fault(write).stream())
                 .findFirst()
                 .map(fault -> finding.saying(message("This call writes", table, fault), fault.fix()))
                 .orElse(finding);
@@ -188,76 +187,10 @@ final class OrmCheck {
                             epoch
                                     ? Optional.of(
                                             new Fault("with an epoch that is set by hand", OrmMessages.KEEP_EPOCH))
-                                    : fault(write));
+                                    : rules.fault(write));
                 }
             }
         }
-    }
-
-    private Optional<Fault> fault(Write write) {
-        FencedTable table = write.table();
-        boolean byJob =
-                write.scopes().stream().anyMatch(scope -> scope.reason(table).isEmpty());
-        if (table.hasEpochColumn()) {
-            List<Entity> mapped = entities.all().stream()
-                    .filter(entity -> entities.fenced(entity.rows()).contains(table))
-                    .toList();
-            if (byJob && (!write.locked() || table.comparison() == FencedTable.Comparison.STRICT)) {
-                return Optional.of(new Fault("without checking the row's epoch", OrmMessages.useLockedLoad(table)));
-            } else if (mapped.isEmpty()
-                    || mapped.stream()
-                            .anyMatch(entity -> entities.epochMapping(entity, table) == EpochMapping.WRITABLE)) {
-                return Optional.of(new Fault("and may write back an old epoch", OrmMessages.mapEpoch(table)));
-            }
-        }
-        return outside(write).or(() -> byJob ? forbidden(write.member(), table) : Optional.empty());
-    }
-
-    private Optional<Fault> outside(Write write) {
-        Set<Kind> kinds = write.scopes().stream()
-                .filter(scope ->
-                        !scope.isFenced() && scope.reason(write.table()).isEmpty())
-                .map(Scope::kind)
-                .collect(Collectors.toSet());
-        if (kinds.isEmpty()) {
-            return Optional.empty();
-        } else if (kinds.contains(Kind.DETACHED)) {
-            return Optional.of(new Fault(
-                    "in code that may run outside a fenced transaction",
-                    OrmMessages.STAY + " " + OrmMessages.useTransaction(write.table())));
-        } else if (kinds.contains(Kind.NON_JOB)) {
-            return Optional.of(new Fault(
-                    "in a @NonJobWriter for other tables",
-                    "Add \"" + write.table().name() + "\" to its tables."));
-        } else if (!write.member().method().isPrivate()
-                && roles.fencedWrite(write.member()).isEmpty()
-                && orm.graph().callers(write.member()).stream()
-                        .anyMatch(site -> orm.scopes().isFenced(site.caller(), site.call()))) {
-            return Optional.of(new Fault("outside a @FencedWrite method", OrmMessages.markMethod(write.table())));
-        }
-        boolean uncalled = roles.fencedWrite(write.member()).isPresent()
-                && orm.graph().callers(write.member()).isEmpty();
-        return Optional.of(new Fault(
-                "outside a fenced transaction",
-                OrmMessages.useTransaction(write.table())
-                        + (uncalled ? " If the job is in another module, add a FencedTransaction parameter." : "")));
-    }
-
-    private Optional<Fault> forbidden(Member member, FencedTable table) {
-        if (Permissions.of(orm.graph().module(), member.in())
-                                .rights(member.method())
-                                .permission()
-                        instanceof Permission.FencedWrite permitted
-                && !permitted.tables().isEmpty()
-                && permitted.tables().stream().noneMatch(table.name()::matches)) {
-            return Optional.of(new Fault(
-                    "in a @FencedWrite method for other tables", "Add \"" + table.name() + "\" to its tables."));
-        }
-        return table.repository()
-                .filter(name -> !name.replace('$', '.').equals(member.className()))
-                .map(name -> new Fault(
-                        "outside its declared repository",
-                        "Move the write into a @FencedWrite method of " + name + "."));
     }
 
     private void record(Write write, String kind, Rule rule, String subject, Optional<Fault> fault) {

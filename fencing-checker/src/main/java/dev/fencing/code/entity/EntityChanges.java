@@ -158,7 +158,7 @@ public final class EntityChanges {
             return true;
         }
         List<Member> targets = body.targets(call);
-        if (call.name().equals("build")) {
+        if (call.name().equals("build") || call.name().equals("clone")) {
             return targets.stream().allMatch(Member::isCompiled) && !Containers.isContainer(body.owner(call));
         }
         return !targets.isEmpty()

@@ -13,9 +13,9 @@ public final class Containers {
                     + "(?:Lists?|Set|Map|Entry|Queue|Deque|Collections?|Collectors|Comparator|Arrays|Iterable|Iterator|Optional"
                     + "|Stream|StreamSupport|Streamable|Page|Slice|Window|Query)|org\\.springframework\\.batch\\..*\\.Chunk");
     private static final Pattern DEFERRED =
-            Pattern.compile("java\\..*(?:Future|Stage|Supplier|Function|Reference|ThreadLocal)");
+            Pattern.compile("java\\..*(?:Future|Stage|Supplier|Function|Reference|ThreadLocal)|(?:javax|jakarta|org\\.springframework)\\..*\\.(?:Object)?Provider");
     private static final Pattern ELEMENT = Pattern.compile(
-            "(?:get|remove|poll|peek)(?:First|Last)?|getOrDefault|getValue|compute\\w*|next|previous|pop|take|element|first|last"
+            "(?:get|remove|poll|peek)(?:First|Last)?|getOrDefault|getValue|getObject|getIfAvailable|compute\\w*|next|previous|pop|take|element|first|last"
                     + "|orElse\\w*|join|apply|getSingleResult\\w*|uniqueResult|fetchOne|fetchFirst");
     private static final Pattern MUTATOR = Pattern.compile(
             "(?:add|remove|put|poll|offer|compute|replace|retain|set)(?:[A-Z]\\w*)?|clear|merge|push|pop|fill");
