@@ -374,12 +374,49 @@
                             <goal>run</goal>
                         </goals>
                     </execution>
+                    <execution>
+                        <id>spring-sample</id>
+                        <goals>
+                            <goal>install</goal>
+                            <goal>run</goal>
+                        </goals>
+                        <configuration>
+                            <projectsDirectory>samples</projectsDirectory>
+                            <pomIncludes>
+                                <pomInclude>spring-jpa-service/pom.xml</pomInclude>
+                            </pomIncludes>
+                            <cloneProjectsTo>${project.build.directory}/spring-sample</cloneProjectsTo>
+                            <cloneClean>true</cloneClean>
+                            <extraArtifacts combine.self="override"/>
+                            <goals>
+                                <goal>verify</goal>
+                            </goals>
+                            <skipInvocation>${invoker.skip}</skipInvocation>
+                            <skipInstallation>${invoker.skip}</skipInstallation>
+                        </configuration>
+                    </execution>
                 </executions>
             </plugin>
         </plugins>
     </build>
 
     <profiles>
+        <profile>
+            <!-- Builds the Spring sample on Boot 3 instead of Boot 4; see CONTRIBUTING.md. -->
+            <id>boot3</id>
+            <build>
+                <plugins>
+                    <plugin>
+                        <artifactId>maven-invoker-plugin</artifactId>
+                        <configuration>
+                            <profiles>
+                                <profile>boot3</profile>
+                            </profiles>
+                        </configuration>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
         <profile>
             <!-- The demo; see README.md. -->
             <id>demo</id>

@@ -73,6 +73,21 @@
                             <groupId>org.springframework.boot</groupId>
                             <artifactId>spring-boot-starter-data-rest</artifactId>
                             <version>${spring-boot.version}</version>
+                            <!-- Already on the class path, in the versions that Boot manages. -->
+                            <exclusions>
+                                <exclusion>
+                                    <groupId>org.springframework.data</groupId>
+                                    <artifactId>spring-data-rest-core</artifactId>
+                                </exclusion>
+                                <exclusion>
+                                    <groupId>org.springframework</groupId>
+                                    <artifactId>*</artifactId>
+                                </exclusion>
+                                <exclusion>
+                                    <groupId>com.fasterxml.jackson.core</groupId>
+                                    <artifactId>*</artifactId>
+                                </exclusion>
+                            </exclusions>
                         </additionalClasspathDependency>
                     </additionalClasspathDependencies>
                 </configuration>
