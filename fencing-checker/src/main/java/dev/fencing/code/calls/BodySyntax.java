@@ -5,6 +5,7 @@ import dev.fencing.code.transaction.FileScopes;
 import dev.fencing.code.transaction.FileScopes.Variable;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Facts;
+import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
@@ -25,6 +26,7 @@ public final class BodySyntax {
     public record Input(Expression closure, boolean isLast) {}
 
     private final FileScopes scopes;
+    private final Map<String, Field> localFields = new HashMap<>();
     private final List<Expression.Call> calls = new ArrayList<>();
     private final IdentityHashMap<Expression, Expression.Call> asCall = new IdentityHashMap<>();
     private final IdentityHashMap<Expression, Expression> parents = new IdentityHashMap<>();
@@ -100,6 +102,11 @@ public final class BodySyntax {
     /** Returns the innermost lambda, method reference or class body around an expression. */
     public Optional<Expression> enclosingClosure(Expression expression) {
         return Optional.ofNullable(closures.get(expression));
+    }
+
+    /** Returns a component of a record that the member declares. */
+    Optional<Field> localField(String type, String name) {
+        return Optional.ofNullable(localFields.get(type + "." + name));
     }
 
     public boolean isReference(Expression.Call call) {
@@ -222,6 +229,9 @@ public final class BodySyntax {
     private void encloseLocalClasses(Statement code) {
         Trees.forEachStatement(code, each -> {
             if (each instanceof Statement.Declare local) {
+                local.type()
+                        .fields()
+                        .forEach(field -> localFields.put(local.type().name() + "." + field.name(), field));
                 enclose(
                         local.type(),
                         new Expression.ClassLiteral(each.span(), local.type().name()));

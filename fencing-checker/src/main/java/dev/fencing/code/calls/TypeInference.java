@@ -184,7 +184,9 @@ final class TypeInference {
                         target.method().span(),
                         call))
                 .or(() -> body.field(call).map(field -> body.passesValue(call) ? receiver : field(field, call)));
-        return declared.orElseGet(() -> LibraryResults.of(body, call));
+        return declared.or(() -> syntax.localField(Names.simple(receiver.name()), call.name())
+                        .map(field -> resolve(new WrittenType(field.type(), field.arguments()), scope, "")))
+                .orElseGet(() -> LibraryResults.of(body, call));
     }
 
     private StaticType field(KnownField field, Expression access) {

@@ -204,9 +204,16 @@ public final class TypedBody {
                     .distinct()
                     .toList();
             if (!found.isEmpty() && stored(StaticType.of(owner)).isPresent()) {
-// The class that implements a fragment of a repository does not implement the repository.
-return Stream.concat(found.stream(), graph.subtypes(found.get(0).className()).filter(type -> stored(StaticType.of(type)).isEmpty()).flatMap(type -> nearest(type, call).stream())).distinct().toList();
-} else if (!found.isEmpty()) {
+                // The class that implements a fragment of a repository does not implement the repository.
+                return Stream.concat(
+                                found.stream(),
+                                graph.subtypes(found.get(0).className())
+                                        .filter(type ->
+                                                stored(StaticType.of(type)).isEmpty())
+                                        .flatMap(type -> nearest(type, call).stream()))
+                        .distinct()
+                        .toList();
+            } else if (!found.isEmpty()) {
                 // A fluent getter and setter share their name.
                 List<Member> getters = found.stream()
                         .filter(each -> each.method().parameters().isEmpty()

@@ -1,13 +1,13 @@
 package dev.fencing.code.checks;
 
 import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.FrameworkCalls;
 import dev.fencing.code.calls.Member;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.entity.Roles;
 import dev.fencing.code.library.ThreadTransactions;
-import dev.fencing.code.resolve.Names;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.code.tree.Expression;
@@ -57,12 +57,13 @@ public final class JobCalls {
         }
         for (Member member : graph.members(file)) {
             TypedBody body = graph.body(member);
-            boolean job = isJob(member);
+            boolean job = roles.isJob(member);
             for (Expression.Call call : body.syntax().calls()) {
                 if (job
+                        || isScheduledCallback(body, call)
                         || roles.isInExecution(body, call)
                         || (orm.isNeeded() && orm.scopes().opensTransactionFor(member, call))) {
-                    body.targets(call).stream()
+                    FrameworkCalls.of(graph).targets(body, call).stream()
                             // A private helper in the same class is checked as part of the transaction.
                             .flatMap(callee ->
                                     callee.method().isPrivate() && orm.scopes().isFenced(member, call)
@@ -92,7 +93,7 @@ public final class JobCalls {
             Member next = pending.pop();
             TypedBody body = graph.body(next);
             if (next.method().isPrivate()
-                    && !isJob(next)
+                    && !roles.isJob(next)
                     && !runsWrite(next)
                     && body.syntax().calls().stream()
                             .allMatch(call -> orm.scopes().runsInCallersTransaction(next, call))) {
@@ -109,7 +110,7 @@ public final class JobCalls {
             return writing.get(member).isEmpty() ? Set.of() : Set.of(member);
         }
         // Job code is checked where it is declared.
-        return isJob(member)
+        return roles.isJob(member)
                 ? Set.of()
                 : callees(member)
                         .flatMap(callee -> reached.get(callee).stream())
@@ -130,22 +131,37 @@ public final class JobCalls {
         TypedBody body = graph.body(member);
         return body.syntax().calls().stream()
                 .filter(call -> !roles.isInExecution(body, call))
-                .flatMap(call -> body.targets(call).stream());
+                .flatMap(call -> FrameworkCalls.of(graph).targets(body, call).stream());
     }
 
     private boolean runsWrite(Member member) {
         return summaries.body(graph.module().methods().callee(member.in(), member.method())).stream()
                 .anyMatch(body -> body.uses().stream()
-                        .anyMatch(use -> (use.generated().isEmpty() || !orm.isNeeded())
+                        .anyMatch(use -> body.executions().stream().noneMatch(run -> run.contains(use.at()))
+                                && (use.generated().isEmpty() || !orm.isNeeded())
                                 && (summaries.sql().areFenced(use)
                                         || summaries.sql().writes(body, use))));
     }
 
-    private boolean isJob(Member member) {
-        return roles.isJob(member)
-                || (roles.nonJobTables(member).isEmpty()
-                        && member.method().annotations().stream()
-                                .anyMatch(each -> ThreadTransactions.isSchedule(Names.simple(each.type()))));
+    private boolean isScheduledCallback(TypedBody body, Expression code) {
+        return (code instanceof Expression.Call call && schedules(body, call))
+                || body.syntax()
+                        .enclosingClosure(code)
+                        .filter(closure -> isScheduledCallback(body, closure)
+                                || body.syntax()
+                                        .consumer(closure)
+                                        .filter(call -> schedules(body, call))
+                                        .isPresent())
+                        .isPresent();
+    }
+
+    private static boolean schedules(TypedBody body, Expression.Call call) {
+        return body.member().method().annotations().stream().noneMatch(each -> each.is("NonJobWriter"))
+                && body.targets(call).isEmpty()
+                && body.syntax()
+                        .chain(call)
+                        .anyMatch(each -> each instanceof Expression.Call step
+                                && ThreadTransactions.schedules(body.owner(step), step.name()));
     }
 
     private boolean callsOtherModule(List<MethodState> bodies) {

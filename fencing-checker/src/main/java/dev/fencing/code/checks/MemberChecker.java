@@ -108,10 +108,7 @@ public final class MemberChecker {
 
     /** A fenced transaction throws when the claim is lost, so only an epoch predicate makes a result significant. */
     private boolean isFencedByTransaction(CallSite call, Span at) {
-        if (orm.needsTransaction(at)) {
-            return true;
-        }
-        return transactions.covers(at)
+        return (transactions.covers(at) || orm.needsTransaction(at))
                 && call.callee()
                         .filter(Callee::isFencedWrite)
                         .filter(callee -> {

@@ -1,10 +1,10 @@
 package dev.fencing.code.checks;
 
-import dev.fencing.code.checks.OrmRules.Fault;
-import dev.fencing.code.checks.OrmRules.Write;
 import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.Member;
 import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.checks.OrmRules.Fault;
+import dev.fencing.code.checks.OrmRules.Write;
 import dev.fencing.code.entity.Change;
 import dev.fencing.code.entity.Change.Source;
 import dev.fencing.code.entity.EntityChanges;
@@ -15,13 +15,11 @@ import dev.fencing.code.entity.TransactionScopes.Scope;
 import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.code.models.mapping.FencedEntities;
-import dev.fencing.code.models.mapping.FencedEntities.EpochMapping;
 import dev.fencing.code.models.orm.ImplicitWrites;
 import dev.fencing.code.models.orm.RestExports;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.state.Allowance;
-import dev.fencing.code.state.Permissions;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
@@ -30,6 +28,7 @@ import dev.fencing.rule.Finding;
 import dev.fencing.rule.JavaPlace.Permission;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
+import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
 import java.util.Collections;
@@ -46,7 +45,7 @@ final class OrmCheck {
     private final OrmAnalysis orm;
     private final FencedEntities entities;
     private final Roles roles;
-private final OrmRules rules;
+    private final OrmRules rules;
     private final FileFindings findings;
     private final List<Member> members;
     private final Map<Span, CallGraph.Site> calls = new HashMap<>();
@@ -56,7 +55,7 @@ private final OrmRules rules;
         this.entities = orm.entities();
         this.roles = new Roles(orm.graph().module());
         this.rules = new OrmRules(orm, entities, roles);
-this.findings = findings;
+        this.findings = findings;
         this.members = orm.isNeeded() ? orm.graph().members(file) : List.of();
         for (Member member : members) {
             for (Expression.Call call : orm.graph().body(member).syntax().calls()) {
@@ -100,6 +99,21 @@ this.findings = findings;
                         && declaration(use).filter(orm::isRepositoryWrite).isPresent();
     }
 
+    /** The callback of a fenced Spring transaction needs no annotation to write tables that have no epoch column. */
+    Permission permission(SqlUse use, Permission declared, Declarations declarations) {
+        CallGraph.Site site = calls.get(use.at());
+        if (site == null || declared instanceof Permission.FencedWrite || !covers(use)) {
+            return declared;
+        }
+        List<TableName> tables = declarations.fenced().stream()
+                .filter(table -> !table.hasEpochColumn())
+                .map(FencedTable::name)
+                .toList();
+        return tables.isEmpty()
+                ? declared
+                : new Permission.FencedWrite(tables, site.caller().className());
+    }
+
     /** Whether the callee is fenced by the thread's transaction, so that its result says nothing about the claim. */
     boolean needsTransaction(Span call) {
         CallGraph.Site site = calls.get(call);
@@ -124,7 +138,12 @@ this.findings = findings;
         for (Write write : writes(use, cascaded)) {
             Write child = new Write(write.member(), write.at(), write.scopes(), write.table(), false);
             if (accepted || !findings.allowances(write.member()).isEmpty()) {
-                record(child, "CASCADE", Rule.IndirectWrite, "A cascade or owning collection writes", rules.fault(child));
+                record(
+                        child,
+                        "CASCADE",
+                        Rule.IndirectWrite,
+                        "A cascade or owning collection writes",
+                        rules.fault(child));
             }
         }
         if (accepted) {
@@ -136,9 +155,11 @@ this.findings = findings;
 
     /** Rewords the finding for a call or a repository method that was not accepted. */
     Finding explain(Finding finding, SqlUse use) {
-        List<FencedTable> tables =
-                entities.fenced(finding.table().map(Names::table).stream().toList());
-        if (finding.rule() != Rule.UnfencedWrite || tables.isEmpty()) {
+        boolean generic = finding.rule() == Rule.UnverifiableWrite;
+        List<FencedTable> tables = generic
+                ? own(use)
+                : entities.fenced(finding.table().map(Names::table).stream().toList());
+        if ((finding.rule() != Rule.UnfencedWrite && !generic) || tables.isEmpty()) {
             return finding;
         }
         FencedTable table = tables.get(0);
@@ -154,7 +175,8 @@ this.findings = findings;
         return writes(use, saved(use).isEmpty() ? List.of() : tables).stream()
                 .flatMap(write -> rules.fault(write).stream())
                 .findFirst()
-                .map(fault -> finding.saying(message("This call writes", table, fault), fault.fix()))
+                .map(fault -> finding.saying(
+                        message(generic ? "This call may write" : "This call writes", table, fault), fault.fix()))
                 .orElse(finding);
     }
 

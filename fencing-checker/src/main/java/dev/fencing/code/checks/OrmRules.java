@@ -1,39 +1,18 @@
 package dev.fencing.code.checks;
 
-import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.Member;
-import dev.fencing.code.calls.TypedBody;
-import dev.fencing.code.entity.Change;
-import dev.fencing.code.entity.Change.Source;
-import dev.fencing.code.entity.EntityChanges;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.entity.Roles;
 import dev.fencing.code.entity.TransactionScopes.Kind;
 import dev.fencing.code.entity.TransactionScopes.Scope;
-import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.code.models.mapping.FencedEntities;
 import dev.fencing.code.models.mapping.FencedEntities.EpochMapping;
-import dev.fencing.code.models.orm.ImplicitWrites;
-import dev.fencing.code.models.orm.RestExports;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.state.Allowance;
 import dev.fencing.code.state.Permissions;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.rule.Finding;
 import dev.fencing.rule.JavaPlace.Permission;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.WriteSite;
 import dev.fencing.table.FencedTable;
-import dev.fencing.table.TableName;
-import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -77,6 +56,14 @@ record OrmRules(OrmAnalysis orm, FencedEntities entities, Roles roles) {
             return Optional.of(new Fault(
                     "in code that may run outside a fenced transaction",
                     OrmMessages.STAY + " " + OrmMessages.useTransaction(write.table())));
+        } else if (kinds.contains(Kind.CLAIMED)) {
+            return Optional.of(new Fault(
+                    "under a lease but outside a fenced transaction",
+                    "Run it in FencedJobs.runIfFree, or wrap it in FencedTransactions.runInTransaction."));
+        } else if (orm.scopes().isEntryPoint(write.member()) && roles.isJob(write.member())) {
+            return Optional.of(new Fault(
+                    "in a method that a framework calls without a fenced transaction",
+                    "Wrap the body of the method in FencedJobs.runIfFree, and remove any @Transactional from it."));
         } else if (kinds.contains(Kind.NON_JOB)) {
             return Optional.of(new Fault(
                     "in a @NonJobWriter for other tables",
@@ -111,5 +98,4 @@ record OrmRules(OrmAnalysis orm, FencedEntities entities, Roles roles) {
                         "outside its declared repository",
                         "Move the write into a @FencedWrite method of " + name + "."));
     }
-
 }

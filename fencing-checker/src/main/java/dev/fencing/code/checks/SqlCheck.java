@@ -156,7 +156,7 @@ record SqlCheck(
             Notation notation,
             Bindings bindings) {
         JavaPlace place = new JavaPlace(
-                rights.permission(),
+                orm.permission(use, rights.permission(), declarations),
                 rights.claims(),
                 module.hasClaims(),
                 use.isRun(),

@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Finds the expressions that change entities. A change to a parameter or to {@code this} is attributed to the callers.
@@ -252,8 +253,12 @@ public final class EntityChanges {
 
     private Set<Origin> changedBy(TypedBody body, Expression.Call call) {
         OriginTrace trace = trace(body);
-        body.targets(call)
-                .forEach(callee -> summaries.get(callee).forEach(origin -> trace.resume(call, callee, origin)));
+        if (Stream.concat(body.operands(call, TypedBody.RECEIVER, false).stream(), call.arguments().stream())
+                .anyMatch(each -> mayBeStored(
+                        body.type(each).content().name(), body.type(each).isContainer()))) {
+            body.targets(call)
+                    .forEach(callee -> summaries.get(callee).forEach(origin -> trace.resume(call, callee, origin)));
+        }
         if (body.passesValue(call) && !call.name().startsWith("with")) {
             body.field(call).ifPresent(field -> trace.followField(call, field, Change.ANY));
         }
@@ -286,6 +291,13 @@ public final class EntityChanges {
                         && (step.operator().contains("++") || step.operator().contains("--"))
                 ? step.operands().stream().findFirst()
                 : Optional.empty();
+    }
+
+    /** Whether changing an operand can change an entity. Most calls have no such operand, and need no summary. */
+    private boolean mayBeStored(String content, boolean inContainer) {
+        return graph.isApplication(content)
+                ? isMapped(content) || entities.isPart(content)
+                : inContainer || mayHoldEntity(content);
     }
 
     private boolean isMapped(String type) {

@@ -124,9 +124,10 @@ public final class OrmAnalysis {
      */
     public boolean writes(Member member) {
         TypedBody body = graph.body(member);
-        return !changesIn(member).isEmpty()
+        return changesIn(member).stream().anyMatch(site -> !roles.isInExecution(body, site.at()))
                 || isRepositoryWrite(member)
                 || body.syntax().calls().stream()
+                        .filter(call -> !roles.isInExecution(body, call))
                         .anyMatch(call -> saved(body, call).findAny().isPresent()
                                 || ((member.isCompiled()
                                                 || body.type(body.receiver(call))

@@ -6,6 +6,7 @@ import dev.fencing.code.calls.Member;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.Operation;
 import dev.fencing.code.library.ThreadTransactions;
 import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.resolve.Names;
@@ -31,6 +32,8 @@ final class Placements {
         INLINE,
         /** In a fenced Spring transaction that the member opens. */
         FENCED,
+        /** Under a claim that the member acquires, without a transaction. */
+        CLAIMED,
         /** Later, on another thread, or where the analysis cannot tell. */
         ELSEWHERE
     }
@@ -104,6 +107,8 @@ final class Placements {
                     : of(member, call);
         } else if (ThreadTransactions.opensFencedTransaction(body.owner(call), call.name())) {
             return Set.of(Placement.FENCED);
+        } else if (body.operations(call).stream().anyMatch(Operation.BeginsExecution.class::isInstance)) {
+            return Set.of(Placement.CLAIMED);
         }
         List<Member> callees = body.targets(call).stream()
                 .filter(each -> each.method().body().isPresent())

@@ -5,6 +5,7 @@ import dev.fencing.code.calls.Member;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.library.Operation;
+import dev.fencing.code.library.ThreadTransactions;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
@@ -55,7 +56,19 @@ public final class Roles {
         return permissions.rights(member.method()).permission() instanceof Permission.FencedWrite
                 || permissions.handles(member.method())
                 || takesEpoch(member)
+                || isScheduled(member)
                 || CLAIMS.stream().anyMatch(type -> takes(member, type));
+    }
+
+    /** Only an annotation on the method exempts it, so that one on the class cannot cover a job that is added later. */
+    private boolean isScheduled(Member member) {
+        List<Annotation> annotations = member.method().annotations();
+        return annotations.stream().noneMatch(each -> each.is("NonJobWriter"))
+                && (annotations.stream()
+                                .flatMap(each -> CallGraph.of(module).withMetaAnnotations(member.in(), each))
+                                .anyMatch(each -> ThreadTransactions.isSchedule(Names.simple(each.type())))
+                        || module.methods().callee(member.in(), member.method()).parameterTypes().stream()
+                                .anyMatch(ThreadTransactions::isJobContext));
     }
 
     /** Whether code is in a callback that the runtime runs under a claim. */

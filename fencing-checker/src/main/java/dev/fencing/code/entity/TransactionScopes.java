@@ -37,6 +37,8 @@ public final class TransactionScopes {
         NON_JOB,
         /** From a callback or an annotated method that may leave its caller's transaction. */
         DETACHED,
+        /** From a callback that runs under a claim, but not in a Spring transaction. */
+        CLAIMED,
         OUTSIDE
     }
 
@@ -113,7 +115,7 @@ public final class TransactionScopes {
     }
 
     /** Whether a framework or library may call the method. */
-    boolean isEntryPoint(Member member) {
+    public boolean isEntryPoint(Member member) {
         Method method = member.method();
         if (Stream.concat(Stream.of(member), graph.overridden(member))
                 .flatMap(each -> each.method().annotations().stream()
@@ -137,7 +139,10 @@ public final class TransactionScopes {
             boolean inherits = placement == Placement.INLINE && member.method().isPrivate();
             for (Scope scope : placement == Placement.INLINE
                     ? callers.get(member)
-                    : only(placement == Placement.FENCED ? Kind.FENCED : Kind.DETACHED)) {
+                    : only(
+                            placement == Placement.FENCED
+                                    ? Kind.FENCED
+                                    : placement == Placement.CLAIMED ? Kind.CLAIMED : Kind.DETACHED)) {
                 scopes.add(
                         declared.isEmpty() || placement == Placement.FENCED || (inherits && scope.isFenced())
                                 ? scope

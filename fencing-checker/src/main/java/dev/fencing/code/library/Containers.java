@@ -12,8 +12,8 @@ public final class Containers {
                     + "|Array|Linked|Hash|LinkedHash|Tree|Sorted|Int|Long|Map\\.|Typed)?"
                     + "(?:Lists?|Set|Map|Entry|Queue|Deque|Collections?|Collectors|Comparator|Arrays|Iterable|Iterator|Optional"
                     + "|Stream|StreamSupport|Streamable|Page|Slice|Window|Query)|org\\.springframework\\.batch\\..*\\.Chunk");
-    private static final Pattern DEFERRED =
-            Pattern.compile("java\\..*(?:Future|Stage|Supplier|Function|Reference|ThreadLocal)|(?:javax|jakarta|org\\.springframework)\\..*\\.(?:Object)?Provider");
+    private static final Pattern DEFERRED = Pattern.compile(
+            "java\\..*(?:Future|Stage|Supplier|Function|Reference|ThreadLocal)|(?:javax|jakarta|org\\.springframework)\\..*\\.(?:Object)?Provider");
     private static final Pattern ELEMENT = Pattern.compile(
             "(?:get|remove|poll|peek)(?:First|Last)?|getOrDefault|getValue|getObject|getIfAvailable|compute\\w*|next|previous|pop|take|element|first|last"
                     + "|orElse\\w*|join|apply|getSingleResult\\w*|uniqueResult|fetchOne|fetchFirst");

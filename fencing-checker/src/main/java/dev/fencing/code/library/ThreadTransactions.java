@@ -57,4 +57,27 @@ public final class ThreadTransactions {
                 || (annotation.equals(Transactions.ANNOTATION)
                         && values.stream().anyMatch(SUSPENDING::contains));
     }
+
+    /** Whether a scheduler runs the callback of this method as a job. */
+    public static boolean schedules(String type, String method) {
+        return (method.startsWith("schedule")
+                        && (type.endsWith("Scheduler") || type.endsWith("ScheduledExecutorService")))
+                || type.endsWith("ScheduledTaskRegistrar")
+                || type.startsWith("org.jobrunr.scheduling.")
+                || type.startsWith("com.github.kagkarlsson.scheduler.task.");
+    }
+
+    /** Whether a scheduler passes an object of this type to its jobs. */
+    public static boolean isJobContext(String type) {
+        return type.equals("org.quartz.JobExecutionContext")
+                || type.equals("com.github.kagkarlsson.scheduler.task.ExecutionContext");
+    }
+
+    public static boolean publishesEvent(String method) {
+        return method.equals("publishEvent");
+    }
+
+    public static boolean isEventListener(String annotation) {
+        return annotation.endsWith("EventListener");
+    }
 }

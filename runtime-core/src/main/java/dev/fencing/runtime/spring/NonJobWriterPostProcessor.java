@@ -51,7 +51,8 @@ public final class NonJobWriterPostProcessor implements BeanPostProcessor {
             new LogAccessor(getClass())
                     .warn("The @NonJobWriter bean " + name
                             + " cannot be proxied, so guards refuse its writes."
-                            + " Remove final modifiers and private constructors, or call" + " FencedTransactions.declareNonJobWrite() in each transaction.");
+                            + " Remove final modifiers and private constructors, or call"
+                            + " FencedTransactions.declareNonJobWrite() in each transaction.");
             return bean;
         }
         ProxyFactory factory = new ProxyFactory(bean);
@@ -71,7 +72,9 @@ public final class NonJobWriterPostProcessor implements BeanPostProcessor {
     /** A final method would run on the proxy, whose fields are null. */
     private static boolean canProxy(Class<?> type) {
         return Proxy.isProxyClass(type)
-                || (!Modifier.isFinal(type.getModifiers()) && Stream.of(type.getDeclaredConstructors()).anyMatch(each -> !Modifier.isPrivate(each.getModifiers()))
+                || (!Modifier.isFinal(type.getModifiers())
+                        && Stream.of(type.getDeclaredConstructors())
+                                .anyMatch(each -> !Modifier.isPrivate(each.getModifiers()))
                         && Stream.of(ReflectionUtils.getUniqueDeclaredMethods(
                                         type, ReflectionUtils.USER_DECLARED_METHODS))
                                 .noneMatch(method ->
