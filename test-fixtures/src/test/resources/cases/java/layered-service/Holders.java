@@ -396,4 +396,13 @@ class Holders {
     void interfaceDropped(Work work) {
         perform(work);
     }
+
+    // expect: FencedResultIgnored
+    @FencedWrite("stock")
+    boolean flagInsteadOfCount(Connection c, @FencingEpoch long epoch) throws SQLException {
+        try (var s = c.prepareStatement("DELETE FROM stock WHERE writer_epoch < ?")) {
+            s.setLong(1, epoch);
+            return !s.execute();
+        }
+    }
 }

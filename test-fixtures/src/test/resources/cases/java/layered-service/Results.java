@@ -356,4 +356,16 @@ class Results {
     boolean allMatch(List<Long> ids, @FencingEpoch long epoch) {
         return ids.stream().allMatch(id -> dao.remove(id, epoch) == 1);
     }
+
+    // expect: FencedOutSwallowed
+    void failureLostWithFuture(@FencingEpoch long epoch) {
+        pool.submit(() -> requireOne(dao.remove(1, epoch)));
+        dao.removeOrThrow(2, epoch);
+    }
+
+    // expect: none
+    void failureAwaited(@FencingEpoch long epoch) throws Exception {
+        pool.submit(() -> requireOne(dao.remove(1, epoch))).get();
+        dao.removeOrThrow(2, epoch);
+    }
 }

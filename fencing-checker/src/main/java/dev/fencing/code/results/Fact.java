@@ -22,7 +22,7 @@ public record Fact(Dependence dependence, String constant) {
     static final String POSITIVE = "<positive>";
     static final String OUTCOME = "<outcome>";
     static final String EXCEPTION = "<exception>";
-    static final Fact UNRELATED = new Fact(Dependence.NONE, "");
+    public static final Fact UNRELATED = new Fact(Dependence.NONE, "");
 
     public static final Fact ZERO_ROWS = new Fact(Dependence.DATA, "0");
     public static final Fact FALSE = new Fact(Dependence.DATA, "false");

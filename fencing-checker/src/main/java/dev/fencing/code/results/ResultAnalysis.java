@@ -1,6 +1,7 @@
 package dev.fencing.code.results;
 
 import dev.fencing.code.cfg.ControlFlowGraph;
+import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.models.async.AsyncOperators;
 import dev.fencing.code.results.Rejection.Phase;
 import dev.fencing.code.tree.Expression;
@@ -69,6 +70,9 @@ public final class ResultAnalysis {
             }
         });
         handlers.values().forEach(Runnable::run);
+        if (!analysis.thrown.isEmpty()) {
+            Trees.find(body, Statement.Run.class).forEach(analysis::droppedFuture);
+        }
         return analysis;
     }
 
@@ -188,6 +192,23 @@ public final class ResultAnalysis {
         }
         if (retries || rejection.continues) {
             defects.add(new Defect(retries ? Kind.RETRIED : Kind.CONTINUED, call.span(), call.name()));
+        }
+    }
+
+    /** The exception of a task is lost with its future. Starting more of the same tasks is ordinary fan-out. */
+    private void droppedFuture(Statement.Run statement) {
+        if (statement.expression() instanceof Expression.Call call
+                && AsyncOperators.startsTask(call)
+                && calls.flow(call) != Callbacks.Flow.UNKNOWN
+                && !calls.runsExecution(call.span())
+                && defects.stream().noneMatch(each -> call.span().contains(each.at()))
+                && call.arguments().stream()
+                        .anyMatch(task -> !thrownIn(task.span()).isEmpty() && !calls.claimsPerIteration(task.span()))) {
+            Rejection rejection = new Rejection(calls, call.span());
+            new RejectionFlow(rejection, ControlFlowGraph.of(body)).solve(Phase.BEFORE, Map.of());
+            if (rejection.continues && !rejection.retried) {
+                defects.add(new Defect(Kind.CONTINUED, call.span(), call.name()));
+            }
         }
     }
 

@@ -88,11 +88,13 @@ public final class BodyCalls implements CallFacts {
             if (outcome != Operation.Outcome.NOTHING
                     && !(outcome == Operation.Outcome.FLAG && execution.use().is(SqlUse.Trait.COUNT_QUERIED))
                     && countMatters.test(execution.use())) {
+                // The flag that execute() returns is the same for an applied and a rejected write.
+
                 return RejectionSummary.returning(
                         outcome == Operation.Outcome.COUNT
                                 ? MethodSummaries.rejectedValue(
                                         site.callee().map(Callee::result).orElse("int"))
-                                : Fact.OPAQUE);
+                                : outcome == Operation.Outcome.FLAG ? Fact.UNRELATED : Fact.OPAQUE);
             }
         }
         return site.callee()

@@ -40,4 +40,9 @@ public final class AsyncOperators {
         return Set.of("exceptionally", "onErrorResume").contains(call.name())
                 && call.arguments().size() == 1;
     }
+
+    /** Whether a method runs a task and reports its failure only through the future that it returns. */
+    public static boolean startsTask(Expression.Call call) {
+        return Set.of("submit", "runAsync", "supplyAsync").contains(call.name());
+    }
 }
