@@ -32,9 +32,11 @@ public final class BaselineRun {
         Baseline found = report.toBaseline();
         BaselineScope scope = new BaselineScope(config, report.suppressing(found));
         synchronized (WRITING) {
-            Outputs.write(file, BaselineFile.write(Baselines.read(file).replaced(scope::owns, found)));
+            Baseline all = Baselines.read(file).replaced(scope::owns, found);
+            Outputs.write(file, BaselineFile.write(all));
+            return "Recorded " + Counted.of(found.size(), "finding") + " in " + file
+                    + (all.size() == found.size() ? "." : ", which now holds " + all.size() + ".");
         }
-        return "Recorded " + Counted.of(found.size(), "finding") + " in " + file + ".";
     }
 
     /**

@@ -72,10 +72,7 @@ public record Controls(Map<String, Severity> severities, List<String> excludes) 
                     .distinct()
                     .sorted()
                     .toList();
-            // A pattern in a parent POM usually matches in only one module.
-            if (config.complete() || !matches.isEmpty()) {
-                excluded.put(pattern, matches);
-            }
+            excluded.put(pattern, matches);
         }
         return new Overrides(severities, excluded);
     }
