@@ -9,6 +9,8 @@ import dev.fencing.code.TableDeclarations;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.fixtures.cases.Corpus;
 import dev.fencing.fixtures.cases.JavaCase;
+import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.Finding;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableOptions;
 import java.io.IOException;
@@ -38,6 +40,46 @@ final class OnDemandTest {
         }
     }
 
+    /** Nothing but the type of the receiver, or of the argument, shows that these calls write. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "repo.save(stock);",
+                "this.repo.save(stock);",
+                "holder.repo().save(stock);",
+                "holder.all.get(0).save(stock);",
+                "((Repo) other).save(stock);",
+                "(other == null ? repo : holder.repo()).save(stock);",
+                "var r = holder.repo(); r.save(stock);",
+                "for (Repo r : holder.all) r.save(stock);",
+                "holder.all.forEach(r -> r.save(stock));",
+                "if (other instanceof Repo r) r.save(stock);",
+                "{ Repo r = repo; r.save(stock); } { String r = null; }",
+                "{ String repo = null; } repo.save(stock);",
+                "new Runnable() { public void run() { repo.save(stock); } }.run();",
+                "getEntityManager().remove(stock);",
+                "inherited.deleteFrom(Tables.GOODS).execute();",
+                "inherited.delete(QStock.stock).execute();"
+            })
+    void writesThatOnlyTypesReveal(String statement) {
+        List<JavaFile> files = List.of(
+                new JavaFile(
+                        "Stock.java",
+                        "import jakarta.persistence.*; @Entity @Table(name = \"goods\") class Stock { @Id long id; }"),
+                new JavaFile(
+                        "Repo.java",
+                        "interface Repo extends org.springframework.data.repository.CrudRepository<Stock, Long> {}"),
+                new JavaFile(
+                        "Holder.java", "abstract class Holder { java.util.List<Repo> all; abstract Repo repo(); }"),
+                new JavaFile(
+                        "Job.java",
+                        "class Job extends Unknown { Repo repo; void run(Holder holder, Stock stock, Object other) { "
+                                + statement + " } }"));
+
+        assertThat(assertSame(files, TableOptions.parse("goods", "")))
+                .anyMatch(each -> each.path().equals("Job.java"));
+    }
+
     @Tag("audits")
     @ParameterizedTest
     @ValueSource(strings = {"flowable-engine", "flowable-job-service", "jobrunr", "quartz", "spring-batch"})
@@ -57,7 +99,8 @@ final class OnDemandTest {
                         "act_ru_job:rev_,jobrunr_jobs:version,qrtz_triggers:epoch,batch_job_execution:version", ""));
     }
 
-    private static void assertSame(List<JavaFile> sources, Declarations options) {
+    /** Returns the findings. */
+    private static List<Finding> assertSame(List<JavaFile> sources, Declarations options) {
         SourceParser parser = new SourceParser(OptionalInt.empty());
         List<SourceFile> files = sources.stream()
                 .map(parser::parse)
@@ -67,8 +110,12 @@ final class OnDemandTest {
         Module module = Module.of(files, Outside.unknown());
         JavaChecker checker =
                 new JavaChecker(module, options.and(TableDeclarations.in(module)), LocalDate.of(2026, 1, 1), true);
+        List<Finding> findings = new ArrayList<>();
         for (SourceFile file : files) {
-            assertThat(checker.check(file)).as(file.path()).isEqualTo(checker.checkEveryMember(file));
+            CheckResult result = checker.check(file);
+            assertThat(result).as(file.path()).isEqualTo(checker.checkEveryMember(file));
+            findings.addAll(result.findings());
         }
+        return findings;
     }
 }

@@ -96,6 +96,14 @@ public record ElementTypes(MethodState body, TypeResolver resolver) {
         if (expression instanceof Expression.Call call) {
             return ofCall(call);
         }
+        if (expression instanceof Expression.Select select && !Trees.isItself(select.target())) {
+            return resolver.types()
+                    .of(select.target())
+                    .or(() -> resolver.types().named(select.target()))
+                    .flatMap(owner -> body.module().field(owner, select.name()))
+                    .map(this::ofField)
+                    .orElse(List.of());
+        }
         return body.variables()
                 .find(expression)
                 .map(Variable::arguments)
