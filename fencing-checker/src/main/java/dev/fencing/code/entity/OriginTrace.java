@@ -206,8 +206,8 @@ final class OriginTrace {
             } else if (parent.get() instanceof Expression.Call call) {
                 if (syntax.consumer(operand).isPresent() && analysis.mayFill(body, call, operand)) {
                     origins.add(change.from(Source.MANAGED));
-                } else if (body.type(operand).isContainer()
-                                || syntax.consumer(operand).isPresent()
+                } else if ((body.type(operand).isContainer()
+                                || syntax.consumer(operand).isPresent())
                         ? Containers.mutates(call.name())
                         : change.depth() == Depth.REACHABLE) {
                     // Only an entity is changed while it is the key of a map.
