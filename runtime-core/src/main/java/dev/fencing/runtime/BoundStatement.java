@@ -28,7 +28,7 @@ public final class BoundStatement {
      * Sets a named parameter.
      *
      * @param name the name without its colon
-     * @param value any value that {@link PreparedStatement#setObject(int, Object)} accepts, or an
+     * @param value any value that {@link java.sql.PreparedStatement#setObject(int, Object)} accepts, or an
      *     {@link java.time.Instant}
      * @throws IllegalArgumentException if the parameter does not exist or is bound from the token
      */

@@ -5,7 +5,7 @@
     DELETE FROM inventory WHERE sku = #{sku} AND writer_epoch &lt; #{epoch}
   </delete>
   <delete id="removeEach">
-    <foreach collection="versions" item="version" separator=";">
+    <foreach collection="all" item="version" separator=";">
       DELETE FROM inventory WHERE writer_epoch &lt; #{version}
     </foreach>
   </delete>

@@ -11,7 +11,7 @@ interface Stock {
     int remove(String sku, @FencingEpoch long epoch);
 
     @FencedWrite("inventory")
-    int removeEach(List<Long> versions, @FencingEpoch long epoch);
+    int removeEach(List<Long> all, @FencingEpoch long epoch);
 
     default Optional<Integer> removeWithUnknownEpoch(Optional<?> version) {
         return version.map(each -> remove("a", (Long) each));
