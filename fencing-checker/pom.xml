@@ -22,6 +22,7 @@
         <maven.compiler.target>17</maven.compiler.target>
 
         <test.skip>${skipTests}</test.skip>
+        <test.excludedGroups>jazzer,long</test.excludedGroups>
         <!-- The duration of each fuzz test. -->
         <fuzz.duration>4s</fuzz.duration>
         <fuzz.skip>true</fuzz.skip>
@@ -90,7 +91,8 @@
                         <id>default-test</id>
                         <configuration>
                             <skipTests>${test.skip}</skipTests>
-                            <excludedGroups>jazzer</excludedGroups>
+                            <forkCount>2</forkCount>
+                            <excludedGroups>${test.excludedGroups}</excludedGroups>
                         </configuration>
                     </execution>
                     <execution>
@@ -159,6 +161,13 @@
     </build>
 
     <profiles>
+        <profile>
+            <!-- Adds the tests that measure growth. -->
+            <id>long</id>
+            <properties>
+                <test.excludedGroups>jazzer</test.excludedGroups>
+            </properties>
+        </profile>
         <profile>
             <!-- Runs only the fuzz tests: -Pfuzz -Dfuzz.duration=2h -->
             <id>fuzz</id>

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.BaseErrorProneJavaCompiler;
 import com.google.errorprone.scanner.ScannerSupplier;
+import dev.fencing.code.entity.TransactionScopes.Kind;
 import dev.fencing.table.TableIndex;
 import java.io.File;
 import java.io.IOException;
@@ -30,6 +31,7 @@ import javax.tools.DiagnosticCollector;
 import javax.tools.JavaCompiler.CompilationTask;
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -121,6 +123,7 @@ final class CompilationTest {
     }
 
     @Test
+    @Tag("long")
     void aLargeMethodIsReadSoon() {
         List<String> methods =
                 new ArrayList<>(List.of("class A {\n  int rows;\n  int run(String sql) { return 0; }\n"));

@@ -9,6 +9,7 @@ import dev.fencing.table.TableOptions;
 import java.lang.management.ManagementFactory;
 import java.time.LocalDate;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -54,6 +55,7 @@ class GrowthTest {
                 "sqlserver||EXECUTE 'DELETE FROM inventory' |",
                 "sqlserver||EXEC('DELETE FROM inventory WHERE a = ''b'); |",
             })
+    @Tag("long")
     void timeGrowsAsTheTextDoes(String dialect, String head, String piece, String tail) {
         long small = shortest(source(dialect, head, piece, tail, SHORT));
         long large = shortest(source(dialect, head, piece, tail, SHORT * TIMES));
