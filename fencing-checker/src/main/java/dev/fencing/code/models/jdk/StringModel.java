@@ -179,6 +179,13 @@ public record StringModel(MethodState body, Evaluator evaluator, StringListModel
         String type = owner.orElse("");
         List<Expression> arguments = call.arguments();
         int source = call.span().start();
+        if (type.equals("org.springframework.util.StringUtils")
+                && call.name().equals("replace")
+                && arguments.size() == 3) {
+            Expression.Call onString = new Expression.Call(
+                    call.span(), Optional.of(arguments.get(0)), call.name(), arguments.subList(1, 3), call.facts());
+            return Optional.of(replaced(onString, new Value.Text(evaluator.text(arguments.get(0)))));
+        }
         if (arguments.isEmpty()
                 && call.receiver().isPresent()
                 && call.receiver().get() instanceof Expression.ClassLiteral literal) {
