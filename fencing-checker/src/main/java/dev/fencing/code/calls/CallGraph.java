@@ -3,25 +3,22 @@ package dev.fencing.code.calls;
 import dev.fencing.code.library.Libraries;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.mapping.Entities.Entity;
-import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeDeclaration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -36,10 +33,9 @@ public final class CallGraph {
     private final ProgramIndex module;
     private final Set<String> roots = new HashSet<>();
     private final Map<String, Boolean> application = new HashMap<>();
-    private final IdentityHashMap<SourceFile, List<Member>> members = new IdentityHashMap<>();
     private final IdentityHashMap<Method, TypedBody> bodies = new IdentityHashMap<>();
     private final Map<String, List<Member>> declared = new HashMap<>();
-    private final Map<String, Set<Member>> mentions = new HashMap<>();
+    private final Set<String> searched = new HashSet<>();
     private final Map<Member, List<Site>> callers = new HashMap<>();
 
     private CallGraph(ProgramIndex module) {
@@ -80,29 +76,9 @@ public final class CallGraph {
 
     /** Returns the members of a file. Each initializer counts as a constructor. */
     public List<Member> members(SourceFile file) {
-        return members.computeIfAbsent(
-                file,
-                key -> Known.in(file).stream()
-                        .flatMap(in -> {
-                            List<Method> all = new ArrayList<>(in.type().methods());
-                            all.removeIf(method -> isGenerated(in, method));
-                            in.type().initializers().forEach(block -> all.add(initializer(block, List.of())));
-                            for (Field field : in.type().fields()) {
-                                if (field.initializer().isPresent()) {
-                                    all.add(initializer(
-                                            new Statement.Local(
-                                                    field.span(),
-                                                    field.type(),
-                                                    field.arguments(),
-                                                    "",
-                                                    field.initializer(),
-                                                    List.of()),
-                                            field.annotations()));
-                                }
-                            }
-                            return all.stream().map(method -> new Member(in, method));
-                        })
-                        .toList());
+        return module.mentions().members(file).stream()
+                .filter(each -> !isGenerated(each))
+                .toList();
     }
 
     /** Returns the methods of this name that a type of the application declares itself. */
@@ -112,7 +88,7 @@ public final class CallGraph {
                 key -> module.signature(type).filter(in -> isApplication(type)).stream()
                         .flatMap(in -> (module.type(type).isPresent()
                                         ? module.methods().of(in, name).stream()
-                                                .filter(method -> !isGenerated(in, method))
+                                                .filter(method -> !isGenerated(new Member(in, method)))
                                         : module.outside().code(type, name).stream())
                                 .map(method -> new Member(in, method)))
                         .toList());
@@ -133,7 +109,7 @@ public final class CallGraph {
         return !isApplication(type)
                 ? Stream.empty()
                 : Stream.concat(
-                                module.implementations().subclasses(type).stream(),
+                                module.implementations().named(type).stream(),
                                 Entities.of(module).below(type).stream().map(Entity::in))
                         .map(each -> each.type().qualifiedName())
                         .filter(each -> !each.equals(type)
@@ -143,12 +119,12 @@ public final class CallGraph {
 
     /** Returns the calls in the sources that may reach a member. */
     public List<Site> callers(Member member) {
-        if (mentions.isEmpty()) {
-            module.files().forEach(file -> members(file).forEach(this::index));
-        }
         String name = member.method().name();
-        Set<Member> candidates = mentions.remove(name);
-        for (Member caller : candidates == null ? Set.<Member>of() : candidates) {
+        String word = name.equals(BodySyntax.CONSTRUCTOR) ? member.in().type().name() : name;
+        Stream<Member> candidates =
+                searched.add(word) ? module.mentions().find(word).map(NameIndex.Mention::member) : Stream.empty();
+        for (Member caller :
+                candidates.distinct().filter(each -> !isGenerated(each)).toList()) {
             TypedBody body = body(caller);
             body.syntax().calls().stream()
                     .filter(call -> call.name().equals(name))
@@ -158,14 +134,14 @@ public final class CallGraph {
                             .forEach(target -> callers.computeIfAbsent(target, key -> new ArrayList<>())
                                     .add(new Site(caller, call))));
         }
-        mentions.put(name, Set.of());
+
         return callers.getOrDefault(member, List.of());
     }
 
     /** Returns the annotations of a member and of the classes around it, innermost first. */
     public List<Annotation> annotations(Member member) {
         List<Annotation> all = new ArrayList<>(member.method().annotations());
-        enclosing(member.in()).forEach(type -> all.addAll(type.type().annotations()));
+        module.withEnclosing(member.in()).forEach(type -> all.addAll(type.type().annotations()));
         return all;
     }
 
@@ -179,42 +155,16 @@ public final class CallGraph {
                         .flatMap(known -> known.type().annotations().stream()));
     }
 
-    /** Returns a class and those around it. */
-    public List<Known> enclosing(Known type) {
-        return !type.file().text().isEmpty()
-                ? module.withEnclosing(type)
-                : Stream.iterate(type.type().qualifiedName(), name -> !name.isEmpty(), Names::parent)
-                        .flatMap(name -> module.signature(name).stream())
-                        .toList();
-    }
-
-    private void index(Member member) {
-        Trees.forEachExpression(
-                member.method(),
-                each -> BodySyntax.calledName(each)
-                        .ifPresent(name -> mentions.computeIfAbsent(name, key -> new LinkedHashSet<>())
-                                .add(member)));
-    }
-
     /** Lombok's methods exist only under javac and have no source. Both front ends go by their names instead. */
-    private static boolean isGenerated(Known in, Method method) {
-        return !in.file()
-                .text()
-                .startsWith(method.body().isPresent() ? "}" : ";", method.span().end() - 1);
-    }
-
-    private static Method initializer(Statement code, List<Annotation> annotations) {
-        return new Method(
-                code.span(),
-                Member.CONSTRUCTOR,
-                List.of(),
-                "void",
-                List.of(),
-                List.of(),
-                List.of(),
-                false,
-                annotations,
-                Optional.of(new Statement.Block(code.span(), List.of(code))));
+    private static boolean isGenerated(Member member) {
+        Method method = member.method();
+        return member.field().isEmpty()
+                && !member.in()
+                        .file()
+                        .text()
+                        .startsWith(
+                                method.body().isPresent() ? "}" : ";",
+                                method.span().end() - 1);
     }
 
     private static boolean usesFencing(TypeDeclaration type) {

@@ -2,6 +2,7 @@ package dev.fencing.code.calls;
 
 import dev.fencing.code.library.ThreadTransactions;
 import dev.fencing.code.models.mapping.Attribute;
+import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
@@ -50,7 +51,7 @@ public final class FrameworkCalls {
                         .field(body.receiver(call))
                         .filter(field -> field.field().initializer().isEmpty())
                         .stream()
-                        .flatMap(field -> module.implementations().subclasses(body.owner(call)).stream())
+                        .flatMap(field -> module.implementations().named(body.owner(call)).stream())
                         .flatMap(type -> graph.declared(type.type().qualifiedName(), call.name()).stream());
         Stream<Member> passed = arguments.stream()
                 .flatMap(type -> module.type(type).stream())

@@ -4,9 +4,7 @@ import dev.fencing.code.cfg.Edge.Kind;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +31,6 @@ final class GraphBuilder {
 
     private final List<Node> nodes = new ArrayList<>();
     private final List<Jump> jumps = new ArrayList<>();
-    private final Deque<Node> inScope = new ArrayDeque<>();
     private List<Exit> open = new ArrayList<>();
     private int tryDepth;
     private int finallyDepth;
@@ -72,20 +69,20 @@ final class GraphBuilder {
     }
 
     private void statement(Statement statement, List<String> labels) {
-        int firstNode = nodes.size();
+
         if (statement instanceof Statement.Block block) {
             block.statements().forEach(this::statement);
-            closeScope(firstNode);
+
         } else if (statement instanceof Statement.If branch) {
             branch(branch);
         } else if (statement instanceof Statement.Loop loop) {
             loop(loop, labels);
-            closeScope(firstNode);
+
         } else if (statement instanceof Statement.Try attempt) {
             attempt(attempt);
         } else if (statement instanceof Statement.Choose choose) {
             cases(choose.selector(), choose.cases(), false);
-            closeScope(firstNode);
+
         } else if (statement instanceof Statement.Labeled labeled) {
             int firstJump = jumps.size();
             statement(
@@ -196,13 +193,13 @@ final class GraphBuilder {
 
     private void attempt(Statement.Try attempt) {
         int firstJump = jumps.size();
-        int firstNode = nodes.size();
+
         int handlers = attempt.catches().isEmpty() && attempt.last().isEmpty() ? 0 : 1;
         tryDepth += handlers;
         add(new Instruction.Skip());
         attempt.resources().forEach(this::statement);
         statement(attempt.body());
-        closeScope(firstNode);
+
         if (!attempt.catches().isEmpty()) {
             List<Exit> ends = open;
             open = new ArrayList<>();
@@ -210,9 +207,9 @@ final class GraphBuilder {
             Node dispatch = add(new Instruction.Skip());
             for (Statement.Catch clause : attempt.catches()) {
                 open = exits(dispatch, Kind.NORMAL);
-                Node handler = add(new Instruction.Catch(clause));
+                add(new Instruction.Catch(clause));
                 statement(clause.body());
-                closeScope(handler.index());
+
                 ends.addAll(open);
             }
             open = ends;
@@ -249,19 +246,13 @@ final class GraphBuilder {
     private Node add(Instruction instruction) {
         Node node = new Node(nodes.size(), instruction, finallyDepth > 0);
         nodes.add(node);
-        inScope.push(node);
+
         open.forEach(exit -> connect(exit.from(), exit.kind(), node));
         open = exits(node, Kind.NORMAL);
         if (tryDepth > 0) {
             jumps.add(new Jump(THROW, exits(node, Kind.EXCEPTION)));
         }
         return node;
-    }
-
-    private void closeScope(int firstNode) {
-        while (inScope.element().index() >= firstNode) {
-            inScope.pop().scopeEnd = nodes.size();
-        }
     }
 
     private void jump(String target) {

@@ -13,7 +13,6 @@ public final class Node {
 
     final List<Edge> incoming = new ArrayList<>(2);
     final List<Edge> outgoing = new ArrayList<>(2);
-    int scopeEnd = Integer.MAX_VALUE;
     private final int index;
     private final Instruction instruction;
     private final boolean inFinally;
@@ -34,11 +33,6 @@ public final class Node {
 
     public boolean isInFinally() {
         return inFinally;
-    }
-
-    /** Returns the index of the first node at which a variable declared here is out of scope. */
-    public int scopeEnd() {
-        return scopeEnd;
     }
 
     public Optional<Node> successor(Edge.Kind kind) {

@@ -14,6 +14,7 @@ import dev.fencing.code.models.mapping.FencedEntities.EpochMapping;
 import dev.fencing.code.models.orm.ImplicitWrites;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.state.Problem;
 import dev.fencing.code.tree.Annotation;
@@ -165,8 +166,8 @@ public final class EntityCheck {
                     .filter(type -> Entities.of(module).of(type).isPresent())
                     .toList();
             (entities.isEmpty() ? List.of(known.type().qualifiedName()) : entities)
-                    .forEach(type ->
-                            new ImplicitWrites(evaluator.body(), evaluator).own(type, method.span(), method.name()));
+                    .forEach(type -> new ImplicitWrites(evaluator.body(), evaluator)
+                            .own(StaticType.of(type), method.span(), method.name()));
             return;
         }
         boolean derived = known.type().kind() == TypeDeclaration.Kind.INTERFACE
@@ -179,7 +180,7 @@ public final class EntityCheck {
                                         .isPresent());
         if (derived) {
             new ImplicitWrites(evaluator.body(), evaluator)
-                    .own(known.type().qualifiedName(), method.span(), method.name());
+                    .own(StaticType.of(known.type().qualifiedName()), method.span(), method.name());
         }
     }
 

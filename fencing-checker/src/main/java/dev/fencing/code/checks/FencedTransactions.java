@@ -1,11 +1,9 @@
 package dev.fencing.code.checks;
 
-import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.state.EnclosingMember;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.transaction.TransactionFlow;
-import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.SqlUse;
@@ -25,17 +23,14 @@ import java.util.stream.Stream;
 final class FencedTransactions {
 
     private final SourceFile file;
-    private final Names names;
     private final Optional<TransactionFlow> flow;
 
     FencedTransactions(ProgramIndex module, SourceFile file) {
         this.file = file;
-        this.names = module.names(file);
+
         boolean relevant =
                 Stream.of("FencedTransaction", "nTransaction", ".connection(").anyMatch(file.text()::contains);
-        this.flow = relevant
-                ? Optional.of(new TransactionFlow(file, this::owners, type -> names.qualified(type, "")))
-                : Optional.empty();
+        this.flow = relevant ? Optional.of(new TransactionFlow(module, file)) : Optional.empty();
     }
 
     boolean covers(Span call) {
@@ -85,30 +80,5 @@ final class FencedTransactions {
             }
         }
         return false;
-    }
-
-    private List<String> owners(Expression expression) {
-        if (expression instanceof Expression.New created) {
-            return candidates(created.type());
-        }
-        Expression.Call call = (Expression.Call) expression;
-        return call.facts()
-                .owner()
-                .map(List::of)
-                .orElseGet(() -> call.receiver()
-                        .map(receiver -> receiver instanceof Expression.Name || receiver instanceof Expression.Select
-                                ? candidates(file.written(receiver.span()))
-                                : List.<String>of())
-                        .orElseGet(() -> names.staticOwners(call.name())));
-    }
-
-    private List<String> candidates(String type) {
-        String qualified = names.qualified(type, "");
-        return qualified.contains(".")
-                ? List.of(qualified)
-                : file.imports().stream()
-                        .filter(SourceFile.Import::onDemand)
-                        .map(each -> each.name() + "." + type)
-                        .toList();
     }
 }

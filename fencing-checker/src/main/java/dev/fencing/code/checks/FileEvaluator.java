@@ -28,7 +28,7 @@ import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.TypeDeclaration;
-import dev.fencing.code.tree.WrittenType;
+import dev.fencing.code.types.Usages;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
@@ -258,11 +258,11 @@ public final class FileEvaluator {
                         Callbacks.returnsNothing(field.field().type())
                                 ? new Statement.Run(initializer.span(), initializer)
                                 : new Statement.Return(initializer.span(), Optional.of(initializer)));
-        Value value = evaluator.readAs(
-                new WrittenType(field.field().type(), field.field().arguments()), initializer);
+        Value value = evaluator.read(initializer);
         boolean usedElsewhere = field.field().isPrivate()
                 || field.field().isPublic()
-                || (FieldValues.isText(field) && module.mentions(field));
+                || (FieldValues.isText(field)
+                        && new Usages(module).reads(field).findAny().isPresent());
         boolean allowed = module.names(file).has(field.field().annotations(), "UnfencedWriteAllowed");
         boolean kept = FieldValues.isText(field)
                 || evaluator.fields().assignedStrings(field).isPresent();

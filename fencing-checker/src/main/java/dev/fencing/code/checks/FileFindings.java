@@ -1,7 +1,7 @@
 package dev.fencing.code.checks;
 
 import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.Member;
+import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;

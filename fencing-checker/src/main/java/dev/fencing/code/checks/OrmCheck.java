@@ -1,7 +1,6 @@
 package dev.fencing.code.checks;
 
 import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.Member;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.checks.OrmRules.Fault;
 import dev.fencing.code.checks.OrmRules.Write;
@@ -17,6 +16,7 @@ import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.code.models.mapping.FencedEntities;
 import dev.fencing.code.models.orm.ImplicitWrites;
 import dev.fencing.code.models.orm.RestExports;
+import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.state.Allowance;

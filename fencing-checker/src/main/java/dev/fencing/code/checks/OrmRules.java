@@ -1,6 +1,5 @@
 package dev.fencing.code.checks;
 
-import dev.fencing.code.calls.Member;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.entity.Roles;
 import dev.fencing.code.entity.TransactionScopes.Kind;
@@ -8,6 +7,7 @@ import dev.fencing.code.entity.TransactionScopes.Scope;
 import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.code.models.mapping.FencedEntities;
 import dev.fencing.code.models.mapping.FencedEntities.EpochMapping;
+import dev.fencing.code.resolve.Member;
 import dev.fencing.code.state.Permissions;
 import dev.fencing.code.tree.Span;
 import dev.fencing.rule.JavaPlace.Permission;

@@ -8,7 +8,6 @@ import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Span;
-import dev.fencing.code.types.LambdaParameters.LambdaTarget;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.Sequences;
 import dev.fencing.code.value.SqlUse;
@@ -16,7 +15,6 @@ import dev.fencing.code.value.Value;
 import dev.fencing.rule.Bindings.Source;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /** Evaluates the arguments of calls that no library model handles. */
 record Arguments(MethodState body, ExpressionEvaluator evaluator) {
@@ -31,17 +29,13 @@ record Arguments(MethodState body, ExpressionEvaluator evaluator) {
     record ParameterUse(boolean run, boolean named, boolean message) {}
 
     /** {@code first} is the first argument of a callback, if that is a known epoch or statement. */
-    Value read(
-            Expression argument,
-            ParameterUse taking,
-            Optional<Expression> receiver,
-            Optional<Value> first,
-            Supplier<LambdaTarget> made) {
+    Value read(Expression argument, ParameterUse taking, Optional<Value> first) {
+
         if (argument instanceof Expression.Lambda lambda) {
             ClosureEvaluator lent = evaluator.closures();
             Value given = first.orElse(null) instanceof Value.Prepared statement
-                    ? lent.bind(lambda, statement, made.get())
-                    : lent.lambda(lambda, first, made.get());
+                    ? lent.bind(lambda, statement)
+                    : lent.lambda(lambda, first);
             boolean kept = Sequences.isList(given)
                     || given instanceof Value.Named
                     || given instanceof Value.Bean
@@ -50,7 +44,7 @@ record Arguments(MethodState body, ExpressionEvaluator evaluator) {
             return kept ? given : Value.unknown();
         }
         if (argument instanceof Expression.Reference reference) {
-            return new MethodReferences(body, evaluator).read(reference, receiver, first, made);
+            return new MethodReferences(body, evaluator).read(reference, first);
         }
         Value value = evaluator.read(argument);
         open(value, argument);
@@ -76,9 +70,9 @@ record Arguments(MethodState body, ExpressionEvaluator evaluator) {
         } else if (value instanceof Value.Wrapped collected) {
             evaluator.consume(collected, argument.span(), false);
             collected.wrapper().widen();
-        } else if (value instanceof Value.Fragment && argument instanceof Expression.Name name) {
+        } else if (value instanceof Value.Fragment) {
             body.variables()
-                    .find(name.name())
+                    .find(argument)
                     .filter(variable -> LibraryTypes.isMutableCondition(variable.type()))
                     .ifPresent(variable -> variable.set(Value.Fragment.unknown(argument.span())));
         }

@@ -6,7 +6,6 @@ import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
-import dev.fencing.code.tree.WrittenType;
 import dev.fencing.code.value.Indexes;
 import dev.fencing.code.value.Lattice;
 import dev.fencing.code.value.Sequences;
@@ -26,14 +25,12 @@ record Assignments(MethodState body, ExpressionEvaluator evaluator) {
     Value read(Expression.Assignment assignment) {
         Optional<Variable> assigned = body.variables().find(assignment.target());
         Value before = assigned.map(Variable::value).orElseGet(Value::unknown);
-        Value value = assigned.map(
-                        each -> evaluator.readAs(new WrittenType(each.type(), each.arguments()), assignment.value()))
-                .orElseGet(() -> evaluator.read(assignment.value()));
+        Value value = evaluator.read(assignment.value());
         boolean plain = assignment.operator().equals("=");
         Value stored = plain ? value : evaluator.opaque(assignment);
         if (assigned.isEmpty()) {
             store(assignment.target(), stored);
-            Optional<KnownField> field = evaluator.types().ownField(assignment.target());
+            Optional<KnownField> field = body.types().ownField(assignment.target());
 
             boolean isText =
                     field.filter(each -> Names.isTextType(each.field().type())).isPresent();
@@ -76,7 +73,7 @@ record Assignments(MethodState body, ExpressionEvaluator evaluator) {
                 || !(operation.operands().get(0) instanceof Expression.Name name)) {
             return Optional.empty();
         }
-        Optional<Variable> variable = body.variables().find(name.name());
+        Optional<Variable> variable = body.variables().find(name);
         Optional<Integer> number = variable.map(Variable::value).flatMap(Value::number);
         if (number.isEmpty()) {
             return Optional.empty();
@@ -94,7 +91,7 @@ record Assignments(MethodState body, ExpressionEvaluator evaluator) {
                 .owner(target)
                 .ifPresent(object -> object.put(Trees.nameOf(target), evaluator.bound(value, target.span())));
         if (target instanceof Expression.Name name) {
-            body.variables().find(name.name()).ifPresent(variable -> variable.set(value));
+            body.variables().find(name).ifPresent(variable -> variable.set(value));
         } else if (target instanceof Expression.Element element) {
             Value array = evaluator.read(element.array());
             Optional<Integer> index = evaluator.read(element.index()).number().filter(at -> at < MAX_TRACKED_ELEMENTS);

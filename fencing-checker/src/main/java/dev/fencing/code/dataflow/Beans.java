@@ -3,6 +3,7 @@ package dev.fencing.code.dataflow;
 import dev.fencing.code.library.Libraries;
 import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.models.jdk.NamedParameterModel;
+import dev.fencing.code.resolve.Methods;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.state.MethodState;
@@ -13,7 +14,6 @@ import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeDeclaration;
-import dev.fencing.code.types.GeneratedMethods;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.NamedValues;
 import dev.fencing.code.value.SqlUse;
@@ -49,7 +49,7 @@ record Beans(MethodState body, ExpressionEvaluator evaluator) {
                         each.initializers().stream(),
                         each.methods().stream().filter(method -> method.name().equals("<init>"))))
                 .flatMap(code -> Trees.find(code, Expression.class))
-                .flatMap(each -> FieldWrites.target(each).stream())
+                .flatMap(each -> Trees.changedBy(each).stream())
                 .filter(Expression.Name.class::isInstance)
                 .forEach(target -> properties.put(Trees.nameOf(target), evaluator.bound(Value.unknown(), made.span())));
         made.body().ifPresent(own -> getters(own, properties, made.span()));
@@ -64,15 +64,14 @@ record Beans(MethodState body, ExpressionEvaluator evaluator) {
                 .flatMap(body.module().methods()::declaration)
                 .map(method -> method.parameters().stream().map(Parameter::name).toList())
                 .or(() -> declaration(made)
-                        .map(type -> GeneratedMethods.components(
-                                type, made.arguments().size())))
+                        .map(type -> Methods.components(type, made.arguments().size())))
                 .orElse(List.of());
     }
 
     /** The methods of a local class are not indexed, so it is tracked only if it has none. */
     private Optional<TypeDeclaration> declaration(Expression.New made) {
-        return evaluator
-                .closures()
+        return body.types()
+                .syntax()
                 .localType(made.type())
                 .filter(type -> type.methods().isEmpty())
                 .or(() -> body.module().type(body.qualified(made.type())).map(Known::type));
@@ -120,14 +119,14 @@ record Beans(MethodState body, ExpressionEvaluator evaluator) {
         }
         return body.receiver()
                 .fields()
-                .filter(any -> evaluator.types().ownField(field).isPresent());
+                .filter(any -> body.types().ownField(field).isPresent());
     }
 
     /** {@code Command.builder()} */
     Optional<Value> builder(Expression.Call call) {
         boolean begins = call.name().toLowerCase(Locale.ROOT).endsWith("builder")
                 && call.arguments().isEmpty();
-        Optional<String> type = call.receiver().filter(any -> begins).flatMap(evaluator.types()::named);
+        Optional<String> type = call.receiver().filter(any -> begins).flatMap(body.types()::named);
         if (type.isEmpty() || Libraries.ALL.knows(type.get()) || type.get().startsWith("java")) {
             return Optional.empty();
         }
@@ -226,11 +225,11 @@ record Beans(MethodState body, ExpressionEvaluator evaluator) {
                 || callee.filter(known -> !known.epochs().isEmpty()).isPresent()) {
             return;
         }
-        Optional<String> type = new GeneratedMethods(body.module(), evaluator)
-                .builtBy(call)
+        Optional<String> type = call.receiver()
+                .flatMap(body.types()::builtBy)
                 .or(() -> call.receiver()
                         .filter(any -> call.name().startsWith("with"))
-                        .flatMap(evaluator.types()::of));
+                        .flatMap(body.types()::of));
         if (type.filter(each -> EpochFields.of(body.module()).holdsEpoch(each, Names.property(call.name())))
                 .isPresent()) {
             Span at = call.arguments().get(0).span();

@@ -3,12 +3,12 @@ package dev.fencing.code.dataflow;
 import dev.fencing.code.cfg.ControlFlowGraph;
 import dev.fencing.code.cfg.Solver;
 import dev.fencing.code.resolve.Names;
+import dev.fencing.code.scope.LocalVariable;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.value.Lattice;
 import dev.fencing.code.value.Store;
@@ -40,12 +40,7 @@ public record BodyEvaluator(MethodState body, ExpressionEvaluator evaluator) {
         body.variables().open();
         List<Variable> parameters = new ArrayList<>();
         for (Parameter parameter : method.parameters()) {
-            parameters.add(declare(
-                    parameter.name(),
-                    type(parameter),
-                    arguments(parameter.arguments()),
-                    parameter.span(),
-                    arguments.get(parameters.size())));
+            parameters.add(declare(parameter, arguments.get(parameters.size())));
         }
         parameters.forEach(Variable::read);
         List<Value> results = method.body()
@@ -73,18 +68,24 @@ public record BodyEvaluator(MethodState body, ExpressionEvaluator evaluator) {
         return Lattice.joinAll(solve(ControlFlowGraph.of(choice), false), choice.span());
     }
 
-    Variable declare(String name, String type, List<String> arguments, Span at, Value value) {
-        Variable variable = body.variables().declare(name, type, arguments, at);
-        variable.set(Names.isToken(type) ? Value.claim() : evaluator.kept(value, variable));
+    /** Creates the variable that a node declares, without a value. */
+    Variable declare(Object declaration) {
+        LocalVariable local = body.types().syntax().declaredBy(declaration);
+        return body.variables()
+                .declare(declaration, local.name(), body.types().of(local).orElse(""), local.span());
+    }
+
+    Variable declare(Object declaration, Value value) {
+        Variable variable = declare(declaration);
+        variable.set(Names.isToken(variable.type()) ? Value.claim() : evaluator.kept(value, variable));
         return variable;
     }
 
     /** Declares the variables of a pattern. A record component has the origin of its accessor. */
-    void declare(Expression.TypePattern pattern, Value value) {
+    void match(Expression.TypePattern pattern, Value value) {
         String type = body.qualified(pattern.type().name());
         if (!pattern.name().isEmpty()) {
-            declare(pattern.name(), type, arguments(pattern.type().arguments()), pattern.span(), value)
-                    .read();
+            declare(pattern, value).read();
         }
         List<Field> fields = body.module().signature(type).stream()
                 .flatMap(known -> known.type().fields().stream())
@@ -96,17 +97,9 @@ public record BodyEvaluator(MethodState body, ExpressionEvaluator evaluator) {
                         ? new BeanProperties(body.module())
                                 .get(type, fields.get(i).name(), component.name())
                         : Optional.empty();
-                declare(component, new Value.Plain(origin.orElseGet(Source.Unknown::new)));
+                match(component, new Value.Plain(origin.orElseGet(Source.Unknown::new)));
             }
         }
-    }
-
-    public List<String> arguments(List<String> written) {
-        return written.stream().map(body::qualified).toList();
-    }
-
-    public String type(Parameter parameter) {
-        return parameter.type().equals("var") ? "" : body.qualified(parameter.type());
     }
 
     /** Ends a frame. SQL in a variable that was never read is checked at its declaration. */

@@ -11,7 +11,6 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.Callees;
 import dev.fencing.code.value.Value;
 import java.util.List;
 import java.util.Optional;
@@ -21,17 +20,11 @@ final class CallEvaluator {
 
     private final MethodState body;
     private final ExpressionEvaluator evaluator;
-    private final Callees callees;
     private boolean logging;
 
     CallEvaluator(MethodState body, ExpressionEvaluator evaluator) {
         this.body = body;
         this.evaluator = evaluator;
-        this.callees = new Callees(body, evaluator);
-    }
-
-    Callees callees() {
-        return callees;
     }
 
     /** Whether the arguments of a logging call are being evaluated. */
@@ -44,33 +37,24 @@ final class CallEvaluator {
         List<Expression.Call> chain = Trees.chain(last);
         Optional<Expression> first = chain.get(0).receiver();
         Optional<Value> receiver = first.map(evaluator::read);
-        Optional<String> type = first.flatMap(evaluator.types()::ofReceiver);
+
         for (Expression.Call call : chain) {
-            Optional<String> receiverType = type;
-            Optional<String> owner = call.facts().owner().or(() -> receiverType).or(() -> callees.statically(call));
-            boolean logs = logs(call, owner)
+            Optional<String> owner = body.callees().owner(call);
+            List<Operation> operations = body.callees().operations(call);
+            boolean logs = logs(call, operations)
                     || (owner.isEmpty()
                             && call.receiver()
                                     .map(body.calls()::get)
                                     .filter(CallSite::logs)
                                     .isPresent());
-            body.calls()
-                    .put(
-                            call,
-                            new CallSite(
-                                    owner.orElse(""),
-                                    Optional.empty(),
-                                    callees.operations(owner, call.name()),
-                                    logs,
-                                    false));
-            Value result = apply(call, receiver, owner);
-            receiver = Optional.of(result);
-            type = callees.learnType(call, owner);
+            body.calls().put(call, new CallSite(owner.orElse(""), Optional.empty(), operations, logs, false));
+            receiver = Optional.of(apply(call, receiver, owner, operations));
         }
         return receiver.orElseGet(Value::unknown);
     }
 
-    private Value apply(Expression.Call call, Optional<Value> receiver, Optional<String> owner) {
+    private Value apply(
+            Expression.Call call, Optional<Value> receiver, Optional<String> owner, List<Operation> operations) {
         ClaimCalls claims = new ClaimCalls(body, evaluator);
         if (receiver.orElse(null) instanceof Value.Prepared && claims.isReadByClaim(call)) {
             // The first argument of a row mapper is the result set, not the statement.
@@ -84,19 +68,19 @@ final class CallEvaluator {
         if (known.isPresent()) {
             return known.get();
         }
-        if (isFree(call, owner)) {
+        if (isFree(call, owner, operations)) {
             if (StringModel.compares(call.name())
                     && call.receiver().filter(Expression.Call.class::isInstance).isPresent()) {
                 // List.of("clear", "delete from inventory").contains(command)
                 receiver.ifPresent(listed -> MessageLists.markMessage(listed, body.uses()));
             }
             boolean outer = logging;
-            logging = logs(call, owner);
+            logging = logs(call, operations);
             call.arguments().forEach(this::free);
             logging = outer;
             return evaluator.opaque(call);
         }
-        List<Operation> operations = callees.operations(owner.or(() -> callees.ownerOfItself(call)), call.name());
+
         if (operations.stream().anyMatch(each -> SentRequests.isOne(each, call.arguments()))) {
             body.effects().add(call.span());
         }
@@ -121,23 +105,23 @@ final class CallEvaluator {
         }
     }
 
-    private boolean isFree(Expression.Call call, Optional<String> owner) {
+    private boolean isFree(Expression.Call call, Optional<String> owner, List<Operation> operations) {
         boolean asks = owner.filter(type -> StringModel.asks(type, call.name())).isPresent()
                 || (call.receiver().isPresent()
                         && StringModel.compares(call.name())
-                        && !callees.isDeclaredHere(call, owner));
+                        && !body.callees().hasSource(call));
         boolean ofException = call.receiver().isEmpty()
                 && (call.name().equals("super") || call.name().equals("this"))
                 && body.module().isThrown(body.place().className());
         return asks
                 || ofException
-                || logs(call, owner)
-                || callees.operations(owner, call.name()).stream().anyMatch(Operation.IgnoresSql.class::isInstance);
+                || logs(call, operations)
+                || operations.stream().anyMatch(Operation.IgnoresSql.class::isInstance);
     }
 
-    private boolean logs(Expression.Call call, Optional<String> owner) {
+    private static boolean logs(Expression.Call call, List<Operation> operations) {
         return (call.receiver().orElse(null) instanceof Expression.Name name
                         && NonSqlMethods.isLoggerCall(name.name(), call.name()))
-                || callees.operations(owner, call.name()).stream().anyMatch(Operation.Logs.class::isInstance);
+                || operations.stream().anyMatch(Operation.Logs.class::isInstance);
     }
 }

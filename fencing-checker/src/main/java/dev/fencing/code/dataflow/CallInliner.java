@@ -199,10 +199,6 @@ record CallInliner(MethodState body, ExpressionEvaluator evaluator) {
 
     private boolean isArray(Expression argument, Value value) {
         return Sequences.isList(value)
-                || evaluator
-                        .types()
-                        .of(argument)
-                        .filter(type -> type.endsWith("[]"))
-                        .isPresent();
+                || body.types().of(argument).filter(type -> type.endsWith("[]")).isPresent();
     }
 }

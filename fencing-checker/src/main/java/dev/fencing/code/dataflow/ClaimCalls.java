@@ -5,7 +5,6 @@ import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.LambdaParameters.LambdaTarget;
 import dev.fencing.code.value.Lattice;
 import dev.fencing.code.value.Value;
 import dev.fencing.rule.Bindings.Source;
@@ -48,7 +47,7 @@ record ClaimCalls(MethodState body, ExpressionEvaluator evaluator) {
     Value orElse(Value claim, Expression otherwise) {
         Value other;
         if (otherwise instanceof Expression.Lambda lambda) {
-            other = evaluator.closures().lambda(lambda, Optional.empty(), LambdaTarget.UNKNOWN);
+            other = evaluator.closures().lambda(lambda, Optional.empty());
         } else if (otherwise instanceof Expression.Reference reference) {
             other = evaluator.read(new Expression.Call(
                     reference.span(), Optional.of(reference.target()), reference.name(), List.of(), reference.facts()));

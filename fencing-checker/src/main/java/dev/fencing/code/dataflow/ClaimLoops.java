@@ -1,86 +1,72 @@
 package dev.fencing.code.dataflow;
 
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.scope.LocalVariable;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Callee;
-import java.util.HashSet;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Determines whether each iteration of a loop has its own claim. */
-record ClaimLoops(MethodState body, ExpressionEvaluator evaluator) {
-
-    /** Whether it is so in a loop, of which everything before the first iteration is declared. */
-    boolean claimsPerIteration(Statement.Loop loop) {
-        List<String> elements = loop.over().isEmpty()
-                ? List.of()
-                : List.of(((Statement.Local) loop.before().get(0)).name());
-        return claimsPerIteration(elements, loop);
-    }
-
-    /** Whether it is so in a lambda that runs for each element, whose parameters are declared. */
-    boolean claimsPerIteration(Expression.Lambda lambda) {
-        return claimsPerIteration(
-                lambda.parameters().stream().map(Parameter::name).toList(), lambda.body());
-    }
-
-    private boolean claimsPerIteration(List<String> elements, Statement iteration) {
-        Set<String> own = new HashSet<>(elements);
-        boolean[] claims = {elements.stream().anyMatch(this::holdsClaim)};
-        Trees.forEachStatement(iteration, each -> {
-            if (each instanceof Statement.Local local && local.initializer().isPresent()) {
-                own.add(local.name());
-                claims[0] |= isClaim(local.type(), local.initializer().get());
-            }
-        });
-        Trees.forEachExpression(iteration, each -> {
-            if (each instanceof Expression.Assignment assignment
-                    && assignment.target() instanceof Expression.Name name
-                    && body.variables().find(name.name()).isPresent()) {
-                own.add(name.name());
-                claims[0] |= holdsClaim(name.name()) || givesEpoch(assignment.value());
-            }
-        });
-        return claims[0]
+/** Determines whether each iteration of a loop, or each call of a lambda, has its own claim. */
+record ClaimLoops(MethodState body) {
+    /** Records such a loop or lambda. {@code elements} declares the variables that receive an element. */
+    void check(List<?> elements, Statement iteration, Span at) {
+        BodySyntax syntax = body.types().syntax();
+        Set<Object> own = Collections.newSetFromMap(new IdentityHashMap<>());
+        own.addAll(elements);
+        List<Expression> values = new ArrayList<>();
+        Trees.find(iteration, Statement.Local.class)
+                .forEach(local -> local.initializer().ifPresent(value -> {
+                    own.add(local);
+                    values.add(value);
+                }));
+        Trees.find(iteration, Expression.Assignment.class)
+                .forEach(assignment -> syntax.variable(assignment.target()).ifPresent(variable -> {
+                    own.add(variable.declaration());
+                    values.add(assignment.value());
+                }));
+        boolean claims = own.stream()
+                        .map(syntax::declaredBy)
+                        .anyMatch(variable -> holdsClaim(body.types().of(variable))
+                                || ((BodySyntax.position(elements, variable.declaration()) >= 0
+                                                || !at.contains(variable.span()))
+                                        && isClaim(variable)))
+                || values.stream()
+                        .anyMatch(value -> value instanceof Expression.Call
+                                && body.callees()
+                                        .of(value)
+                                        .filter(Callee::givesEpoch)
+                                        .isPresent());
+        if (claims
                 && Trees.find(iteration, Expression.Name.class)
-                        .noneMatch(name -> !own.contains(name.name()) && holdsClaim(name.name()));
+                        .noneMatch(name -> syntax.variable(name)
+                                .map(variable -> !own.contains(variable.declaration())
+                                        && !at.contains(variable.span())
+                                        && (isClaim(variable)
+                                                || holdsClaim(body.types().of(variable))))
+                                .or(() -> body.types()
+                                        .field(name)
+                                        .map(field -> EpochFields.of(body.module())
+                                                        .holdsEpoch(field)
+                                                || holdsClaim(body.types().of(name))))
+                                .orElse(false))) {
+            body.claimLoops().add(at);
+        }
     }
 
-    /** Whether a variable or field is a claim, or an object that holds one. */
-    private boolean holdsClaim(String name) {
+    private boolean isClaim(LocalVariable variable) {
         return body.variables()
-                .find(name)
-                .map(variable -> variable.value().isClaim() || holdsClaim(Optional.of(variable.type())))
-                .or(() -> evaluator
-                        .types()
-                        .field(name)
-                        .map(field -> EpochFields.of(body.module()).holdsEpoch(field)
-                                || holdsClaim(Optional.of(evaluator.types().of(field)))))
-                .orElse(false);
-    }
-
-    private boolean isClaim(String type, Expression value) {
-        boolean holds = type.equals("var")
-                ? holdsClaim(evaluator.types().of(value)) || isTakenFromClaims(value)
-                : holdsClaim(Optional.of(body.qualified(type)));
-        return holds || givesEpoch(value);
-    }
-
-    /** {@code jobs.take()} */
-    private boolean isTakenFromClaims(Expression value) {
-        return value instanceof Expression.Call call
-                && call.receiver().stream()
-                        .flatMap(holder -> evaluator.elementTypes().of(holder).stream())
-                        .anyMatch(type -> holdsClaim(Optional.of(type)));
-    }
-
-    private boolean givesEpoch(Expression value) {
-        return value instanceof Expression.Call call
-                && evaluator.callees().callee(call).filter(Callee::givesEpoch).isPresent();
+                .declaredBy(variable.declaration())
+                .filter(each -> each.value().isClaim())
+                .isPresent();
     }
 
     private boolean holdsClaim(Optional<String> type) {

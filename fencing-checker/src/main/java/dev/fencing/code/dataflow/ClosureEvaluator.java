@@ -2,7 +2,6 @@ package dev.fencing.code.dataflow;
 
 import dev.fencing.code.cfg.ControlFlowGraph;
 import dev.fencing.code.resolve.Methods;
-import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.spi.Closures;
 import dev.fencing.code.state.MethodState;
@@ -12,8 +11,7 @@ import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeDeclaration;
-import dev.fencing.code.tree.WrittenType;
-import dev.fencing.code.types.LambdaParameters.LambdaTarget;
+import dev.fencing.code.types.LambdaParameters;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.Lattice;
 import dev.fencing.code.value.Value;
@@ -34,7 +32,6 @@ final class ClosureEvaluator implements Closures {
     private final MethodState body;
     private final ExpressionEvaluator evaluator;
     private final BodyEvaluator code;
-    private final Map<String, TypeDeclaration> localTypes = new HashMap<>();
     private final Set<Variable> reassigned = new HashSet<>();
     private final Map<Variable, Expression> closures = new HashMap<>();
 
@@ -45,17 +42,13 @@ final class ClosureEvaluator implements Closures {
     }
 
     @Override
-    public Value lambda(Expression.Lambda lambda, Optional<Value> first, LambdaTarget purpose) {
-        return evaluate(lambda, first, purpose, ControlFlowGraph.repeating(lambda.body()));
+    public Value lambda(Expression.Lambda lambda, Optional<Value> first) {
+        return evaluate(lambda, first, ControlFlowGraph.repeating(lambda.body()));
     }
 
     @Override
-    public Value once(Expression.Lambda lambda, Optional<Value> first, LambdaTarget purpose) {
-        return evaluate(lambda, first, purpose, ControlFlowGraph.of(lambda.body()));
-    }
-
-    Optional<TypeDeclaration> localType(String name) {
-        return Optional.ofNullable(localTypes.get(name));
+    public Value once(Expression.Lambda lambda, Optional<Value> first) {
+        return evaluate(lambda, first, ControlFlowGraph.of(lambda.body()));
     }
 
     /** Notes that a variable holds a closure. */
@@ -81,46 +74,34 @@ final class ClosureEvaluator implements Closures {
                         || captured.value() instanceof Value.Named
                         || closures.containsKey(captured));
         if (capturesMutable && body.budget().allowsPass()) {
-            evaluator.readAs(new WrittenType(variable.type(), variable.arguments()), closure);
+            evaluator.read(closure);
         }
         closures.put(variable, closure);
     }
 
-    private Value evaluate(
-            Expression.Lambda lambda, Optional<Value> first, LambdaTarget purpose, ControlFlowGraph graph) {
+    private Value evaluate(Expression.Lambda lambda, Optional<Value> first, ControlFlowGraph graph) {
         int firstUse = body.uses().size();
+        Optional<Callee> implemented = new LambdaParameters(body.types()).implemented(lambda);
         body.variables().open();
         for (int i = 0; i < lambda.parameters().size(); i++) {
             Parameter parameter = lambda.parameters().get(i);
-            String type = code.type(parameter).isEmpty() && i < purpose.types().size()
-                    ? purpose.types().get(i)
-                    : code.type(parameter);
-            Value declared = isEpoch(purpose.method(), i) ? Value.claim() : passed(parameter, type);
-            code.declare(
-                            parameter.name(),
-                            type,
-                            List.of(),
-                            parameter.span(),
-                            i == 0 ? first.orElse(declared) : declared)
-                    .read();
+            Value declared = passed(parameter, isEpoch(implemented, i));
+            code.declare(parameter, i == 0 ? first.orElse(declared) : declared).read();
         }
-        if (new ClaimLoops(body, evaluator).claimsPerIteration(lambda)) {
-            body.claimLoops().add(lambda.span());
-        }
+        new ClaimLoops(body).check(lambda.parameters(), lambda.body(), lambda.span());
         Value result = Lattice.joinAll(code.solve(graph, false), lambda.span());
         code.close();
-        purpose.method().ifPresent(method -> body.permit(firstUse, method));
+        implemented.ifPresent(method -> body.permit(firstUse, method));
         return result;
     }
 
     @Override
     public void inner(TypeDeclaration type, Optional<Value> first) {
         body.variables().open();
-        localTypes.put(type.name(), type);
+
         for (Field field : type.fields()) {
             Value value = field.initializer().map(evaluator::read).orElse(Value.other(field.name()));
-            code.declare(
-                    field.name(), body.qualified(field.type()), code.arguments(field.arguments()), field.span(), value);
+            code.declare(field, value);
         }
         type.initializers().forEach(block -> code.solve(ControlFlowGraph.of(block), false));
         for (Method method : type.methods()) {
@@ -130,7 +111,7 @@ final class ClosureEvaluator implements Closures {
             for (Parameter parameter : method.parameters()) {
                 boolean statement = parameter.type().endsWith("Statement") && first.isPresent();
                 boolean epoch = isEpoch(declared, values.size());
-                values.add(statement ? first.get() : epoch ? Value.claim() : passed(parameter, code.type(parameter)));
+                values.add(statement ? first.get() : passed(parameter, epoch));
             }
             if (first.isPresent()) {
                 code.invoke(method, values, false);
@@ -163,20 +144,18 @@ final class ClosureEvaluator implements Closures {
     }
 
     /** Returns the value of a callback parameter. An unannotated number is not the epoch. */
-    private Value passed(Parameter parameter, String type) {
-        if (Names.isToken(type) || isEpoch(parameter)) {
+    private Value passed(Parameter parameter, boolean epoch) {
+        String type =
+                body.types().of(body.types().syntax().declaredBy(parameter)).orElse("");
+        if (epoch || body.names().has(parameter.annotations(), "FencingEpoch")) {
             return Value.claim();
         }
         return NUMBERS.contains(type) ? Value.other(parameter.name()) : Value.unknown();
     }
 
-    private boolean isEpoch(Parameter parameter) {
-        return body.names().has(parameter.annotations(), "FencingEpoch");
-    }
-
     @Override
-    public Value bind(Expression.Lambda lambda, Value.Prepared statement, LambdaTarget purpose) {
-        Value result = once(lambda, Optional.of(statement), purpose);
+    public Value bind(Expression.Lambda lambda, Value.Prepared statement) {
+        Value result = once(lambda, Optional.of(statement));
         statement.uses().forEach(use -> use.positions().complete());
         return result;
     }
@@ -188,5 +167,10 @@ final class ClosureEvaluator implements Closures {
                 .filter(each -> !reassigned.contains(each))
                 .map(closures::get)
                 .orElse(expression);
+    }
+
+    @Override
+    public Value reference(Expression.Reference reference, Optional<Value> first) {
+        return new MethodReferences(body, evaluator).read(reference, first);
     }
 }

@@ -54,7 +54,7 @@ record ConstantObjects(MethodState body, ExpressionEvaluator evaluator) {
     }
 
     private Optional<KnownField> constant(Expression expression) {
-        return evaluator.types().field(expression).filter(found -> found.field().isFinal());
+        return body.types().field(expression).filter(found -> found.field().isFinal());
     }
 
     private static Optional<Expression.New> creation(KnownField constant) {
@@ -68,7 +68,7 @@ record ConstantObjects(MethodState body, ExpressionEvaluator evaluator) {
     private Optional<Value> component(Expression object, Function<Known, Optional<String>> field, Span use) {
         return constant(object)
                 .flatMap(each -> component(each, field, use))
-                .or(() -> Value.DeclaredText.anyOf(evaluator
+                .or(() -> Value.DeclaredText.anyOf(body
                         .types()
                         .of(object)
                         .flatMap(body.module()::type)

@@ -7,9 +7,7 @@ import dev.fencing.code.models.jdk.WrapperArguments;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Span;
-import dev.fencing.code.types.LambdaParameters;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.Value;
 import java.util.List;
@@ -20,14 +18,12 @@ record ConstructorCalls(MethodState body, ExpressionEvaluator evaluator) {
 
     Value read(Expression.New made) {
         String created = body.qualified(made.type());
-        List<Operation> operations = evaluator.callees().operations(Optional.of(created), "<init>");
+        List<Operation> operations = body.callees().operations(made);
         Optional<Value> modelled = evaluator.firstModel(model -> model.onNew(made, created, operations));
         if (modelled.isPresent()) {
             return modelled.get();
         }
-        Optional<Callee> constructor = body.module()
-                .methods()
-                .method(created, "<init>", made.arguments().size());
+        Optional<Callee> constructor = body.callees().of(made);
         if (operations.stream().anyMatch(each -> SentRequests.isOne(each, made.arguments()))) {
             body.effects().add(made.span());
         }
@@ -39,23 +35,17 @@ record ConstructorCalls(MethodState body, ExpressionEvaluator evaluator) {
         List<Value> values = passed.values();
         for (int i = 0; i < made.arguments().size(); i++) {
             Expression argument = made.arguments().get(i);
-            int at = i;
+
             int before = body.uses().size();
             if (free) {
                 Value value = evaluator.read(argument);
                 passed.add(value, body.uses().size());
             } else {
-                Optional<Parameter> parameter =
-                        constructor.flatMap(taker -> body.module().parameter(taker, at));
 
                 boolean message =
                         MessageNames.isOne(made.type()) || (i < names.size() && MessageNames.isOne(names.get(i)));
-                Value value = arguments.read(
-                        argument,
-                        new Arguments.ParameterUse(false, false, message),
-                        Optional.empty(),
-                        Optional.empty(),
-                        () -> new LambdaParameters(body, evaluator).ofParameter(parameter, constructor));
+                Value value =
+                        arguments.read(argument, new Arguments.ParameterUse(false, false, message), Optional.empty());
                 passed.add(value, before);
             }
         }

@@ -13,6 +13,7 @@ import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeDeclaration;
+import dev.fencing.code.types.Usages;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.Value;
 import java.util.ArrayList;
@@ -169,7 +170,7 @@ public final class EpochFields {
     }
 
     private Predicate<Field> inSource(Known in, List<Method> constructors) {
-        List<Assigned> assigned = new ArrayList<>(FieldWrites.inInitializers(module, in));
+        List<Assigned> assigned = new ArrayList<>(Invocation.inInitializers(module, in));
         constructors.forEach(
                 each -> assigned.addAll(Invocation.of(module, in, each).body().assigned()));
         Map<String, List<Assigned>> byName = assigned.stream()
@@ -186,9 +187,11 @@ public final class EpochFields {
             return (component || !values.isEmpty())
                     && values.stream().allMatch(Value::isClaim)
                     && (field.isFinal()
-                            || FieldWrites.of(module, in.file()).to(field).stream()
-                                    .allMatch(write -> constructors.stream()
-                                            .anyMatch(each -> each.span().contains(write))));
+                            || new Usages(module)
+                                    .writes(new KnownField(in, field)).stream()
+                                            .allMatch(write -> constructors.stream()
+                                                    .anyMatch(each -> each.span()
+                                                            .contains(write.at().span()))));
         };
     }
 

@@ -12,12 +12,6 @@ import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.WrittenType;
-import dev.fencing.code.types.Callees;
-import dev.fencing.code.types.ElementTypes;
-import dev.fencing.code.types.ExpressionTypes;
-import dev.fencing.code.types.LambdaParameters;
-import dev.fencing.code.types.LambdaParameters.LambdaTarget;
 import dev.fencing.code.value.BuiltStatement;
 import dev.fencing.code.value.Sequences;
 import dev.fencing.code.value.SqlUse;
@@ -45,20 +39,18 @@ public final class ExpressionEvaluator implements Evaluator {
     private final CallEvaluator calls;
     private final BodyEvaluator code;
     private final ClosureEvaluator closures;
-    private final ElementTypes elementTypes;
     private final AssignedFields assignedFields;
     private final Operators operators;
-    private final ExpressionTypes types;
 
     public ExpressionEvaluator(MethodState body, FieldValues fields) {
         this.body = body;
         this.fields = fields;
-        this.types = new ExpressionTypes(body, this);
+
         this.models = Models.create(body, this);
         this.calls = new CallEvaluator(body, this);
         this.code = new BodyEvaluator(body, this);
         this.closures = new ClosureEvaluator(body, this, code);
-        this.elementTypes = new ElementTypes(body, this);
+
         this.assignedFields = new AssignedFields(body, this);
         this.operators = new Operators(body, this);
     }
@@ -76,38 +68,8 @@ public final class ExpressionEvaluator implements Evaluator {
         return code;
     }
 
-    @Override
-    public ElementTypes elementTypes() {
-        return elementTypes;
-    }
-
     public AssignedFields assignedFields() {
         return assignedFields;
-    }
-
-    @Override
-    public ExpressionTypes types() {
-        return types;
-    }
-
-    /** Evaluates an expression with a target type, which determines the parameters of a lambda. */
-    public Value readAs(WrittenType type, Expression expression) {
-
-        if (expression instanceof Expression.Lambda lambda) {
-            Value given = closures.lambda(lambda, Optional.empty(), new LambdaParameters(body, this).ofType(type));
-            return supplied(lambda, given);
-        }
-        if (expression instanceof Expression.Reference reference) {
-            return new MethodReferences(body, this)
-                    .read(
-                            reference,
-                            Optional.empty(),
-                            Optional.empty(),
-                            () -> new LambdaParameters(body, this).ofType(type));
-        }
-        return expression instanceof Expression.Conditional conditional
-                ? operators.either(conditional, each -> readAs(type, each))
-                : read(expression);
     }
 
     @Override
@@ -132,24 +94,23 @@ public final class ExpressionEvaluator implements Evaluator {
         } else if (expression instanceof Expression.Concatenation concatenation) {
             return operators.concatenation(concatenation);
         } else if (expression instanceof Expression.Conditional conditional) {
-            return operators.either(conditional, this::read);
+            return operators.either(conditional);
         } else if (expression instanceof Expression.Switch chosen) {
             return code.switched(chosen);
         } else if (expression instanceof Expression.Lambda lambda) {
-            return supplied(lambda, closures.lambda(lambda, Optional.empty(), LambdaTarget.UNKNOWN));
+            return supplied(lambda, closures.lambda(lambda, Optional.empty()));
         } else if (expression instanceof Expression.Reference reference) {
-            return new MethodReferences(body, this)
-                    .read(reference, Optional.empty(), Optional.empty(), () -> LambdaTarget.UNKNOWN);
+            return new MethodReferences(body, this).read(reference, Optional.empty());
         } else if (expression instanceof Expression.Assignment assignment) {
             return new Assignments(body, this).read(assignment);
         } else if (expression instanceof Expression.Element element) {
             return operators.element(element);
         } else if (expression instanceof Expression.Cast cast) {
-            return readAs(new WrittenType(cast.type(), List.of()), cast.value());
+            return read(cast.value());
         } else if (expression instanceof Expression.Operation operation) {
             return operators.operation(operation);
         } else if (expression instanceof Expression.TypePattern pattern) {
-            code.declare(pattern, Value.other(pattern.name()));
+            code.match(pattern, Value.other(pattern.name()));
         } else if (expression instanceof Expression.TooDeep) {
             body.report(
                     Rule.UnparsableSql,
@@ -280,11 +241,6 @@ public final class ExpressionEvaluator implements Evaluator {
     @Override
     public ExpressionEvaluator in(ProgramIndex.Known type) {
         return fields.evaluator(type);
-    }
-
-    @Override
-    public Callees callees() {
-        return calls.callees();
     }
 
     @Override

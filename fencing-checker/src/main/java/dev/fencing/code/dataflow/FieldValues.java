@@ -2,6 +2,7 @@ package dev.fencing.code.dataflow;
 
 import dev.fencing.code.heuristics.SqlShapes;
 import dev.fencing.code.library.LibraryTypes;
+import dev.fencing.code.resolve.Methods;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
@@ -14,7 +15,6 @@ import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.GeneratedMethods;
 import dev.fencing.code.value.Lattice;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Value.Fragment;
@@ -158,8 +158,7 @@ public final class FieldValues {
     private Value constructed(Known type, List<Value> arguments, String field) {
         List<Value> stored = new ArrayList<>();
         if (constructors(type).findAny().isEmpty() && !type.type().name().isEmpty()) {
-            int index =
-                    GeneratedMethods.components(type.type(), arguments.size()).indexOf(field);
+            int index = Methods.components(type.type(), arguments.size()).indexOf(field);
             if (index >= 0) {
                 boolean changed = type.type().initializers().stream()
                         .flatMap(block -> Trees.find(block, Expression.Assignment.class))

@@ -60,4 +60,11 @@ public record Invocation(MethodState body, List<Value> results) {
         return Lattice.joinAll(
                 results, body.seen(body.place().method().orElseThrow().span()));
     }
+
+    /** Returns the assignments in the initializer blocks of a type. */
+    static List<MethodState.Assigned> inInitializers(ProgramIndex module, Known in) {
+        ExpressionEvaluator evaluator = new FieldValues(module).evaluator(in);
+        in.type().initializers().forEach(evaluator.code()::initializer);
+        return evaluator.body().assigned();
+    }
 }

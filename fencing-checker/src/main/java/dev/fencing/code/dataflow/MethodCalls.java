@@ -9,16 +9,15 @@ import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.jdk.ValueListModel;
 import dev.fencing.code.models.jdk.WrapperArguments;
 import dev.fencing.code.resolve.Names;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.scope.LocalVariable;
 import dev.fencing.code.state.CallSite;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.GeneratedMethods;
 import dev.fencing.code.types.LambdaParameters;
-import dev.fencing.code.types.LambdaParameters.LambdaTarget;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.Sequences;
 import dev.fencing.code.value.SqlUse;
@@ -30,7 +29,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /** Evaluates the calls that no library model handles. */
@@ -41,9 +39,9 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
 
     /** Evaluates a call of a method that {@code owner} declares. */
     Value read(Expression.Call call, Optional<Value> receiver, Optional<String> owner, List<Operation> operations) {
-        Optional<Callee> callee = evaluator.callees().callee(call, owner);
+        Optional<Callee> callee = body.callees().of(call);
         Arguments arguments = new Arguments(body, evaluator);
-        LambdaParameters lambdas = new LambdaParameters(body, evaluator);
+
         Beans objects = new Beans(body, evaluator);
         WrapperArguments passed = new WrapperArguments(body, evaluator, call.arguments());
         List<Value> values = passed.values();
@@ -66,11 +64,10 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
                     message);
             int before = body.uses().size();
             Expression argument = call.arguments().get(i);
-            Supplier<LambdaTarget> made =
-                    () -> lambdas.ofArgument(call, lambdas.ofParameter(parameter, callee), operations);
-            Optional<Value> first = receiver.filter(Value::isClaim).or(() -> bound(argument, made, texts));
+
+            Optional<Value> first = receiver.filter(Value::isClaim).or(() -> bound(argument, texts));
             boundByCallback |= first.filter(Value.Prepared.class::isInstance).isPresent();
-            Value value = arguments.read(argument, how, call.receiver(), first, made);
+            Value value = arguments.read(argument, how, first);
             if (value instanceof Value.Building built
                     && (counts(call, callee)
                             || (callee.isEmpty() && Set.of("update", "delete").contains(call.name())))) {
@@ -111,7 +108,7 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
                                 operations,
                                 site != null && site.logs(),
                                 values.stream().anyMatch(Value::isClaim)));
-        evaluator.callees().constructor(call).ifPresent(known -> {
+        body.callees().constructor(call).ifPresent(known -> {
             arguments.passed(known, Names.simple(known.owner()), call.arguments(), values);
             body.delegations().put(known, values);
         });
@@ -123,7 +120,9 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
                 .or(() -> callee.flatMap(known -> new CallInliner(body, evaluator).read(call, known, values)));
         boolean followed = isFollowed(call, texts)
                 && (inside.filter(SqlShapes::isWrite).isPresent()
-                        || texts.stream().allMatch(use -> isUsedAgain(use.at())));
+                        || texts.stream()
+                                .allMatch(use -> call.arguments().stream()
+                                        .anyMatch(each -> each.span().equals(use.at()) && isUsedAgain(each))));
         if (followed) {
             body.uses().removeAll(texts);
         }
@@ -143,7 +142,7 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
                 && values.stream().anyMatch(Value::isClaim)) {
             values.forEach(value -> Arguments.mayHoldClaim(value, call.span()));
         }
-        Value result = result(call, evaluator.callees().typeOf(call, owner), callee, values, inside);
+        Value result = result(call, body.types().of(call), callee, values, inside);
         // Whatever is made of a list that holds the epoch may hold it too.
         boolean mayHoldClaim = receiver.filter(Sequences::isList)
                 .filter(list -> !(Sequences.of(list).any() instanceof Source.Other))
@@ -152,13 +151,10 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
     }
 
     /** A lambda that takes a prepared statement binds the SQL that precedes it in the arguments. */
-    private static Optional<Value> bound(Expression argument, Supplier<LambdaTarget> made, List<SqlUse> texts) {
+    private Optional<Value> bound(Expression argument, List<SqlUse> texts) {
         boolean binds = argument instanceof Expression.Lambda
                 && !texts.isEmpty()
-                && made.get().types().stream()
-                        .findFirst()
-                        .filter(STATEMENT::equals)
-                        .isPresent();
+                && new LambdaParameters(body.types()).type(argument, 0).name().equals(STATEMENT);
         return binds ? Optional.of(new Value.Prepared(texts.get(texts.size() - 1))) : Optional.empty();
     }
 
@@ -207,8 +203,9 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
             return given.get();
         }
         boolean generatedGetter = callee.isEmpty()
-                && new GeneratedMethods(body.module(), evaluator)
-                        .field(call)
+                && call.arguments().isEmpty()
+                && body.types()
+                        .property(call, body.types().owners(call).stream())
                         .filter(EpochFields.of(body.module())::holdsEpoch)
                         .isPresent();
         boolean wrapsClaim = values.size() == 1
@@ -310,17 +307,17 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
     }
 
     /** Whether an argument is a parameter, or a local variable that is used after the call. */
-    private boolean isUsedAgain(Span argument) {
-        String name = body.file().written(argument);
-
-        return body.variables()
-                .find(name)
-                .filter(variable ->
-                        body.code().stream().noneMatch(code -> code.span().contains(variable.declared()))
-                                || body.code().stream()
-                                        .flatMap(code -> Trees.find(code, Expression.Name.class))
-                                        .anyMatch(use -> use.name().equals(name)
-                                                && use.span().start() > argument.end()))
+    private boolean isUsedAgain(Expression argument) {
+        BodySyntax syntax = body.types().syntax();
+        return syntax.variable(argument)
+                .map(LocalVariable::declaration)
+                .filter(declaration -> body.place()
+                                .method()
+                                .filter(method -> method.parameters().contains(declaration))
+                                .isPresent()
+                        || syntax.uses(declaration).stream()
+                                .anyMatch(use ->
+                                        use.span().start() > argument.span().end()))
                 .isPresent();
     }
 }

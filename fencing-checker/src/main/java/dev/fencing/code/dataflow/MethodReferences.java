@@ -3,14 +3,12 @@ package dev.fencing.code.dataflow;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.jdbc.StatementModel;
 import dev.fencing.code.models.jdk.ValueListModel;
-import dev.fencing.code.resolve.Methods;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.state.CallSite;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Facts;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.types.LambdaParameters.LambdaTarget;
+import dev.fencing.code.types.LambdaParameters;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.Sequences;
 import dev.fencing.code.value.Value;
@@ -18,27 +16,17 @@ import dev.fencing.rule.Bindings.Source;
 import dev.fencing.text.TextExpression;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
-import java.util.stream.IntStream;
 
 /** Evaluates a method reference as a call on each element. */
 record MethodReferences(MethodState body, ExpressionEvaluator evaluator) {
 
-    private static final int MAX_PARAMETERS = 8;
+    Value read(Expression.Reference reference, Optional<Value> first) {
 
-    Value read(
-            Expression.Reference reference,
-            Optional<Expression> receiver,
-            Optional<Value> first,
-            Supplier<LambdaTarget> purpose) {
         Value target = evaluator.read(reference.target());
-        Optional<String> owner = evaluator.types().ofReceiver(reference.target());
-        Optional<Callee> referenced = owner.flatMap(type -> Methods.first(IntStream.rangeClosed(0, MAX_PARAMETERS)
-                .mapToObj(count -> body.module().methods().method(type, reference.name(), count))
-                .flatMap(Optional::stream)
-                .toList()));
-        referenced.ifPresent(callee -> passEpochs(reference, callee, first, purpose));
-        List<Operation> operations = evaluator.callees().operations(owner, reference.name());
+        Optional<String> owner = body.types().ofReceiver(reference.target());
+        Optional<Callee> referenced = body.callees().of(reference);
+        referenced.ifPresent(callee -> passEpochs(reference, callee, first));
+        List<Operation> operations = body.callees().operations(reference);
         body.calls()
                 .put(
                         reference,
@@ -57,44 +45,43 @@ record MethodReferences(MethodState body, ExpressionEvaluator evaluator) {
         if (target instanceof Value.Text && target.cells().isEmpty()) {
             evaluator.consume(target, reference.target().span(), false);
         }
-        if (owner.isPresent()) {
-            Optional<String> passed = receiver.flatMap(
-                    from -> evaluator.elementTypes().of(from).stream().findFirst());
-            Expression element = of(passed, reference.span());
-            // The first argument of Type::method is the receiver.
-            boolean ofElements = passed.isPresent()
-                    && evaluator.types().named(reference.target()).isPresent();
-            Optional<String> erased = passed.map(
-                    type -> body.module().variables().erased(type, body.place().scope()));
-            Expression.Call call = new Expression.Call(
-                    reference.span(),
-                    Optional.of(ofElements ? of(erased, reference.span()) : reference.target()),
-                    reference.name(),
-                    List.of(element),
-                    reference.facts());
-            evaluator.model(StatementModel.class).writes(call, operations);
-            boolean texts = passed.isEmpty() || passed.get().endsWith("String");
-            boolean bound = evaluator.types().named(reference.target()).isEmpty();
-            if (receiver.isPresent() && texts && bound && operations.stream().anyMatch(MethodReferences::runsFirst)) {
-                TextExpression any = TextExpression.hole(reference.span().start());
-                body.use(any, reference.span(), true);
-            }
+        Expression.Call call = body.types().syntax().asCall(reference);
+        Expression input = call.arguments().get(0);
+        boolean bound = !body.types().isStatic(call);
+        // The input of Type::method is the receiver.
+        evaluator
+                .model(StatementModel.class)
+                .writes(
+                        bound || body.types().of(input).isEmpty()
+                                ? call
+                                : new Expression.Call(
+                                        call.span(), Optional.of(input), call.name(), call.arguments(), Facts.NONE),
+                        operations);
+        if (bound
+                && first.flatMap(Value.DeclaredText::textOf).isEmpty()
+                && body.types()
+                        .syntax()
+                        .consumer(reference)
+                        .flatMap(Expression.Call::receiver)
+                        .isPresent()
+                && body.types().of(input).map(Names::isTextType).orElse(true)
+                && operations.stream().anyMatch(MethodReferences::runsFirst)) {
+            body.use(TextExpression.hole(reference.span().start()), reference.span(), true);
         }
         boolean ofToken = target.isClaim() || owner.filter(Names::isToken).isPresent();
         return ofToken && reference.name().equals("epoch")
                 ? Value.claim()
-                : owner.flatMap(type -> made(reference, type)).orElseGet(Value::unknown);
+                : made(reference).orElseGet(Value::unknown);
     }
 
     /** Returns the bind values or epoch that the referenced method returns for one element. */
-    private Optional<Value> made(Expression.Reference reference, String owner) {
+    private Optional<Value> made(Expression.Reference reference) {
         Expression element = new Expression.Name(reference.span(), "", Facts.NONE);
         for (List<Expression> arguments : List.of(List.of(element), List.<Expression>of())) {
             Expression.Call call = new Expression.Call(
                     reference.span(), Optional.of(reference.target()), reference.name(), arguments, Facts.NONE);
-            Optional<Value> made = evaluator
-                    .callees()
-                    .callee(call, owner)
+            Optional<Value> made = body.callees()
+                    .of(call)
                     .flatMap(callee -> new CallInliner(body, evaluator)
                             .read(
                                     call,
@@ -110,11 +97,6 @@ record MethodReferences(MethodState body, ExpressionEvaluator evaluator) {
         return Optional.empty();
     }
 
-    /** Something of which nothing but the type is known. */
-    private static Expression of(Optional<String> type, Span at) {
-        return new Expression.Name(at, "", new Facts(type, Optional.empty(), Optional.empty()));
-    }
-
     private static boolean runsFirst(Operation operation) {
         return operation instanceof Operation.Runs runs && runs.text() == 0 && !runs.overloaded();
     }
@@ -123,14 +105,13 @@ record MethodReferences(MethodState body, ExpressionEvaluator evaluator) {
      * An epoch parameter receives the claim only from a container of it, or from an interface that marks the parameter
      * too.
      */
-    private void passEpochs(
-            Expression.Reference reference, Callee callee, Optional<Value> first, Supplier<LambdaTarget> purpose) {
+    private void passEpochs(Expression.Reference reference, Callee callee, Optional<Value> first) {
         for (int index : callee.epochs()) {
             boolean claim = (index == 0 && first.filter(Value::isClaim).isPresent())
                     || (index < callee.parameterTypes().size()
                             && Names.isToken(callee.parameterTypes().get(index)))
-                    || purpose.get()
-                            .method()
+                    || new LambdaParameters(body.types())
+                            .implemented(reference)
                             .filter(method ->
                                     method.epochs().contains(index + method.parameters() - callee.parameters()))
                             .isPresent();

@@ -24,16 +24,12 @@ record NameEvaluator(MethodState body, ExpressionEvaluator evaluator) {
         Optional<SqlUse.Bound> tracked =
                 new Beans(body, evaluator).owner(name).flatMap(object -> object.get(Trees.nameOf(name)));
         if (tracked.isPresent()
-                && evaluator
-                        .types()
-                        .of(name)
-                        .filter(EpochFields.LONGS::contains)
-                        .isPresent()) {
+                && body.types().of(name).filter(EpochFields.LONGS::contains).isPresent()) {
             return new Value.Plain(tracked.get().source());
         }
-        Optional<KnownField> own = evaluator.types().ownField(name);
+        Optional<KnownField> own = body.types().ownField(name);
         if (own.isPresent()) {
-            return ExpressionEvaluator.BUILDERS.contains(evaluator.types().of(own.get()))
+            return ExpressionEvaluator.BUILDERS.contains(body.types().of(name).orElse(""))
                     ? evaluator.assignedFields().builder(own.get(), name)
                     : new Overrides(body, evaluator)
                             .ofReceiver(own.get(), name.span())
@@ -44,12 +40,12 @@ record NameEvaluator(MethodState body, ExpressionEvaluator evaluator) {
             if (component.isPresent()) {
                 return component.get();
             }
-            if (evaluator.types().named(select.target()).isEmpty()) {
+            if (body.types().named(select.target()).isEmpty()) {
                 evaluator.read(select.target());
             }
         }
         String field = Trees.nameOf(name);
-        for (String owner : evaluator.types().owners(name)) {
+        for (String owner : body.types().owners(name)) {
             Optional<Value> found = body.module()
                     .field(owner, field)
                     .map(source -> value(source, name))
@@ -76,7 +72,7 @@ record NameEvaluator(MethodState body, ExpressionEvaluator evaluator) {
             return constant(
                     evaluator.written(name.span()), name.facts().constant().get(), name);
         }
-        return evaluator.types().of(name).filter(Names::isToken).isPresent() ? Value.claim() : evaluator.opaque(name);
+        return body.types().of(name).filter(Names::isToken).isPresent() ? Value.claim() : evaluator.opaque(name);
     }
 
     private static Value constant(String name, String text, Expression use) {

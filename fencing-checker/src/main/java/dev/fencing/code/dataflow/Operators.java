@@ -2,6 +2,7 @@ package dev.fencing.code.dataflow;
 
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Lattice;
 import dev.fencing.code.value.Sequences;
 import dev.fencing.code.value.Store;
@@ -10,20 +11,19 @@ import dev.fencing.rule.Bindings.Source;
 import dev.fencing.text.TextExpression;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
 /** Evaluates conditional expressions, concatenations, array accesses and other operators. */
 record Operators(MethodState body, ExpressionEvaluator evaluator) {
 
-    Value either(Expression.Conditional conditional, Function<Expression, Value> branch) {
+    Value either(Expression.Conditional conditional) {
         evaluator.read(conditional.condition());
         Expression one = conditional.whenTrue();
         Expression other = conditional.whenFalse();
         Store before = body.memory().store();
-        Value left = branch.apply(one);
+        Value left = evaluator.read(one);
         Store afterLeft = body.memory().store();
         body.memory().restore(before);
-        Value right = branch.apply(other);
+        Value right = evaluator.read(other);
         body.memory().restore(afterLeft.join(body.memory().store()));
         if ((left instanceof Value.Text || right instanceof Value.Text)
                 && left.cells().isEmpty()
@@ -44,11 +44,7 @@ record Operators(MethodState body, ExpressionEvaluator evaluator) {
             sum = sum.flatMap(before -> value.number().map(next -> before + next));
             isText |= value instanceof Value.Text
                     || value instanceof Value.DeclaredText
-                    || evaluator
-                            .types()
-                            .of(part)
-                            .filter("java.lang.String"::equals)
-                            .isPresent();
+                    || body.types().of(part).filter("java.lang.String"::equals).isPresent();
             joined = joined.then(evaluator.text(value, part.span()));
         }
         return isText
@@ -71,7 +67,7 @@ record Operators(MethodState body, ExpressionEvaluator evaluator) {
         Value first = operands.isEmpty() ? Value.unknown() : evaluator.read(operands.get(0));
         for (Expression operand : operands.subList(Math.min(1, operands.size()), operands.size())) {
             if (operand instanceof Expression.TypePattern pattern) {
-                evaluator.code().declare(pattern, first);
+                evaluator.code().match(pattern, first);
             } else if (decides) {
                 body.memory().optionally(() -> evaluator.read(operand));
             } else {
@@ -84,7 +80,7 @@ record Operators(MethodState body, ExpressionEvaluator evaluator) {
                 }
             }
         }
-        FieldWrites.target(operation)
+        Trees.changedBy(operation)
                 .ifPresent(target -> new Assignments(body, evaluator).store(target, evaluator.opaque(operation)));
         return evaluator.opaque(operation);
     }

@@ -1,7 +1,7 @@
 package dev.fencing.code.dataflow;
 
 import dev.fencing.code.heuristics.SqlShapes;
-import dev.fencing.code.resolve.Implementations.Implementation;
+import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
@@ -21,9 +21,9 @@ import java.util.Optional;
 record Overrides(MethodState body, ExpressionEvaluator evaluator) {
 
     Optional<Value> read(Callee open, Span call) {
-        List<Implementation> all = body.module().implementations().of(open);
+        List<Member> all = body.module().implementations().of(open);
         List<Value> given = new ArrayList<>();
-        for (Implementation each : all) {
+        for (Member each : all) {
             Optional<Value> text =
                     !body.isWithin(each.method()) && body.mayInline() ? text(each, call) : Optional.empty();
             if (text.isEmpty()) {
@@ -36,7 +36,7 @@ record Overrides(MethodState body, ExpressionEvaluator evaluator) {
                 .map(text -> new Value.DeclaredText(text, true));
     }
 
-    private Optional<Value> text(Implementation each, Span call) {
+    private Optional<Value> text(Member each, Span call) {
         List<Value> parameters = each.method().parameters().stream()
                 .map(parameter -> Value.unknown())
                 .toList();
@@ -53,11 +53,11 @@ record Overrides(MethodState body, ExpressionEvaluator evaluator) {
         return call.receiver().map(Trees::isItself).orElse(true);
     }
 
-    private List<Implementation> overriding(Expression.Call call, Callee callee) {
+    private List<Member> overriding(Expression.Call call, Callee callee) {
         boolean bound = call.receiver()
                 .filter(each ->
                         (each instanceof Expression.Name name && name.name().equals("super"))
-                                || evaluator.types().named(each).isPresent())
+                                || body.types().named(each).isPresent())
                 .isPresent();
         return bound ? List.of() : body.module().implementations().of(callee);
     }
@@ -65,7 +65,7 @@ record Overrides(MethodState body, ExpressionEvaluator evaluator) {
     /** Adds what the overrides of a method return and do to their arguments. */
     Value join(Expression.Call call, Callee callee, List<Value> arguments, Value result) {
         List<Value> results = new ArrayList<>(List.of(result));
-        for (Implementation each : overriding(call, callee)) {
+        for (Member each : overriding(call, callee)) {
             body.memory().optionally(() -> results.add(evaluate(each, call, arguments)));
         }
         return Lattice.joinAll(results, call.span());
@@ -73,7 +73,7 @@ record Overrides(MethodState body, ExpressionEvaluator evaluator) {
 
     /** Returns the part of a statement, such as a table name, that the class of {@code this} supplies. */
     Optional<Value> ofReceiver(Expression.Call call, Callee callee, List<Value> arguments) {
-        List<Implementation> candidates = new ArrayList<>(
+        List<Member> candidates = new ArrayList<>(
                 isOnThis(call) && arguments.size() == callee.parameters() ? overriding(call, callee) : List.of());
         if (candidates.isEmpty()) {
             return Optional.empty();
@@ -83,7 +83,7 @@ record Overrides(MethodState body, ExpressionEvaluator evaluator) {
                 .declaration(callee)
                 .filter(method -> method.body().isPresent())
                 .ifPresent(method -> candidates.add(
-                        new Implementation(body.module().type(callee.owner()).orElseThrow(), method)));
+                        new Member(body.module().type(callee.owner()).orElseThrow(), method)));
         return body.receiver()
                 .require()
                 .flatMap(type -> body.module().hierarchy(type).stream()
@@ -95,7 +95,7 @@ record Overrides(MethodState body, ExpressionEvaluator evaluator) {
                 .filter(value -> !SqlShapes.isWhole(value));
     }
 
-    private Value evaluate(Implementation target, Expression.Call call, List<Value> arguments) {
+    private Value evaluate(Member target, Expression.Call call, List<Value> arguments) {
         return !body.isWithin(target.method()) && body.mayInline()
                 ? new Invocations(body, evaluator, isOnThis(call))
                         .evaluate(target.in(), target.method(), arguments, Optional.of(call.span()))

@@ -1,5 +1,6 @@
 package dev.fencing.code.dataflow;
 
+import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
@@ -7,10 +8,13 @@ import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.state.EnclosingMember;
 import dev.fencing.code.state.MethodState.Assigned;
 import dev.fencing.code.tree.Annotation;
+import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.Usages;
 import dev.fencing.code.value.Value;
 import dev.fencing.text.Alternative;
 import dev.fencing.text.Expansion;
@@ -22,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Collects every string that the private fields of a file can hold. */
@@ -56,23 +59,25 @@ final class PrivateFieldStrings {
     Optional<TextExpression> text(KnownField field) {
         if (!started) {
             started = true;
-            solve(FieldWrites.of(module, file));
+            solve(new Usages(module));
         }
         return Optional.ofNullable(texts.get(field.qualifiedName()));
     }
 
-    private void solve(FieldWrites writes) {
+    private void solve(Usages usages) {
         for (Known in : Known.in(file)) {
             in.type().fields().stream()
                     .filter(field -> isTracked(field) && !isAllowed(field.annotations()))
-                    .filter(field -> !writes.isUsedOnOtherObjects(field)
-                            && !module.memberUsers(file).of(in, field).isEmpty())
                     .map(field -> new KnownField(in, field))
+                    .filter(field -> usages.reads(field).findAny().isPresent()
+                            && usages.accesses(field)
+                                    .noneMatch(use -> use.at() instanceof Expression.Select other
+                                            && !Trees.isThis(other.target())))
                     .forEach(field -> fields.put(field.qualifiedName(), field));
         }
         // Dropping a field with an unknown value can make other fields unknown.
         for (int pass = 0; pass < MAX_PASSES && !fields.isEmpty(); pass++) {
-            evaluate(writes);
+            evaluate(usages);
             if (!fields.keySet().removeAll(unknown)) {
                 return;
             }
@@ -80,10 +85,10 @@ final class PrivateFieldStrings {
         }
     }
 
-    private void evaluate(FieldWrites writes) {
-        TreeSet<Integer> offsets = new TreeSet<>();
+    private void evaluate(Usages usages) {
+        Set<Member> writers = new HashSet<>();
         for (KnownField field : fields.values()) {
-            writes.to(field.field()).forEach(write -> offsets.add(write.start()));
+            usages.writes(field).forEach(write -> writers.add(write.member()));
             field.field()
                     .initializer()
                     .ifPresent(value -> add(
@@ -91,9 +96,9 @@ final class PrivateFieldStrings {
         }
         List<Assigned> assigned = new ArrayList<>();
         for (Known in : Known.in(file)) {
-            assigned.addAll(FieldWrites.inInitializers(module, in));
+            assigned.addAll(Invocation.inInitializers(module, in));
             for (Method method : in.type().methods()) {
-                if (!offsets.subSet(method.span().start(), method.span().end()).isEmpty()) {
+                if (writers.contains(new Member(in, method))) {
                     assigned.addAll(assignedIn(in, method));
                 }
             }
@@ -103,7 +108,8 @@ final class PrivateFieldStrings {
                 .ifPresent(field -> add(field, each.value())));
         Set<Span> evaluated = assigned.stream().map(each -> each.at().span()).collect(Collectors.toSet());
         fields.values().stream()
-                .filter(field -> !evaluated.containsAll(writes.to(field.field())))
+                .filter(field -> !usages.writes(field).stream()
+                        .allMatch(write -> evaluated.contains(write.at().span())))
                 .forEach(field -> unknown.add(field.qualifiedName()));
     }
 

@@ -12,7 +12,6 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
-import dev.fencing.code.tree.WrittenType;
 import dev.fencing.code.value.Lattice;
 import dev.fencing.code.value.Memory;
 import dev.fencing.code.value.Sequences;
@@ -76,7 +75,7 @@ final class ValueFlow implements Analysis<Store> {
     public Map<Kind, Store> transfer(Node node, Store before) {
         Memory memory = body.memory();
         memory.restore(before);
-        body.variables().moveTo(node.index(), node.scopeEnd());
+
         Map<Kind, Store> after = new EnumMap<>(Kind.class);
         Runnable step = () -> step(node.instruction()).forEach(kind -> after.put(kind, memory.store()));
         if (node.successor(Kind.EXCEPTION).isPresent()) {
@@ -104,7 +103,7 @@ final class ValueFlow implements Analysis<Store> {
             return iterate(head.loop());
         } else if (instruction instanceof Instruction.Catch handler) {
             Statement.Catch clause = handler.clause();
-            evaluator.code().declare(clause.name(), "", List.of(), clause.span(), Value.other(clause.name()));
+            evaluator.code().declare(clause, Value.other(clause.name()));
         }
         return List.of(Kind.NORMAL);
     }
@@ -143,20 +142,17 @@ final class ValueFlow implements Analysis<Store> {
     }
 
     private void local(Statement.Local local) {
-        String type = body.qualified(local.type());
-        List<String> arguments = evaluator.code().arguments(local.arguments());
+
         if (local.initializer().isEmpty()) {
-            body.variables().declare(local.name(), type, arguments, local.span());
+            evaluator.code().declare(local);
             return;
         }
         Expression initializer = local.initializer().get();
-        Value value = evaluator.readAs(new WrittenType(local.type(), local.arguments()), initializer);
-        if (local.type().equals("var")) {
-            type = evaluator.types().of(initializer).orElse("");
-            arguments = evaluator.elementTypes().of(initializer);
-        }
-        Variable variable = evaluator.code().declare(local.name(), type, arguments, local.span(), value);
-        StringListModel.begun(initializer, variable).ifPresent(list -> variable.set(evaluator.kept(list, variable)));
+        Value value = evaluator.read(initializer);
+        Variable variable = evaluator.code().declare(local, value);
+        StringListModel.begun(
+                        initializer, body.types().type(body.types().syntax().declaredBy(local)))
+                .ifPresent(list -> variable.set(evaluator.kept(list, variable)));
         evaluator.closures().remember(variable, initializer);
         if (!(value instanceof Value.Text) && MessageNames.isOne(local.name())) {
             MessageLists.markMessage(value, body.uses());
@@ -165,10 +161,7 @@ final class ValueFlow implements Analysis<Store> {
 
     private void returns(Expression expression) {
         Optional<Method> method = body.place().method();
-        Value result = method.isPresent()
-                ? evaluator.readAs(
-                        new WrittenType(method.get().result(), method.get().resultArguments()), expression)
-                : evaluator.read(expression);
+        Value result = evaluator.read(expression);
         results.add(result);
         method.ifPresent(claim -> new ClaimCalls(body, evaluator).checkResult(claim, expression));
         int first = body.uses().size();
@@ -199,23 +192,10 @@ final class ValueFlow implements Analysis<Store> {
         Optional<Value> next = Optional.ofNullable(remaining).map(Deque::pop);
         loop.over().ifPresent(over -> {
             Statement.Local local = (Statement.Local) loop.before().get(0);
-            String type = local.type().equals("var")
-                    ? evaluator.elementTypes().of(over).stream().findFirst().orElse("")
-                    : body.qualified(local.type());
-            List<String> arguments = evaluator.code().arguments(local.arguments());
-            if (local.type().equals("var") && Trees.methodOf(over).equals("entrySet")) {
-                type = "java.util.Map.Entry";
-                arguments = evaluator.elementTypes().of(over);
-            }
             Value element = next.orElseGet(() -> element(iterables.getOrDefault(loop, Value.unknown()), local));
-            evaluator
-                    .code()
-                    .declare(local.name(), type, arguments, local.span(), element)
-                    .read();
+            evaluator.code().declare(local, element).read();
         });
-        if (new ClaimLoops(body, evaluator).claimsPerIteration(loop)) {
-            body.claimLoops().add(loop.span());
-        }
+        new ClaimLoops(body).check(loop.over().isPresent() ? loop.before() : List.of(), loop, loop.span());
         return next.isEmpty() && loop.over().isPresent() ? List.of(Kind.TRUE, Kind.FALSE) : List.of(Kind.TRUE);
     }
 

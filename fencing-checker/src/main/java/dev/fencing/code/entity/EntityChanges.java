@@ -1,8 +1,6 @@
 package dev.fencing.code.entity;
 
-import dev.fencing.code.calls.BodySyntax;
 import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.Member;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.entity.Change.Origin;
@@ -13,10 +11,13 @@ import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.code.models.mapping.FencedEntities;
+import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
+import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.table.FencedTable;
 import java.util.ArrayList;
@@ -155,7 +156,7 @@ public final class EntityChanges {
 
     /** Whether a call returns a new object: a constructor, a generated builder or a converter. */
     boolean creates(TypedBody body, Expression.Call call) {
-        if (call.name().equals(Member.CONSTRUCTOR) || ManagedEntities.isConverter(Names.simple(body.owner(call)))) {
+        if (call.name().equals(BodySyntax.CONSTRUCTOR) || ManagedEntities.isConverter(Names.simple(body.owner(call)))) {
             return true;
         }
         List<Member> targets = body.targets(call);
@@ -259,14 +260,13 @@ public final class EntityChanges {
             body.targets(call)
                     .forEach(callee -> summaries.get(callee).forEach(origin -> trace.resume(call, callee, origin)));
         }
-        if (body.passesValue(call) && !call.name().startsWith("with")) {
+        if (body.types().passesValue(call) && !call.name().startsWith("with")) {
             body.field(call).ifPresent(field -> trace.followField(call, field, Change.ANY));
         }
         String owner = body.owner(call);
         if ((Containers.mutates(call.name()) || Containers.reorders(call.name()))
                 && (Containers.isContainer(owner) || Containers.isMutableValue(owner))) {
-            boolean isStatic =
-                    call.receiver().filter(each -> !BodySyntax.isTypeName(each)).isEmpty();
+            boolean isStatic = body.types().isStatic(call);
             trace.follow(
                     body.operands(call, isStatic ? 0 : TypedBody.RECEIVER, false),
                     new Change("", Optional.empty(), Change.Depth.SELF, Containers.reorders(call.name())));
@@ -287,10 +287,7 @@ public final class EntityChanges {
                     && created.arguments().isEmpty();
             return lazy ? Optional.empty() : Optional.of(assignment.target());
         }
-        return expression instanceof Expression.Operation step
-                        && (step.operator().contains("++") || step.operator().contains("--"))
-                ? step.operands().stream().findFirst()
-                : Optional.empty();
+        return Trees.changedBy(expression);
     }
 
     /** Whether changing an operand can change an entity. Most calls have no such operand, and need no summary. */

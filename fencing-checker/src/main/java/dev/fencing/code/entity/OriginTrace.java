@@ -1,7 +1,5 @@
 package dev.fencing.code.entity;
 
-import dev.fencing.code.calls.BodySyntax;
-import dev.fencing.code.calls.Member;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.entity.Change.Depth;
 import dev.fencing.code.entity.Change.Origin;
@@ -11,8 +9,10 @@ import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.models.mapping.Attribute;
 import dev.fencing.code.models.mapping.FencedEntities;
+import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
@@ -185,8 +185,8 @@ final class OriginTrace {
     }
 
     private void initialValue(Expression name, Change change) {
-        Optional<Expression> container = syntax.input(name)
-                .flatMap(input -> syntax.consumer(input.closure()))
+        Optional<Expression> container = syntax.inputOf(name)
+                .flatMap(syntax::consumer)
                 .map(body::receiver)
                 .filter(receiver -> body.type(receiver).isContainer());
         if (container.isPresent()) {
@@ -246,13 +246,13 @@ final class OriginTrace {
                             call,
                             step instanceof Expression.Call part
                                     ? part.arguments()
-                                    : BodySyntax.isTypeName(step) ? List.of() : List.of(step),
+                                    : body.types().named(step).isPresent() ? List.of() : List.of(step),
                             change));
         } else if (!callees.isEmpty()) {
             callees.forEach(
                     callee -> analysis.returned(callee, change).forEach(origin -> resume(call, callee, origin)));
         } else if (body.field(call).isPresent()) {
-            if (!body.passesValue(call)) {
+            if (!body.types().passesValue(call)) {
                 followField(call, body.field(call).get(), change);
             } else {
                 // A chained setter returns its receiver, and so does a wither if the value is unchanged.

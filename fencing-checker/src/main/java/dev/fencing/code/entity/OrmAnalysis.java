@@ -1,8 +1,6 @@
 package dev.fencing.code.entity;
 
 import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.Member;
-import dev.fencing.code.calls.StaticType;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.library.FencingRuntime;
@@ -13,7 +11,9 @@ import dev.fencing.code.library.Transactions;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.code.models.mapping.FencedEntities;
+import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;

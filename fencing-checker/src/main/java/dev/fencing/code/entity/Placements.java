@@ -1,15 +1,15 @@
 package dev.fencing.code.entity;
 
-import dev.fencing.code.calls.BodySyntax;
 import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.Member;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.library.ThreadTransactions;
 import dev.fencing.code.models.mapping.Attribute;
+import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
+import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.WrittenType;

@@ -1,6 +1,5 @@
 package dev.fencing.code.entity;
 
-import dev.fencing.code.calls.BodySyntax;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.cfg.Analysis;
 import dev.fencing.code.cfg.ControlFlowGraph;
@@ -8,6 +7,7 @@ import dev.fencing.code.cfg.Edge;
 import dev.fencing.code.cfg.Instruction;
 import dev.fencing.code.cfg.Node;
 import dev.fencing.code.cfg.Solver;
+import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;

@@ -1,11 +1,11 @@
 package dev.fencing.code.entity;
 
 import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.Member;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.library.ThreadTransactions;
+import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
@@ -38,9 +38,7 @@ public final class Roles {
     public Map<TableName, String> nonJobTables(Known in, Optional<Method> method) {
         Map<TableName, String> tables = new HashMap<>();
         method.ifPresent(each -> collect(in, each.annotations(), tables));
-        CallGraph.of(module)
-                .enclosing(in)
-                .forEach(type -> collect(type, type.type().annotations(), tables));
+        module.withEnclosing(in).forEach(type -> collect(type, type.type().annotations(), tables));
         return tables.isEmpty()
                         || method.filter(each -> isJob(new Member(in, each))).isPresent()
                 ? Map.of()

@@ -1,7 +1,6 @@
 package dev.fencing.code.entity;
 
 import dev.fencing.code.calls.CallGraph;
-import dev.fencing.code.calls.Member;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.entity.Placements.Placement;
@@ -9,6 +8,7 @@ import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.library.ThreadTransactions;
 import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;

@@ -16,7 +16,7 @@ public final class Containers {
             "java\\..*(?:Future|Stage|Supplier|Function|Reference|ThreadLocal)|(?:javax|jakarta|org\\.springframework)\\..*\\.(?:Object)?Provider");
     private static final Pattern ELEMENT = Pattern.compile(
             "(?:get|remove|poll|peek)(?:First|Last)?|getOrDefault|getValue|getObject|getIfAvailable|compute\\w*|next|previous|pop|take|element|first|last"
-                    + "|orElse\\w*|join|apply|getSingleResult\\w*|uniqueResult|fetchOne|fetchFirst");
+                    + "|orElse\\w*|join|apply|getSingleResult\\w*|uniqueResult|fetchOne|fetchSingle|fetchAny|getAcquire|getPlain|getNow|getIfUnique|call|block|fetchFirst");
     private static final Pattern MUTATOR = Pattern.compile(
             "(?:add|remove|put|poll|offer|compute|replace|retain|set)(?:[A-Z]\\w*)?|clear|merge|push|pop|fill");
     private static final Set<String> REORDERING = Set.of("sort", "reverse", "shuffle", "swap", "rotate");
@@ -84,5 +84,10 @@ public final class Containers {
     public static boolean isMutableValue(String type) {
         return Stream.of("Date", "Calendar", "Timestamp", "ObjectNode")
                 .anyMatch(type.substring(type.lastIndexOf('.') + 1)::equals);
+    }
+
+    /** Whether the callback of a mapping method returns another container. */
+    public static boolean flattens(String method) {
+        return method.matches("flat.*|.*[cC]ompose.*|concatMap|chain|defer|transformToUni");
     }
 }

@@ -51,6 +51,7 @@ public final class SpringJdbc {
             .types(CORE + "simple.SimpleJdbcInsert", CORE + "simple.SimpleJdbcInsertOperations")
             .method(new WritesTable(0), "withTableName")
             .types(
+                    "org.springframework.jdbc.datasource.SingleConnectionDataSource",
                     CORE + "BatchPreparedStatementSetter",
                     CORE + "namedparam.SqlParameterSource",
                     CORE + "namedparam.MapSqlParameterSource")

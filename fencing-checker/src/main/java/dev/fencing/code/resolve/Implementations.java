@@ -2,99 +2,94 @@ package dev.fencing.code.resolve;
 
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.value.Callee;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** Finds the subclasses of a type and the overrides of a method. */
 public final class Implementations {
-
-    /** A method with a body, and its class. */
-    public record Implementation(Known in, Method method) {}
-
-    private static final int ANY = -1;
-
     private final ProgramIndex module;
-    private final Map<String, List<Known>> subclasses = new HashMap<>();
-    /** How many parameters the module's lambdas have; method references may have any number. */
-    private final Set<Integer> lambdas = new HashSet<>();
+    private final Map<String, List<Known>> named = new HashMap<>();
+    private final Map<String, List<Known>> all = new HashMap<>();
+    private final Map<Integer, Boolean> lambdas = new HashMap<>();
 
     Implementations(ProgramIndex module) {
         this.module = module;
-        for (SourceFile file : module.files()) {
-            file.types().forEach(type -> named(file, type));
-        }
     }
 
-    /** All code that a call of a method without code may reach; nothing if there may be more than is known. */
-    public List<Implementation> of(Callee open) {
-        Optional<Known> in = module.type(open.owner());
-        if (in.isEmpty() || (isFunction(in.get()) && (lambdas.contains(ANY) || lambdas.contains(open.parameters())))) {
+    /** Returns the overrides of a method, or none if a lambda may implement it too. */
+    public List<Member> of(Callee open) {
+        if (module.type(open.owner())
+                .filter(in -> !isFunction(in.type()) || !lambdas.computeIfAbsent(open.parameters(), this::hasLambda))
+                .isEmpty()) {
             return List.of();
         }
-        return subclasses.getOrDefault(open.owner(), List.of()).stream()
+        return subclasses(open.owner()).stream()
                 .flatMap(subclass -> subclass.type().methods().stream()
                         .filter(method -> method.name().equals(open.name())
                                 && method.parameters().size() == open.parameters()
                                 && method.body().isPresent())
-                        .map(method -> new Implementation(subclass, method)))
+                        .map(method -> new Member(subclass, method)))
                 .toList();
     }
 
-    /** Whether a lambda may implement a type. */
-    private static boolean isFunction(Known type) {
-        return type.type().kind() == TypeDeclaration.Kind.INTERFACE
-                && type.type().methods().stream()
+    /** Returns the named, local and anonymous classes that extend a type. */
+    public List<Known> subclasses(String type) {
+        return all.computeIfAbsent(
+                type,
+                key -> Stream.concat(
+                                named(type).stream(),
+                                Stream.concat(
+                                                Stream.of(type),
+                                                named(type).stream()
+                                                        .map(each -> each.type().qualifiedName()))
+                                        .flatMap(this::local))
+                        .toList());
+    }
+
+    /** Returns the top-level and member classes that extend a type. */
+    public List<Known> named(String type) {
+        if (named.isEmpty()) {
+            named.put("", List.of());
+            module.allTypes()
+                    .forEach(in -> module.withSupertypes(in.type().qualifiedName()).stream()
+                            .skip(1)
+                            .forEach(parent -> named.computeIfAbsent(parent, any -> new ArrayList<>())
+                                    .add(in)));
+        }
+        return named.getOrDefault(type, List.of());
+    }
+
+    private Stream<Known> local(String parent) {
+        return module.mentions()
+                .find(Names.simple(parent))
+                .flatMap(use -> use.at() instanceof Expression.New created
+                                && module.qualified(created.type(), use.member().in())
+                                        .equals(parent)
+                        ? created.body().map(body -> new Known(use.member().in().file(), body)).stream()
+                        : Stream.empty());
+    }
+
+    private static boolean isFunction(TypeDeclaration type) {
+        return type.kind() == TypeDeclaration.Kind.INTERFACE
+                && type.methods().stream()
                                 .filter(method -> method.body().isEmpty())
                                 .count()
                         < 2;
     }
 
-    private void named(SourceFile file, TypeDeclaration type) {
-        String within = type.qualifiedName();
-        add(file, type, within);
-        Stream.of(type.fields(), type.initializers(), type.methods())
-                .forEach(members -> Trees.forEach(members, each -> see(file, each, within), each -> {
-                    if (each instanceof Statement.Declare declare) {
-                        add(file, declare.type(), within);
-                    }
-                }));
-        type.types().forEach(inner -> named(file, inner));
-    }
-
-    private void see(SourceFile file, Expression expression, String within) {
-        if (expression instanceof Expression.New made && made.body().isPresent()) {
-            add(file, made.body().get(), within);
-        } else if (expression instanceof Expression.Lambda lambda) {
-            lambdas.add(lambda.parameters().size());
-        } else if (expression instanceof Expression.Reference) {
-            lambdas.add(ANY);
-        }
-    }
-
-    private void add(SourceFile file, TypeDeclaration type, String within) {
-        Set<String> all = new LinkedHashSet<>();
-        type.supertypes()
-                .forEach(each ->
-                        all.addAll(module.withSupertypes(module.names(file).qualified(each.name(), within))));
-        all.forEach(each ->
-                subclasses.computeIfAbsent(each, any -> new ArrayList<>()).add(new Known(file, type)));
-    }
-
-    /** Returns the named and anonymous classes that extend a type. */
-    public List<Known> subclasses(String type) {
-        return subclasses.getOrDefault(type, List.of());
+    private boolean hasLambda(int parameters) {
+        return module.files().stream()
+                .filter(file -> file.text().contains("->") || file.text().contains("::"))
+                .flatMap(file -> file.types().stream())
+                .flatMap(type -> Trees.find(type, Expression.class))
+                .anyMatch(each -> each instanceof Expression.Reference
+                        || (each instanceof Expression.Lambda lambda
+                                && lambda.parameters().size() == parameters));
     }
 }

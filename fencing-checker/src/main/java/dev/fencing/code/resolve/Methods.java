@@ -3,7 +3,6 @@ package dev.fencing.code.resolve;
 import dev.fencing.code.library.Libraries;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.resolve.TypeVariables.Scope;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Method;
@@ -120,7 +119,9 @@ public final class Methods {
                 known.ours(method.annotations(), "FencedWrite")
                         .map(annotation -> module.strings(annotation, "value", in)),
                 known.has(method.annotations(), "ClaimStatement"),
-                module.variables().erased(known.qualified(method.result(), within), new Scope(in, Optional.of(method))),
+                new TypeScope(module, in, method.variables())
+                        .resolve(method.result())
+                        .name(),
                 epochs,
                 method.parameters().stream()
                         .anyMatch(parameter -> Names.isToken(known.qualified(parameter.type(), within))),
@@ -198,10 +199,28 @@ public final class Methods {
 
     /** Returns the source of exactly this overload. */
     public Optional<Method> declaration(Callee callee) {
-        return module.type(callee.owner())
+        return module.type(callee.owner()).flatMap(in -> signature(callee)).map(Member::method);
+    }
+
+    /** Returns the declaration of exactly this overload, in the sources or on the class path. */
+    public Optional<Member> signature(Callee callee) {
+        return module.signature(callee.owner())
                 .flatMap(in -> of(in, callee.name()).stream()
                         .filter(each -> each.parameters().size() == callee.parameters()
                                 && parameterTypes(in, each).equals(callee.parameterTypes()))
-                        .findFirst());
+                        .findFirst()
+                        .map(each -> new Member(in, each)));
+    }
+
+    /** Returns the fields that the constructor of a record, or a generated one, assigns from so many arguments. */
+    public static List<String> components(TypeDeclaration type, int arguments) {
+        List<Field> fields = type.fields().stream()
+                .filter(field -> field.initializer().isEmpty())
+                .toList();
+        List<String> names = fields.stream()
+                .filter(field -> fields.size() == arguments || field.isFinal())
+                .map(Field::name)
+                .toList();
+        return names.size() == arguments ? names : List.of();
     }
 }

@@ -5,7 +5,6 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.tree.WrittenType;
 import dev.fencing.code.value.Callee;
@@ -14,7 +13,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +21,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The source files that are compiled together, with lookups into their class path. */
 public final class ProgramIndex {
@@ -70,24 +69,20 @@ public final class ProgramIndex {
     private final Map<String, Optional<Known>> mappedTypes = new HashMap<>();
     private final Map<String, Optional<Known>> signatures = new HashMap<>();
     private final Map<String, Names> names = new HashMap<>();
-    private final Set<String> mentions = new HashSet<>();
-    private final Set<String> scanned = new HashSet<>();
-    private final Map<String, Set<String>> subclasses = new HashMap<>();
     private final Map<String, List<String>> supertypes = new HashMap<>();
 
     private final boolean claims;
 
-    private final Map<String, MemberUsers> memberUsers = new HashMap<>();
-    private Optional<ConstantUsers> constantUsers = Optional.empty();
-    private Optional<Implementations> implementations = Optional.empty();
+    private final Implementations implementations = new Implementations(this);
 
-    private final TypeVariables variables = new TypeVariables(this);
+    private final NameIndex mentions;
     private final Methods methods = new Methods(this);
 
     public ProgramIndex(
             List<SourceFile> files, ClasspathLookup outside, List<MappedClass> mapped, Constants constants) {
         this.constants = constants;
         this.files = List.copyOf(files);
+        this.mentions = new NameIndex(this.files);
         mapped.forEach(each -> this.mapped.putIfAbsent(each.type(), each));
         this.outside = outside;
         for (SourceFile file : files) {
@@ -103,26 +98,6 @@ public final class ProgramIndex {
     /** Returns the entry of a class in a mapping file. */
     public Optional<MappedClass> mapped(String qualifiedType) {
         return Optional.ofNullable(mapped.get(qualifiedType));
-    }
-
-    private void mention(SourceFile file) {
-        if (!scanned.add(file.path())) {
-            return;
-        }
-        Trees.forEachExpression(file, expression -> {
-            if (expression instanceof Expression.Name name) {
-                mentions.add(file.path() + "#" + name.name());
-                names(file)
-                        .staticOwners(name.name())
-                        .forEach(owner -> mentions.add(Names.simple(owner) + "." + name.name()));
-            } else if (expression instanceof Expression.Select select) {
-                if (select.target() instanceof Expression.Name target) {
-                    mentions.add(target.name() + "." + select.name());
-                } else if (select.target() instanceof Expression.Select target) {
-                    mentions.add(target.name() + "." + select.name());
-                }
-            }
-        });
     }
 
     private boolean claimsIn(Known known) {
@@ -145,24 +120,12 @@ public final class ProgramIndex {
                 .map(method -> method.parameters().get(index));
     }
 
-    public MemberUsers memberUsers(SourceFile file) {
-        return memberUsers.computeIfAbsent(file.path(), path -> new MemberUsers(file));
-    }
-
-    public ConstantUsers constantUsers() {
-        ConstantUsers known = constantUsers.orElseGet(() -> new ConstantUsers(this));
-        constantUsers = Optional.of(known);
-        return known;
-    }
-
     public Implementations implementations() {
-        Implementations known = implementations.orElseGet(() -> new Implementations(this));
-        implementations = Optional.of(known);
-        return known;
+        return implementations;
     }
 
-    public TypeVariables variables() {
-        return variables;
+    public NameIndex mentions() {
+        return mentions;
     }
 
     public Methods methods() {
@@ -202,34 +165,6 @@ public final class ProgramIndex {
 
     private static Known withoutSource(TypeDeclaration type) {
         return new Known(new SourceFile("", "", "", List.of(), List.of(), List.of(type)), type);
-    }
-
-    /** Whether anything among the sources mentions a field, apart from the field itself. */
-    public boolean mentions(KnownField field) {
-        // Most fields are used in their own file, which saves scanning the others.
-        mention(field.in().file());
-        if (mentions.contains(field.in().file().path() + "#" + field.field().name())) {
-            return true;
-        }
-        if (scanned.size() < names.size()) {
-            files.forEach(this::mention);
-        }
-        return mentions.contains(field.in().type().name() + "." + field.field().name())
-                || mentions.contains("this." + field.field().name())
-                || subclasses(field.in().type().qualifiedName()).stream()
-                        .anyMatch(path ->
-                                mentions.contains(path + "#" + field.field().name()));
-    }
-
-    /** The files in which a field of a type can be called by its name alone, because a type there inherits it. */
-    private Set<String> subclasses(String type) {
-        if (subclasses.isEmpty()) {
-            types.forEach((name, known) -> withSupertypes(name)
-                    .forEach(each -> subclasses
-                            .computeIfAbsent(each, any -> new HashSet<>())
-                            .add(known.file().path())));
-        }
-        return subclasses.getOrDefault(type, Set.of());
     }
 
     /** A type, and all that it extends or implements. */
@@ -330,7 +265,7 @@ public final class ProgramIndex {
     /** Returns a type and the types that enclose it, innermost first. */
     public List<Known> withEnclosing(Known type) {
         List<Known> all = new ArrayList<>();
-        for (Known at = type; at != null; at = types.get(Names.parent(at.type().qualifiedName()))) {
+        for (Known at = type; at != null; at = outer(at)) {
             all.add(at);
         }
         return all;
@@ -345,5 +280,12 @@ public final class ProgramIndex {
             instances.put(key, instance);
         }
         return type.cast(instance);
+    }
+
+    private @Nullable Known outer(Known inner) {
+        String name = Names.parent(inner.type().qualifiedName());
+        return inner.file().text().isEmpty() && !name.isEmpty()
+                ? signature(name).orElse(null)
+                : types.get(name);
     }
 }

@@ -2,7 +2,6 @@ package dev.fencing.code.spi;
 
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.TypeDeclaration;
-import dev.fencing.code.types.LambdaParameters.LambdaTarget;
 import dev.fencing.code.value.Value;
 import java.util.Optional;
 
@@ -10,13 +9,15 @@ import java.util.Optional;
 public interface Closures {
 
     /** Evaluates a lambda that runs any number of times. */
-    Value lambda(Expression.Lambda lambda, Optional<Value> first, LambdaTarget purpose);
+    Value lambda(Expression.Lambda lambda, Optional<Value> first);
+
+    Value reference(Expression.Reference reference, Optional<Value> first);
 
     /** Evaluates a lambda that runs exactly once. */
-    Value once(Expression.Lambda lambda, Optional<Value> first, LambdaTarget purpose);
+    Value once(Expression.Lambda lambda, Optional<Value> first);
 
     /** Evaluates a lambda that binds the parameters of a statement. */
-    Value bind(Expression.Lambda lambda, Value.Prepared statement, LambdaTarget purpose);
+    Value bind(Expression.Lambda lambda, Value.Prepared statement);
 
     /** Evaluates the members of a local or anonymous class. */
     void inner(TypeDeclaration type, Optional<Value> first);

@@ -5,7 +5,6 @@ import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Span;
-import dev.fencing.code.types.TypeResolver;
 import dev.fencing.code.value.BuiltStatement;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
@@ -16,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** What a library model may ask of the analysis. */
-public interface Evaluator extends TypeResolver {
+public interface Evaluator {
 
     MethodState body();
 

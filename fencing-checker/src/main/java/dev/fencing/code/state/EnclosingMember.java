@@ -1,7 +1,6 @@
 package dev.fencing.code.state;
 
 import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.TypeVariables;
 import dev.fencing.code.tree.Method;
 import dev.fencing.rule.JavaPlace.Permission;
 import java.util.List;
@@ -36,11 +35,6 @@ public record EnclosingMember(
     /** Returns a member that is evaluated only for its values, and checked elsewhere. */
     public static EnclosingMember unchecked(ProgramIndex.Known in, Optional<Method> method, Set<Integer> epochs) {
         return new EnclosingMember(in, method, new Permission.None(), false, epochs, Set.of(), false, List.of());
-    }
-
-    /** Returns the scope of its type variables. */
-    public TypeVariables.Scope scope() {
-        return new TypeVariables.Scope(in, method);
     }
 
     public String className() {

@@ -4,11 +4,14 @@ import dev.fencing.code.library.Operation;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.scope.LocalVariable;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
+import dev.fencing.code.types.BodyTypes;
+import dev.fencing.code.types.Callees;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.Memory;
 import dev.fencing.code.value.SqlUse;
@@ -29,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The variables of one member, and the SQL and calls that are recorded while it is evaluated. */
 public final class MethodState {
@@ -76,6 +80,7 @@ public final class MethodState {
     private final Budget budget;
     private final Receiver receiver;
     private final Optional<Span> instead;
+    private @Nullable BodyTypes types;
 
     public MethodState(ProgramIndex module, EnclosingMember place) {
         this(module, place, new Receiver(Optional.empty()));
@@ -99,7 +104,8 @@ public final class MethodState {
         this.depth = depth;
         this.budget = budget;
         this.receiver = receiver;
-        this.variables = new Variables(memory);
+        this.variables =
+                new Variables(memory, name -> types().syntax().variable(name).map(LocalVariable::declaration));
         variables.open();
     }
 
@@ -136,6 +142,17 @@ public final class MethodState {
     /** The qualified name of a type as written here. */
     public String qualified(String type) {
         return names().qualified(type, place.className());
+    }
+
+    public BodyTypes types() {
+        if (types == null) {
+            types = BodyTypes.in(module, place.in(), place.method());
+        }
+        return types;
+    }
+
+    public Callees callees() {
+        return types().callees();
     }
 
     public Variables variables() {

@@ -1,13 +1,17 @@
 package dev.fencing.code.state;
 
 import dev.fencing.code.models.mapping.SqlProviders;
-import dev.fencing.code.resolve.MemberUsers;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.resolve.ReferencingMember;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.types.Usages;
 import dev.fencing.code.value.Callee;
 import dev.fencing.rule.JavaPlace.Permission;
 import dev.fencing.table.TableName;
@@ -102,7 +106,7 @@ public final class Permissions {
                 return true;
             }
             if (seen.add(next) && next.isPrivate()) {
-                users().of(known, next).forEach(caller -> caller.method().ifPresent(rest::push));
+                calls(next).forEach(call -> rest.push(call.member().method()));
             }
         }
         return false;
@@ -115,8 +119,8 @@ public final class Permissions {
                 .reduce(Permissions::common);
     }
 
-    private MemberUsers users() {
-        return module.memberUsers(known.file());
+    private List<Mention> calls(Method method) {
+        return new Usages(module).calls(new Member(known, method));
     }
 
     /** Returns the permissions common to the callers of a private method. */
@@ -124,7 +128,7 @@ public final class Permissions {
         if (!method.isPrivate()) {
             return Optional.empty();
         }
-        return common(users().of(known, method))
+        return common(calls(method).stream())
                 .map(found -> new Rights(
                         found.permission(), found.claims(), found.permission() instanceof Permission.FencedWrite));
     }
@@ -132,7 +136,7 @@ public final class Permissions {
     /** Returns the permissions common to the callers of a method, which execute the SQL that it returns. */
     public Rights ofCallers(Method method) {
         Rights own = rights(method);
-        if (method.isPrivate() || own.isSome()) {
+        if (method.isPrivate() || own.isSome() || method.name().equals(BodySyntax.CONSTRUCTOR)) {
             return own;
         }
         Optional<Rights> done = ofCallers.get(method);
@@ -140,16 +144,11 @@ public final class Permissions {
             return done.orElse(NONE);
         }
         ofCallers.put(method, Optional.empty());
-        // Calls of an overridden method may reach it too.
-        List<ProgramIndex.Known> types = module.withSupertypes(known.type().qualifiedName()).stream()
-                .flatMap(type -> module.type(type).stream())
-                .toList();
-        Rights found = module.files().stream()
-                .map(module::memberUsers)
-                .flatMap(users -> types.stream().flatMap(type -> users.of(type, method).stream()))
-                .map(user -> user.method()
-                        .map(Permissions.of(module, user.in())::ofCallers)
-                        .orElse(NONE))
+        Rights found = calls(method).stream()
+                .map(use -> new Usages(module).storedIn(use).isPresent()
+                        ? NONE
+                        : Permissions.of(module, use.member().in())
+                                .ofCallers(use.member().method()))
                 .reduce(Permissions::common)
                 .orElse(NONE);
         ofCallers.put(method, Optional.of(found));
@@ -163,20 +162,19 @@ public final class Permissions {
             return done.orElse(NONE);
         }
         ofFields.put(field, Optional.empty());
-        List<ReferencingMember> all = field.isPrivate()
-                ? users().of(known, field)
-                : field.isFinal() ? module.constantUsers().of(new ProgramIndex.KnownField(known, field)) : List.of();
-        Rights found = common(all).orElse(NONE);
+        Rights found = field.isPrivate() || field.isFinal()
+                ? common(new Usages(module).reads(new KnownField(known, field))).orElse(NONE)
+                : NONE;
         ofFields.put(field, Optional.of(found));
         return found;
     }
 
-    private Optional<Rights> common(List<ReferencingMember> users) {
-        return users.stream()
-                .map(user -> user.field()
-                        .map(Permissions.of(module, user.in())::rights)
-                        .or(() -> user.method().map(Permissions.of(module, user.in())::rights))
-                        .orElse(NONE))
+    private Optional<Rights> common(Stream<Mention> uses) {
+        return uses.map(use -> new Usages(module)
+                        .storedIn(use)
+                        .map(field -> Permissions.of(module, field.in()).rights(field.field()))
+                        .orElseGet(() -> Permissions.of(module, use.member().in())
+                                .rights(use.member().method())))
                 .reduce(Permissions::common);
     }
 
@@ -208,7 +206,10 @@ public final class Permissions {
 
     /** Whether a method is called in its file, and never used as a method reference. */
     public boolean isOnlyCalled(Method method) {
-        return onlyCalled.computeIfAbsent(method, key -> users().isOnlyCalled(known, method));
+        return onlyCalled.computeIfAbsent(
+                method,
+                key -> !calls(method).isEmpty()
+                        && calls(method).stream().allMatch(use -> use.at() instanceof Expression.Call));
     }
 
     public static boolean isLong(Parameter parameter) {

@@ -5,6 +5,8 @@ import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.state.EnclosingMember;
+import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Field;
@@ -127,7 +129,8 @@ public final class Demand {
                     .descendingMap()
                     .values();
             if (!calls.isEmpty()) {
-                DeclaredTypes declared = new DeclaredTypes(module, in, method);
+                MethodState declared =
+                        new MethodState(module, EnclosingMember.unchecked(in, Optional.of(method), Set.of()));
                 if (calls.stream().noneMatch(call -> sinks.matches(call, declared))) {
                     calls.clear();
                 }
@@ -147,7 +150,7 @@ public final class Demand {
                 || Entities.of(module).of(type.qualifiedName()).isPresent()
                 || (type.kind() == TypeDeclaration.Kind.INTERFACE
                         && (mappers.contains(type.qualifiedName())
-                                || Repositories.isWriter(type.qualifiedName(), module)))
+                                || new Repositories(module).isWriter(type.qualifiedName())))
                 || type.fields().stream().anyMatch(field -> isAnnotated(field.annotations(), type))
                 || type.methods().stream().anyMatch(method -> isAnnotated(method.annotations(), type))
                 || type.types().stream().anyMatch(this::isDeclarative);

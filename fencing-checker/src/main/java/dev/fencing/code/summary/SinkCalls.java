@@ -1,12 +1,16 @@
 package dev.fencing.code.summary;
 
 import dev.fencing.code.dataflow.EpochFields;
+import dev.fencing.code.dataflow.ExpressionEvaluator;
+import dev.fencing.code.dataflow.FieldValues;
 import dev.fencing.code.library.Libraries;
 import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.library.Operation;
+import dev.fencing.code.models.builders.QueryBuilderModel;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Parameter;
@@ -39,13 +43,12 @@ final class SinkCalls {
     }
 
     /** Whether a call that matches by its name still does, given the declared type of its receiver. */
-    boolean matches(Expression.Call call, DeclaredTypes declared) {
-        if (matchesAnyOwner(call.name()) || !declared.resolves(call)) {
-            return true;
-        }
-        Optional<String> owner = declared.owner(call);
-        return (sinks(call.name()).stream().anyMatch(Operation.Builds.class::isInstance) && declared.mayTakeTable(call))
-                || declared.operations(call).stream().anyMatch(Operation::isSink)
+    boolean matches(Expression.Call call, MethodState body) {
+        Optional<String> owner = body.callees().ownerOrSelf(call);
+        return matchesAnyOwner(call.name())
+                || (sinks(call.name()).stream().anyMatch(Operation.Builds.class::isInstance)
+                        && mayTakeTable(call, body))
+                || body.callees().operations(call).stream().anyMatch(Operation::isSink)
                 || (owner.isPresent()
                         && matches(owner, call.name(), call.arguments().size()));
     }
@@ -101,5 +104,21 @@ final class SinkCalls {
             }
         }
         return false;
+    }
+
+    /** Whether the first argument may be a query builder's table, which identifies a builder of unknown type. */
+    private boolean mayTakeTable(Expression.Call call, MethodState body) {
+        return body.callees().owner(call).filter(body.callees()::isKnown).isEmpty()
+                && (call.arguments().stream()
+                                .limit(1)
+                                .anyMatch(each ->
+                                        body.types().syntax().initialValue(each).isPresent()
+                                                && body.types()
+                                                        .of(each)
+                                                        .flatMap(module::type)
+                                                        .isEmpty())
+                        || new ExpressionEvaluator(body, new FieldValues(module))
+                                .model(QueryBuilderModel.class)
+                                .takesTable(call));
     }
 }

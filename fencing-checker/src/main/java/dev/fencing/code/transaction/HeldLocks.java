@@ -7,6 +7,7 @@ import dev.fencing.code.cfg.Instruction;
 import dev.fencing.code.cfg.Node;
 import dev.fencing.code.cfg.Solver;
 import dev.fencing.code.library.Transactions;
+import dev.fencing.code.scope.LocalVariable;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Statement;
@@ -31,7 +32,7 @@ final class HeldLocks implements Analysis<HeldLocks.State> {
     private final MethodVariables variables;
     private final Expression.Call query;
     private final Expression.Call write;
-    private final Optional<FileScopes.Variable> connection;
+    private final Optional<LocalVariable> connection;
     private boolean reached;
     private boolean violated;
 
@@ -51,7 +52,8 @@ final class HeldLocks implements Analysis<HeldLocks.State> {
             return false;
         }
         boolean inTransaction = lambda.map(this::isTransactionCallback)
-                .orElse(transactional && Transactions.joins(connection.get().type()));
+                .orElse(transactional
+                        && Transactions.joins(connection.get().type().name()));
         Statement body = lambda.map(Expression.Lambda::body)
                 .orElseGet(() -> method.body().orElseThrow());
         Solver.solve(ControlFlowGraph.of(body), new State(inTransaction, false), this);
@@ -66,7 +68,7 @@ final class HeldLocks implements Analysis<HeldLocks.State> {
     }
 
     private boolean isTransactionCallback(Expression.Lambda lambda) {
-        FileScopes.Variable used = connection.orElseThrow();
+        LocalVariable used = connection.orElseThrow();
         return variables
                 .calls()
                 .filter(call ->
@@ -74,11 +76,11 @@ final class HeldLocks implements Analysis<HeldLocks.State> {
                 .anyMatch(call -> Transactions.passesHandle(call.name())
                         ? lambda.parameters().stream()
                                 .anyMatch(each -> each.name().equals(used.name()))
-                        : Transactions.joins(used.type())
+                        : Transactions.joins(used.type().name())
                                 && Transactions.bindsToThread(
                                         call.receiver()
                                                 .flatMap(variables::variable)
-                                                .map(FileScopes.Variable::type)
+                                                .map(each -> each.type().name())
                                                 .orElse(""),
                                         call.name()));
     }

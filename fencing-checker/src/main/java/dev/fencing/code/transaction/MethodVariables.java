@@ -1,5 +1,7 @@
 package dev.fencing.code.transaction;
 
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.scope.LocalVariable;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Method;
@@ -19,27 +21,22 @@ final class MethodVariables {
 
     private static final Set<String> NUMBERS = Set.of("long", "int", "Long", "Integer");
 
-    private final FileScopes scopes;
+    private final BodySyntax scopes;
     private final List<Span> loops = new ArrayList<>();
     private final IdentityHashMap<Object, List<Expression>> changes = new IdentityHashMap<>();
 
     MethodVariables(TypeDeclaration type, Method method) {
-        scopes = new FileScopes(type, method);
+        scopes = new BodySyntax(
+                Stream.concat(type.fields().stream(), Stream.of(method)).toList());
         Trees.forEachStatement(method, each -> {
             if (each instanceof Statement.Loop) {
                 loops.add(each.span());
             }
         });
         for (Expression each : scopes.expressions()) {
-            Optional<Expression> target = each instanceof Expression.Assignment assignment
-                    ? Optional.of(assignment.target())
-                    : each instanceof Expression.Operation step
-                                    && (step.operator().contains("++")
-                                            || step.operator().contains("--"))
-                            ? step.operands().stream().findFirst()
-                            : each instanceof Expression.Call call && mayAddElement(call)
-                                    ? call.receiver()
-                                    : Optional.empty();
+            Optional<Expression> target = each instanceof Expression.Call call && mayAddElement(call)
+                    ? call.receiver()
+                    : Trees.changedBy(each);
             target.flatMap(scopes::variable)
                     .ifPresent(variable -> changes.computeIfAbsent(variable.declaration(), key -> new ArrayList<>())
                             .add(each));
@@ -58,7 +55,7 @@ final class MethodVariables {
         return expressions().stream().filter(Expression.Call.class::isInstance).map(Expression.Call.class::cast);
     }
 
-    Optional<FileScopes.Variable> variable(Expression name) {
+    Optional<LocalVariable> variable(Expression name) {
         return scopes.variable(name);
     }
 
@@ -90,12 +87,15 @@ final class MethodVariables {
                 .filter(only -> only.span().end() <= value.span().start());
     }
 
-    private Optional<Expression> onlyValue(FileScopes.Variable variable) {
+    private Optional<Expression> onlyValue(LocalVariable variable) {
         List<Expression> changed = changes.getOrDefault(variable.declaration(), List.of());
         if (changed.isEmpty()) {
-            return variable.initializer();
+            // A loop variable is traced to the rows that it iterates over.
+            return scopes.container(variable.declaration()).orElse(null) instanceof Statement.Loop loop
+                    ? loop.over().or(variable::initialValue)
+                    : variable.initialValue();
         }
-        boolean blank = variable.initializer()
+        boolean blank = variable.initialValue()
                 .map(each -> each instanceof Expression.Value value
                         && value.asWritten().equals("null"))
                 .orElse(true);
@@ -105,7 +105,7 @@ final class MethodVariables {
                         && changed.get(0) instanceof Expression.Assignment assignment
                         && assignment.operator().equals("=")
                         && loops.stream()
-                                .noneMatch(loop -> loop.contains(assignment.span()) && !loop.contains(variable.scope()))
+                                .noneMatch(loop -> loop.contains(assignment.span()) && !loop.contains(variable.span()))
                 ? Optional.of(assignment.value())
                 : Optional.empty();
     }
@@ -119,12 +119,12 @@ final class MethodVariables {
                 .flatMap(scopes::variable)
                 .filter(variable ->
                         !(variable.declaration() instanceof Field) && !changes.containsKey(variable.declaration()))
-                .filter(variable -> accessor || NUMBERS.contains(variable.type()))
+                .filter(variable -> accessor || NUMBERS.contains(variable.type().name()))
                 .isPresent();
     }
 
     /** Returns the connection, handle or template on which a chain of calls executes. */
-    Optional<FileScopes.Variable> connection(Expression call) {
+    Optional<LocalVariable> connection(Expression call) {
         Expression current = call;
         while (true) {
             if (current instanceof Expression.Call chained && chained.receiver().isPresent() && !opens(chained)) {

@@ -2,7 +2,11 @@ package dev.fencing.code.transaction;
 
 import dev.fencing.code.library.ConnectionWrappers;
 import dev.fencing.code.library.FencingRuntime;
-import dev.fencing.code.transaction.FileScopes.Variable;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.scope.LocalVariable;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Method;
@@ -11,6 +15,7 @@ import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.BodyTypes;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -21,8 +26,6 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -36,8 +39,8 @@ public final class TransactionFlow {
 
     private static final Object UNKNOWN = new Object();
 
-    private final FileScopes scopes;
-    private final Function<Expression, List<String>> owners;
+    private final BodySyntax scopes;
+    private final IdentityHashMap<Expression, BodyTypes> bodies = new IdentityHashMap<>();
 
     /** Edges that preserve a value. */
     private final FlowGraph aliases = new FlowGraph();
@@ -48,16 +51,12 @@ public final class TransactionFlow {
     private final Set<Span> fenced = new HashSet<>();
     private final List<Span> commits = new ArrayList<>();
 
-    /**
-     * Analyses a file.
-     *
-     * @param owners returns the types that may declare the method or constructor that an expression calls
-     * @param qualify returns the qualified name of a type as it is written in the file
-     */
-    public TransactionFlow(SourceFile file, Function<Expression, List<String>> owners, UnaryOperator<String> qualify) {
-        this.scopes = new FileScopes(file);
-        this.owners = owners;
-        Handles handles = new Handles(scopes, qualify);
+    public TransactionFlow(ProgramIndex module, SourceFile file) {
+        this.scopes = new BodySyntax(file.types());
+        for (Member member : module.mentions().members(file)) {
+            BodyTypes types = BodyTypes.in(module, member);
+            types.syntax().expressions().forEach(each -> bodies.put(each, types));
+        }
         List<Expression.Call> calls = scopes.expressions().stream()
                 .filter(Expression.Call.class::isInstance)
                 .map(Expression.Call.class::cast)
@@ -68,15 +67,14 @@ public final class TransactionFlow {
 
         List<Expression.Call> sources = calls.stream()
                 .filter(call -> call.name().equals("connection")
-                        && call.receiver().filter(handles::isHandle).isPresent())
+                        && call.receiver().filter(this::isHandle).isPresent())
                 .toList();
         Set<Object> connections = aliases.mustComeFrom(sources);
         Set<Object> derived = derivations.mustComeFrom(sources);
         Set<Object> possible = derivations.mayComeFrom(sources);
         Set<String> ignoring = methodsWithout(calls.stream()
                 .filter(call -> call.receiver().filter(possible::contains).isPresent()
-                        || call.arguments().stream()
-                                .anyMatch(each -> possible.contains(each) || handles.isHandle(each))));
+                        || call.arguments().stream().anyMatch(each -> possible.contains(each) || isHandle(each))));
         Set<Object> executed = Collections.newSetFromMap(new IdentityHashMap<>());
         for (Expression.Call call : calls) {
             boolean local = call.receiver().stream()
@@ -84,8 +82,8 @@ public final class TransactionFlow {
                             each instanceof Expression.Name name && name.name().equals("this"));
             // A method that receives SQL with the connection is trusted to use it, unless its body shows otherwise.
             boolean passed = !(local && ignoring.contains(call.name()))
-                    && call.arguments().stream().anyMatch(each -> connections.contains(each) || handles.isHandle(each));
-            if (passed || derived.contains(call) || handles.opensTransaction(call)) {
+                    && call.arguments().stream().anyMatch(each -> connections.contains(each) || isHandle(each));
+            if (passed || derived.contains(call) || opensTransaction(call)) {
                 fenced.add(call.span());
                 // A nested call has a receiver of its own.
                 call.arguments().stream()
@@ -93,7 +91,7 @@ public final class TransactionFlow {
                         .forEach(each -> fenced.add(each.span()));
             }
             if (passed && call.name().equals("execute")) {
-                executed.add(root(call));
+                executed.add(Trees.root(call));
             }
             if (call.receiver().filter(possible::contains).isPresent() && commits(call)) {
                 commits.add(call.span());
@@ -123,11 +121,11 @@ public final class TransactionFlow {
     private Set<String> methodsWithout(Stream<Expression.Call> calls) {
         NavigableSet<Integer> positions =
                 calls.map(call -> call.span().start()).collect(Collectors.toCollection(TreeSet::new));
-        Set<String> names = scopes.methods().stream()
+        Set<String> names = scopes.nodes(Method.class)
                 .filter(method -> method.body().isPresent())
                 .map(Method::name)
                 .collect(Collectors.toCollection(HashSet::new));
-        scopes.methods().stream()
+        scopes.nodes(Method.class)
                 .filter(method -> !positions
                         .subSet(method.span().start(), method.span().end())
                         .isEmpty())
@@ -138,14 +136,14 @@ public final class TransactionFlow {
     private static boolean commits(Expression.Call call) {
         return ConnectionWrappers.commits(call.name())
                 || (call.name().equals("setAutoCommit")
-                        && !call.arguments().stream().allMatch(each -> isLiteral(each, "false")));
+                        && !call.arguments().stream().allMatch(each -> Trees.isLiteral(each, "false")));
     }
 
-    private void connect(Variable variable) {
+    private void connect(LocalVariable variable) {
         if (variable.declaration() instanceof Field) {
             alias(UNKNOWN, variable.declaration());
         }
-        variable.initializer().ifPresent(value -> assign(value, variable));
+        variable.initialValue().ifPresent(value -> assign(value, variable));
     }
 
     private void connect(Expression expression) {
@@ -169,9 +167,7 @@ public final class TransactionFlow {
     }
 
     private Optional<Expression> wrapped(Expression call, String method, List<Expression> arguments) {
-        return arguments.stream()
-                .findFirst()
-                .filter(first -> owners.apply(call).stream().anyMatch(type -> ConnectionWrappers.wraps(type, method)));
+        return arguments.stream().findFirst().filter(first -> ConnectionWrappers.wraps(owner(call), method));
     }
 
     /** Calls are matched by name and arity. That may add call sites, but never loses one. */
@@ -182,7 +178,7 @@ public final class TransactionFlow {
                 .filter(Expression.Reference.class::isInstance)
                 .map(each -> ((Expression.Reference) each).name())
                 .collect(Collectors.toSet());
-        for (Method method : scopes.methods()) {
+        for (Method method : scopes.nodes(Method.class).toList()) {
             List<Parameter> parameters = method.parameters();
             if (!method.isPrivate() || method.name().equals("<init>") || referenced.contains(method.name())) {
                 parameters.forEach(parameter -> alias(UNKNOWN, parameter));
@@ -206,7 +202,7 @@ public final class TransactionFlow {
 
     /** The SQL of a {@code FencedStatement} is checked at its declaration, and is fenced if every use of it is. */
     private void addStatementConstants(Set<Object> executed) {
-        IdentityHashMap<Variable, Boolean> always = new IdentityHashMap<>();
+        IdentityHashMap<LocalVariable, Boolean> always = new IdentityHashMap<>();
         for (Expression use : scopes.expressions()) {
             scopes.variable(use)
                     .ifPresent(variable -> always.merge(variable, executed.contains(use), Boolean::logicalAnd));
@@ -223,8 +219,8 @@ public final class TransactionFlow {
                             && !selected.contains(field.name()));
             if (fencedUses
                     && allUsesSeen
-                    && variable.initializer().orElse(null) instanceof Expression.Call factory
-                    && owners.apply(factory).contains(FencingRuntime.STATEMENT)) {
+                    && variable.initialValue().orElse(null) instanceof Expression.Call factory
+                    && owner(factory).equals(FencingRuntime.STATEMENT)) {
                 factory.arguments().forEach(each -> fenced.add(each.span()));
             }
         });
@@ -243,16 +239,8 @@ public final class TransactionFlow {
         });
     }
 
-    private static Expression root(Expression.Call chain) {
-        Expression root = chain;
-        while (root instanceof Expression.Call call && call.receiver().isPresent()) {
-            root = call.receiver().get();
-        }
-        return root;
-    }
-
-    private void assign(Expression value, Variable variable) {
-        if (!isLiteral(value, "null")) {
+    private void assign(Expression value, LocalVariable variable) {
+        if (!Trees.isLiteral(value, "null")) {
             alias(value, variable.declaration());
         }
     }
@@ -262,7 +250,27 @@ public final class TransactionFlow {
         derivations.add(from, to);
     }
 
-    private static boolean isLiteral(Expression expression, String literal) {
-        return expression instanceof Expression.Value value && value.asWritten().equals(literal);
+    private boolean isHandle(Expression value) {
+        return types(value)
+                .flatMap(types -> types.of(value))
+                .filter(FencingRuntime.TRANSACTION::equals)
+                .isPresent();
+    }
+
+    private boolean opensTransaction(Expression.Call call) {
+        return types(call)
+                .filter(types ->
+                        types.callees().operations(call).contains(new Operation.Passes(FencingRuntime.TRANSACTION)))
+                .isPresent();
+    }
+
+    private String owner(Expression call) {
+        return types(call)
+                .map(types -> types.callees().receiverType(types.syntax().asCall(call)))
+                .orElse("");
+    }
+
+    private Optional<BodyTypes> types(Expression code) {
+        return Optional.ofNullable(bodies.get(code));
     }
 }

@@ -2,11 +2,10 @@ package dev.fencing.code.tree;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -136,27 +135,6 @@ public final class Trees {
         walk(rest, expression -> {}, consumer);
     }
 
-    /** The names of all parameters and variables of a method, with those of the lambdas and classes in it. */
-    public static Set<String> variablesIn(Method method) {
-        Set<String> names = new HashSet<>();
-        method.parameters().forEach(parameter -> names.add(parameter.name()));
-        Deque<Object> rest = new ArrayDeque<>();
-        rest.push(method);
-        walk(
-                rest,
-                expression -> {
-                    if (expression instanceof Expression.Lambda lambda) {
-                        lambda.parameters().forEach(parameter -> names.add(parameter.name()));
-                    }
-                },
-                statement -> {
-                    if (statement instanceof Statement.Local local) {
-                        names.add(local.name());
-                    }
-                });
-        return names;
-    }
-
     private static void walk(Deque<Object> rest, Consumer<Expression> consumer) {
         walk(rest, consumer, statement -> {});
     }
@@ -166,27 +144,43 @@ public final class Trees {
             Object next = rest.pop();
             if (next instanceof Expression expression) {
                 consumer.accept(expression);
-                below(expression, rest);
             } else if (next instanceof Statement statement) {
                 statements.accept(statement);
-                below(statement, rest);
-            } else if (next instanceof TypeDeclaration type) {
-                pushAll(rest, type.annotations(), type.fields(), type.methods(), type.initializers(), type.types());
-            } else if (next instanceof Field field) {
-                pushAll(rest, field.annotations());
-                field.initializer().ifPresent(rest::push);
-            } else if (next instanceof Method method) {
-                pushAll(rest, method.annotations(), method.parameters());
-                method.body().ifPresent(rest::push);
-            } else if (next instanceof Parameter parameter) {
-                pushAll(rest, parameter.annotations());
-            } else if (next instanceof Annotation annotation) {
-                annotation.values().values().forEach(rest::push);
-            } else if (next instanceof Statement.Case each) {
-                pushAll(rest, each.labels(), each.body());
-            } else if (next instanceof Statement.Catch each) {
-                rest.push(each.body());
             }
+            pushChildren(next, rest);
+        }
+    }
+
+    /** Returns the nodes directly inside a node, in the order in which they come into scope. */
+    public static List<Object> children(Object node) {
+        Deque<Object> reversed = new ArrayDeque<>(4);
+        pushChildren(node, reversed);
+        List<Object> children = new ArrayList<>(reversed);
+        Collections.reverse(children);
+        return children;
+    }
+
+    private static void pushChildren(Object next, Deque<Object> rest) {
+        if (next instanceof Expression expression) {
+            below(expression, rest);
+        } else if (next instanceof Statement statement) {
+            below(statement, rest);
+        } else if (next instanceof TypeDeclaration type) {
+            pushAll(rest, type.annotations(), type.fields(), type.methods(), type.initializers(), type.types());
+        } else if (next instanceof Field field) {
+            pushAll(rest, field.annotations());
+            field.initializer().ifPresent(rest::push);
+        } else if (next instanceof Method method) {
+            pushAll(rest, method.annotations(), method.parameters());
+            method.body().ifPresent(rest::push);
+        } else if (next instanceof Parameter parameter) {
+            pushAll(rest, parameter.annotations());
+        } else if (next instanceof Annotation annotation) {
+            annotation.values().values().forEach(rest::push);
+        } else if (next instanceof Statement.Case each) {
+            pushAll(rest, each.labels(), each.body());
+        } else if (next instanceof Statement.Catch each) {
+            rest.push(each.body());
         }
     }
 
@@ -219,7 +213,10 @@ public final class Trees {
             rest.push(chosen.selector());
             pushAll(rest, chosen.cases());
         } else if (expression instanceof Expression.Lambda lambda) {
+            pushAll(rest, lambda.parameters());
             rest.push(lambda.body());
+        } else if (expression instanceof Expression.TypePattern pattern) {
+            pushAll(rest, pattern.components());
         } else if (expression instanceof Expression.Reference reference) {
             rest.push(reference.target());
         } else if (expression instanceof Expression.Assignment assignment) {
@@ -251,13 +248,13 @@ public final class Trees {
             pushAll(rest, List.of(branch.condition(), branch.then()));
             branch.otherwise().ifPresent(rest::push);
         } else if (statement instanceof Statement.Loop loop) {
-            pushAll(rest, loop.before(), loop.after());
             loop.over().ifPresent(rest::push);
+            pushAll(rest, loop.before());
             loop.condition().ifPresent(rest::push);
+            pushAll(rest, loop.after());
             rest.push(loop.body());
         } else if (statement instanceof Statement.Try attempt) {
-            pushAll(rest, attempt.resources(), attempt.catches());
-            rest.push(attempt.body());
+            pushAll(rest, attempt.resources(), List.of(attempt.body()), attempt.catches());
             attempt.last().ifPresent(rest::push);
         } else if (statement instanceof Statement.Choose choose) {
             rest.push(choose.selector());
@@ -280,5 +277,16 @@ public final class Trees {
             return select.name().equals("this");
         }
         return expression instanceof Expression.Name name && name.name().equals("this");
+    }
+
+    /** Returns what an assignment, increment or decrement changes. */
+    public static Optional<Expression> changedBy(Expression expression) {
+        if (expression instanceof Expression.Operation step
+                && (step.operator().contains("++") || step.operator().contains("--"))) {
+            return step.operands().stream().findFirst();
+        }
+        return expression instanceof Expression.Assignment assignment
+                ? Optional.of(assignment.target())
+                : Optional.empty();
     }
 }

@@ -1,205 +1,101 @@
 package dev.fencing.code.types;
 
+import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.Libraries;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.mapping.StoredRecords;
+import dev.fencing.code.resolve.Generics;
+import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Methods;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.state.MethodState;
+import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.resolve.TypeScope;
+import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Facts;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Callee;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 
-/** Resolves the target and the result type of a call. */
+/** Resolves the method that a call names, and what the library tables say about it. */
 public final class Callees {
-
     private static final Set<String> INTEGERS = Set.of("int", "long", "java.lang.Integer", "java.lang.Long");
-    private static final int MAX_CHAIN = 20;
+    private static final int MAX_REFERENCED_PARAMETERS = 8;
 
-    private final MethodState body;
-    private final TypeResolver resolver;
-    private final IdentityHashMap<Expression, String> types = new IdentityHashMap<>();
+    private final BodyTypes types;
+    private final ProgramIndex module;
+    private final IdentityHashMap<Expression, Optional<Callee>> resolved = new IdentityHashMap<>();
 
-    public Callees(MethodState body, TypeResolver resolver) {
-        this.body = body;
-        this.resolver = resolver;
+    Callees(BodyTypes types) {
+        this.types = types;
+        this.module = types.module;
     }
 
-    /** Resolves and caches the result type of a call. */
-    public Optional<String> learnType(Expression.Call call, Optional<String> owner) {
-        Optional<String> type = typeOf(call, owner);
-        type.ifPresent(known -> types.put(call, known));
-        return type;
+    /** Returns the declaration behind a call, method reference or object creation. */
+    public Optional<Callee> of(Expression expression) {
+        Expression.Call call = types.syntax().asCall(expression);
+        Optional<Callee> known = resolved.get(call);
+        if (known == null) {
+            known = in(call, call.facts().owner().map(List::of).orElseGet(() -> types.owners(call)));
+            resolved.put(call, known);
+        }
+        return known;
     }
 
-    /** The method that a call reaches, if its class is known. */
-    public Optional<Callee> callee(Expression.Call call) {
-        String known = types.get(call);
-        Expression at = call;
-        for (int i = 0; i < MAX_CHAIN && at instanceof Expression.Call next; i++) {
-            at = next.receiver().orElse(null);
-        }
-        if (known == null && at instanceof Expression.Call) {
-            return Optional.empty();
-        }
-        return callee(call, call.facts().owner().or(() -> call.receiver().flatMap(resolver.types()::ofReceiver)));
+    /** Returns the constructor that {@code super(…)} or {@code this(…)} calls. */
+    public Optional<Callee> constructor(Expression.Call call) {
+        Expression target = new Expression.Name(call.span(), call.name(), Facts.NONE);
+        return Trees.isItself(target)
+                ? best(call, types.type(target).name(), BodySyntax.CONSTRUCTOR)
+                : Optional.empty();
     }
 
-    public Optional<Callee> callee(Expression.Call call, Optional<String> owner) {
-        if (owner.isPresent()) {
-            return callee(call, owner.get());
-        }
-        if (call.receiver().isPresent() && !Trees.isThis(call.receiver().get())) {
-            return Optional.empty();
-        }
-        return Stream.concat(
-                        body.module().withEnclosing(body.place().in()).stream()
-                                .map(each -> each.type().qualifiedName())
-                                .filter(type -> body.module().type(type).isPresent()),
-                        body.names().staticOwners(call.name()).stream())
-                .flatMap(type -> callee(call, type).stream())
+    Optional<Callee> in(Expression.Call call, List<String> owners) {
+        return owners.stream()
+                .flatMap(owner -> best(call, owner, call.name()).stream())
                 .findFirst();
     }
 
-    /** Of several methods of one name, those that take a token are for calls that pass one. */
-    public Optional<Callee> callee(Expression.Call call, String type) {
-        ProgramIndex module = body.module();
-        List<Callee> all = module.methods()
-                .named(
-                        module.withSupertypes(type),
-                        call.name(),
-                        call.arguments().size());
-        if (all.size() > 1) {
-            boolean token = call.arguments().stream().anyMatch(this::isToken);
-            List<Callee> fitting =
-                    all.stream().filter(each -> each.takesToken() == token).toList();
-            List<Callee> candidates = fitting.isEmpty() ? all : fitting;
-            List<String> arguments =
-                    call.arguments().stream().map(this::argumentType).toList();
-            int best = candidates.stream()
-                    .mapToInt(each -> fit(each, arguments))
-                    .max()
-                    .orElse(0);
-            return Methods.first(candidates.stream()
-                    .filter(each -> each.parameterTypes().isEmpty()
-                            || fit(each, arguments) == best
-                            || overrides(candidates.get(0), each))
+    private Optional<Callee> best(Expression.Call call, String owner, String name) {
+        List<String> hierarchy = module.withSupertypes(owner);
+        if (types.syntax().isReference(call)) {
+            return Methods.first(IntStream.rangeClosed(0, MAX_REFERENCED_PARAMETERS)
+                    .boxed()
+                    .flatMap(count -> module.methods().named(hierarchy, name, count).stream())
                     .toList());
         }
-        return Methods.first(all);
-    }
-
-    private boolean isToken(Expression argument) {
-        boolean simple =
-                !(argument instanceof Expression.Call call) || call.arguments().isEmpty();
-        return simple && resolver.types().of(argument).filter(Names::isToken).isPresent();
-    }
-
-    /** The constructor that {@code super(…)} or {@code this(…)} calls. */
-    public Optional<Callee> constructor(Expression.Call call) {
-        String around = body.place().className();
-        boolean same = call.name().equals("this");
-        if (call.receiver().isPresent() || !(same || call.name().equals("super"))) {
-            return Optional.empty();
+        List<Callee> all =
+                module.methods().named(hierarchy, name, call.arguments().size());
+        if (all.size() < 2) {
+            return Methods.first(all);
         }
-        return body.module().withSupertypes(around).stream()
-                .filter(type -> same == type.equals(around))
-                .flatMap(type -> body
-                        .module()
-                        .methods()
-                        .method(type, "<init>", call.arguments().size())
-                        .stream())
-                .findFirst();
-    }
-
-    /** Whether the method has source code, which takes precedence over a library model. */
-    public boolean isDeclaredHere(Expression.Call call, Optional<String> owner) {
-        return callee(call, owner)
-                .filter(found -> body.module().type(found.owner()).isPresent())
-                .isPresent();
-    }
-
-    public List<Operation> operations(Optional<String> owner, String method) {
-        if (owner.isEmpty()) {
-            return List.of();
-        }
-        return body.module().withSupertypes(owner.get()).stream()
-                .map(type -> Libraries.ALL.operations(type, method))
-                .filter(found -> !found.isEmpty())
-                .findFirst()
-                .or(() -> StoredRecords.base(owner.get(), body.module())
-                        .or(() -> Repositories.base(owner.get(), body.module()))
-                        .map(base -> Libraries.ALL.operations(base, method)))
-                .orElse(List.of());
-    }
-
-    public boolean isKnown(String type) {
-        return body.module().type(type).isPresent()
-                || Libraries.ALL.knows(type)
-                || !body.module().outside().supertypes(type).isEmpty();
-    }
-
-    /** The class around the code, for a call without a receiver. */
-    public Optional<String> ownerOfItself(Expression.Call call) {
-        return call.receiver().isEmpty() ? Optional.of(body.place().className()) : Optional.empty();
-    }
-
-    /** The library's class from which a static import takes a method that is called by its name alone. */
-    public Optional<String> statically(Expression.Call call) {
-        if (call.receiver().isPresent() || isDeclaredHere(call, Optional.empty())) {
-            return Optional.empty();
-        }
-        return body.names().staticOwners(call.name()).stream()
-                .filter(type -> !Libraries.ALL.operations(type, call.name()).isEmpty())
-                .findFirst();
-    }
-
-    public Optional<String> typeOf(Expression.Call call, Optional<String> owner) {
-        return call.facts()
-                .type()
-                .or(() -> given(call, owner))
-                .or(() -> callee(call, owner).flatMap(this::result))
-                .or(() -> owner.filter(type -> UndeclaredTypes.isItself(type, call.name(), body.module())))
-                .or(() -> call.receiver()
-                        .flatMap(receiver -> resolver.elementTypes().oneOf(call.name(), receiver)))
-                .or(() -> new RecordTypes(resolver.types(), resolver.elementTypes()).one(call))
-                .or(() -> new GeneratedMethods(body.module(), resolver).typeOf(call))
-                .or(() -> new UndeclaredTypes(body).ofCall(call));
-    }
-
-    /** Returns the result type of a call that has been evaluated or whose method is known. */
-    public Optional<String> typeOf(Expression.Call call) {
-        return Optional.ofNullable(types.get(call)).or(() -> callee(call).flatMap(this::result));
-    }
-
-    /** Returns the result type from the library tables. */
-    private Optional<String> given(Expression.Call call, Optional<String> owner) {
-        for (Operation operation : operations(owner.or(() -> ownerOfItself(call)), call.name())) {
-            if (operation instanceof Operation.Returns gives) {
-                return Optional.of(gives.type());
-            }
-        }
-        return Optional.empty();
-    }
-
-    private static boolean overrides(Callee nearest, Callee other) {
-        return other.isFencedWrite() && !nearest.owner().equals(other.owner());
+        List<String> arguments =
+                call.arguments().stream().map(this::argumentType).toList();
+        boolean token = arguments.stream().anyMatch(Names::isToken);
+        List<Callee> fitting =
+                all.stream().filter(each -> each.takesToken() == token).toList();
+        List<Callee> candidates = fitting.isEmpty() ? all : fitting;
+        int best =
+                candidates.stream().mapToInt(each -> fit(each, arguments)).max().orElse(0);
+        // An override inherits @FencedWrite, even if the parameter types of the original are generic.
+        return Methods.first(candidates.stream()
+                .filter(each -> each.parameterTypes().isEmpty()
+                        || fit(each, arguments) == best
+                        || (each.isFencedWrite() && !candidates.get(0).owner().equals(each.owner())))
+                .toList());
     }
 
     private String argumentType(Expression argument) {
-        if (argument instanceof Expression.Value literal
-                && Character.isDigit(literal.asWritten().charAt(0))) {
-            return "int";
-        }
-        boolean nested =
-                argument instanceof Expression.Call call && !call.arguments().isEmpty();
-        return (nested ? argument.facts().type() : resolver.types().of(argument)).orElse("");
+        return argument instanceof Expression.Value literal
+                        && Character.isDigit(literal.asWritten().charAt(0))
+                ? "int"
+                : types.of(argument).orElse("");
     }
 
     /** Ranks an overload: an exact parameter type counts more than a supertype or a numeric conversion. */
@@ -210,7 +106,7 @@ public final class Callees {
             String argument = arguments.get(i);
             if (parameter.equals(argument)) {
                 score += 2;
-            } else if (body.module().withSupertypes(argument).contains(parameter)
+            } else if (module.withSupertypes(argument).contains(parameter)
                     || (INTEGERS.contains(parameter) && INTEGERS.contains(argument))) {
                 score++;
             }
@@ -218,15 +114,89 @@ public final class Callees {
         return score;
     }
 
-    /** The erasure of a compiled method's type variable would hide the type that can be inferred at the call. */
-    private Optional<String> result(Callee callee) {
-        boolean reliable = body.module().type(callee.owner()).isPresent()
-                || body.module()
-                        .signature(callee.owner())
-                        .map(type -> body.module().methods().of(type, callee.name()).stream()
-                                .filter(each -> each.parameters().size() == callee.parameters())
-                                .allMatch(each -> each.result().equals(callee.result())))
-                        .orElse(true);
-        return Optional.of(callee.result()).filter(type -> reliable && !type.equals(Names.OBJECT));
+    /**
+     * Returns a type from the declaration of a method, with the variables that the receiver and the arguments bind
+     * filled in.
+     */
+    StaticType specialize(StaticType type, Member target, Expression.Call call, boolean withCallbacks) {
+        Map<String, StaticType> bindings = types.generics.bindings(types.type(types.receiver(call)), target.in());
+        for (int i = 0;
+                i < call.arguments().size() && !target.method().variables().isEmpty();
+                i++) {
+            Expression argument = call.arguments().get(i);
+            Generics.infer(parameter(target, i), types.type(argument), bindings);
+            if (withCallbacks
+                    && !Callbacks.returnsNothing(parameter(target, i).name())
+                    && !parameter(target, i).name().endsWith("Predicate")) {
+                Generics.infer(parameter(target, i).element(), new LambdaParameters(types).result(argument), bindings);
+            }
+        }
+        return types.generics.substitute(type, bindings);
+    }
+
+    /** Returns the declared type of the parameter that takes an argument. */
+    StaticType parameter(Member target, int position) {
+        return target.method().parameters().stream()
+                .limit(position + 1L)
+                .reduce((earlier, later) -> later)
+                .map(each -> new TypeScope(module, target).resolve(each.type(), each.arguments(), each.span()))
+                .orElse(StaticType.FOREIGN);
+    }
+
+    /** Whether the method has source code, which takes precedence over a library model. */
+    public boolean hasSource(Expression.Call call) {
+        return of(call).flatMap(found -> module.type(found.owner())).isPresent();
+    }
+
+    /** Returns the type that declares the method, the receiver's type, or the library class of a static import. */
+    public Optional<String> owner(Expression.Call call) {
+        return call.facts()
+                .owner()
+                .or(() -> call.receiver().isPresent()
+                        ? types.ofReceiver(call.receiver().get())
+                        : module.names(types.member().in().file()).staticOwners(call.name()).stream()
+                                .filter(type -> !Libraries.ALL
+                                                .operations(type, call.name())
+                                                .isEmpty()
+                                        && !hasSource(call))
+                                .findFirst());
+    }
+
+    /** Like {@link #owner}, but an unqualified call is made on the enclosing class. */
+    public Optional<String> ownerOrSelf(Expression.Call call) {
+        return owner(call)
+                .or(() -> Optional.of(types.member().className())
+                        .filter(any -> call.receiver().isEmpty()));
+    }
+
+    /** Returns the name of the type on which a method is called, even if that is a guess. */
+    public String receiverType(Expression.Call call) {
+        return call.receiver().isPresent() || hasSource(call)
+                ? types.type(types.receiver(call)).name()
+                : module.names(types.member().in().file()).staticOwners(call.name()).stream()
+                        .findFirst()
+                        .orElse(types.member().className());
+    }
+
+    /** Returns what the library tables list for a call, method reference or object creation. */
+    public List<Operation> operations(Expression expression) {
+        Expression.Call call = types.syntax().asCall(expression);
+        String owner = ownerOrSelf(call).orElse("");
+        for (String type : module.withSupertypes(owner)) {
+            List<Operation> found = Libraries.ALL.operations(type, call.name());
+            if (!found.isEmpty()) {
+                return found;
+            }
+        }
+        return StoredRecords.base(owner, module)
+                .or(() -> new Repositories(module).base(owner))
+                .map(base -> Libraries.ALL.operations(base, call.name()))
+                .orElse(List.of());
+    }
+
+    public boolean isKnown(String type) {
+        return module.type(type).isPresent()
+                || Libraries.ALL.knows(type)
+                || module.outside().exists(type);
     }
 }

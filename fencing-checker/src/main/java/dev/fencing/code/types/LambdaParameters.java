@@ -1,125 +1,136 @@
 package dev.fencing.code.types;
 
+import dev.fencing.code.library.Callbacks;
+import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.Libraries;
 import dev.fencing.code.library.Operation;
-import dev.fencing.code.resolve.Names;
-import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.resolve.TypeVariables.Scope;
-import dev.fencing.code.state.MethodState;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.resolve.TypeScope;
+import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.WrittenType;
+import dev.fencing.code.tree.Statement;
 import dev.fencing.code.value.Callee;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Stream;
 
-/** Infers the parameter types of a lambda and the method that it implements. */
-public record LambdaParameters(MethodState body, TypeResolver resolver) {
+/** Infers the parameter types of a lambda or method reference, and the method that it implements. */
+public record LambdaParameters(BodyTypes types) {
+    /** Returns the abstract method that a closure implements, if its interface is declared. */
+    public Optional<Callee> implemented(Expression closure) {
+        return abstractMethod(target(closure))
+                .map(found -> types.module.methods().callee(found.in(), found.method()));
+    }
+
+    /** Returns the type of a parameter. */
+    public StaticType type(Expression closure, int index) {
+        StaticType target = target(closure);
+        StaticType declared = passed(Libraries.ALL.operations(target.name(), ""), index)
+                .or(() -> abstractMethod(target)
+                        .map(method -> types.generics.substitute(
+                                types.callees().parameter(method, index),
+                                types.generics.bindings(target, method.in()))))
+                // The type arguments of a function list its parameters first.
+                .orElseGet(() -> target.argument(target.name().endsWith("BinaryOperator") ? 0 : index));
+        return declared.isAny()
+                ? types.syntax()
+                        .consumer(closure)
+                        .map(call -> byConvention(call, closure, index))
+                        .orElse(StaticType.ANY)
+                : declared;
+    }
+
+    /** Returns the type that a closure returns. */
+    StaticType result(Expression closure) {
+        return types.syntax().results(closure).stream()
+                .map(types::type)
+                .filter(type -> !type.equals(StaticType.FOREIGN))
+                .findFirst()
+                .orElse(StaticType.FOREIGN);
+    }
+
+    /** Returns the type that the context of an expression expects. */
+    public StaticType target(Expression value) {
+        BodySyntax syntax = types.syntax();
+        Object context = syntax.container(value).orElse(value);
+        if (context instanceof Statement.Local || context instanceof Field) {
+            return syntax.declaredBy(context).isInferred() ? StaticType.ANY : types.type(syntax.declaredBy(context));
+        } else if (context instanceof Expression.Assignment || context instanceof Expression.Cast) {
+            return types.type((Expression) context);
+        } else if (context instanceof Expression.Conditional choice
+                && syntax.container(choice).isPresent()) {
+            return target(choice);
+        } else if (context instanceof Statement.Return
+                && syntax.function(context).orElse(null) instanceof Method method) {
+            return new TypeScope(types.module, types.member())
+                    .resolve(method.result(), method.resultArguments(), method.span());
+        }
+        // The overloads of a library often differ only in their callback, so its tables decide instead.
+        return syntax.consumer(value)
+                .flatMap(call -> types.callees()
+                        .of(call)
+                        .filter(callee -> !Libraries.ALL.knows(callee.owner()))
+                        .flatMap(types.module.methods()::signature)
+                        .map(method -> types.callees()
+                                .specialize(
+                                        types.callees().parameter(method, BodySyntax.position(call.arguments(), value)),
+                                        method,
+                                        call,
+                                        false)))
+                .orElse(StaticType.ANY);
+    }
 
     /**
-     * The target type of a lambda.
-     *
-     * @param types its parameter types, if any are known; an unknown one is an empty string
-     * @param method the abstract method of an interface among the sources
+     * A callback receives what the library tables say, instances of a class literal in the call, or the receiver's
+     * elements.
      */
-    public record LambdaTarget(List<String> types, Optional<Callee> method) {
-
-        public static final LambdaTarget UNKNOWN = new LambdaTarget(List.of(), Optional.empty());
-    }
-
-    private static final String ANY = "";
-
-    /** Methods that store a lambda instead of calling it with their elements. */
-    private static final Set<String> KEEPING =
-            Set.of("add", "addFirst", "addLast", "offer", "offerFirst", "offerLast", "push", "put");
-
-    /** Returns the target of a lambda that is assigned to a type. */
-    public LambdaTarget ofType(WrittenType type) {
-        return of(type, body.place().scope());
-    }
-
-    /** Returns the target of a lambda that is passed to a parameter with source. */
-    public LambdaTarget ofParameter(Optional<Parameter> parameter, Optional<Callee> taker) {
-        Optional<Known> in = taker.flatMap(callee -> body.module().type(callee.owner()));
-        if (parameter.isEmpty() || in.isEmpty()) {
-            return LambdaTarget.UNKNOWN;
+    private StaticType byConvention(Expression.Call call, Expression closure, int index) {
+        List<Operation> operations = types.callees().operations(call);
+        if (operations.stream().anyMatch(Operation.Runs.class::isInstance)
+                && BodySyntax.position(call.arguments(), closure) > 0) {
+            // In batchUpdate(sql, items, size, setter), the setter receives the statement and an item.
+            return index == 1 && call.name().startsWith("batch")
+                    ? types.type(call.arguments().get(1)).element()
+                    : StaticType.FOREIGN;
         }
-        Optional<Method> method = taker.flatMap(body.module().methods()::declaration);
-        WrittenType type =
-                new WrittenType(parameter.get().type(), parameter.get().arguments());
-        return of(type, new Scope(in.get(), method));
-    }
-
-    /**
-     * Returns the target of a lambda argument. Without a declared one, it receives instances of a class literal in the
-     * call, or the receiver's elements.
-     */
-    public LambdaTarget ofArgument(Expression.Call call, LambdaTarget declared, List<Operation> operations) {
-        List<String> passed = declared.types().isEmpty() ? passed(operations) : declared.types();
-        if (!passed.isEmpty()) {
-            return new LambdaTarget(passed, declared.method());
+        Optional<StaticType> listed = passed(operations, index)
+                .or(() -> types.classes(call.arguments()).stream().skip(index).findFirst());
+        if (listed.isPresent() || Callbacks.flow(call.name()) == Callbacks.Flow.STORE) {
+            return listed.orElse(StaticType.ANY);
+        } else if (types.isStatic(call)
+                && Containers.isContainer(types.callees().receiverType(call))) {
+            // A collector or comparator takes the elements of the stream to which it is passed.
+            return type(call, 0);
         }
-        if (KEEPING.contains(call.name())) {
-            return new LambdaTarget(List.of(), declared.method());
+        StaticType receiver = types.type(types.receiver(call));
+        if (receiver.equals(StaticType.FOREIGN)) {
+            return receiver;
         }
-        List<String> classes = resolver.elementTypes().named(call.arguments());
-        List<String> types = classes.isEmpty()
-                ? call.receiver().map(resolver.elementTypes()::of).orElse(List.of())
-                : classes;
-        return new LambdaTarget(types, declared.method());
+        return !(closure instanceof Expression.Lambda)
+                ? receiver.element()
+                : index < receiver.arguments().size()
+                        ? receiver.argument(index)
+                        : receiver.element().guess();
     }
 
-    private LambdaTarget of(WrittenType taker, Scope scope) {
-        WrittenType type = body.module().variables().qualified(taker, scope.in());
-        Optional<Known> in = body.module().type(type.name());
-        Optional<Method> method = in.flatMap(LambdaParameters::open);
-        List<String> types = in
-                .map(known -> method.map(open -> ofInterface(known, open, type.arguments()))
-                        .orElse(List.of()))
-                .orElseGet(() -> ofLibrary(type))
-                .stream()
-                .map(each -> body.module().variables().erased(each, scope))
-                .map(each -> each.equals(Names.OBJECT) || each.equals(WrittenType.ANY) ? ANY : each)
-                .toList();
-        return new LambdaTarget(
-                types.stream().allMatch(ANY::equals) ? List.of() : types,
-                method.map(open -> body.module().methods().callee(in.get(), open)));
-    }
-
-    /** The type arguments of a function list its parameters first. */
-    private static List<String> ofLibrary(WrittenType type) {
-        List<String> passed = passed(Libraries.ALL.operations(type.name(), ""));
-        if (!passed.isEmpty()) {
-            return passed;
-        }
-        return type.name().endsWith("BinaryOperator") && !type.arguments().isEmpty()
-                ? Collections.nCopies(2, type.arguments().get(0))
-                : type.arguments();
-    }
-
-    private static List<String> passed(List<Operation> operations) {
+    private static Optional<StaticType> passed(List<Operation> operations, int index) {
         return operations.stream()
-                .filter(Operation.Passes.class::isInstance)
-                .map(operation -> ((Operation.Passes) operation).type())
-                .toList();
+                .flatMap(each -> each instanceof Operation.Passes passes
+                        ? Stream.of(StaticType.of(passes.type()))
+                        : Stream.empty())
+                .skip(index)
+                .findFirst();
     }
 
-    /** The one method of an interface that has no code. */
-    private static Optional<Method> open(Known in) {
-        List<Method> open = in.type().methods().stream()
-                .filter(method -> method.body().isEmpty())
+    private Optional<Member> abstractMethod(StaticType type) {
+        List<Member> open = types.module.signature(type.name()).stream()
+                .flatMap(in -> in.type().methods().stream()
+                        .filter(method -> method.body().isEmpty())
+                        .map(method -> new Member(in, method)))
                 .toList();
         return open.size() == 1 ? Optional.of(open.get(0)) : Optional.empty();
-    }
-
-    private List<String> ofInterface(Known in, Method open, List<String> arguments) {
-        return open.parameters().stream()
-                .map(each -> body.module().variables().qualified(new WrittenType(each.type(), each.arguments()), in))
-                .map(each ->
-                        body.module().variables().filledIn(each, in, arguments).name())
-                .toList();
     }
 }

@@ -1,11 +1,9 @@
 package dev.fencing.code.value;
 
 import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.WrittenType;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -58,13 +56,13 @@ public final class Memory {
 
     /** Creates the heap cell of a mutable object, which all references to the object share. */
     public Variable allocate(Value contents, Span at) {
-        Variable cell = new Variable(this, "", new WrittenType("", List.of()), at, Optional.empty());
+        Variable cell = new Variable(this, "", "", at, Optional.empty());
         cell.set(contents);
         return cell;
     }
 
     /** Creates a cell that has the initial value on every path that does not assign it, as a field does. */
     public Variable preexisting(String name, Value initial, Span at) {
-        return new Variable(this, name, new WrittenType("", List.of()), at, Optional.of(initial));
+        return new Variable(this, name, "", at, Optional.of(initial));
     }
 }

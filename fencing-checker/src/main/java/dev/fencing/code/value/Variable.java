@@ -1,7 +1,6 @@
 package dev.fencing.code.value;
 
 import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.WrittenType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,13 +12,13 @@ public final class Variable {
     final int id;
     final Optional<Value> initial;
     private final String name;
-    private final WrittenType type;
+    private final String type;
     private final Span declared;
     private final List<Variable> referrers = new ArrayList<>();
     private Value lastAssigned = Value.nothing();
     private boolean read;
 
-    Variable(Memory memory, String name, WrittenType type, Span declared, Optional<Value> initial) {
+    Variable(Memory memory, String name, String type, Span declared, Optional<Value> initial) {
         this.memory = memory;
         this.id = memory.nextId();
         this.name = name;
@@ -34,11 +33,7 @@ public final class Variable {
 
     /** Returns the qualified type, or an empty string if it is unknown. */
     public String type() {
-        return type.name();
-    }
-
-    public List<String> arguments() {
-        return type.arguments();
+        return type;
     }
 
     public Span declared() {

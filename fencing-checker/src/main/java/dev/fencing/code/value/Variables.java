@@ -2,33 +2,28 @@ package dev.fencing.code.value;
 
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.WrittenType;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
-/** Resolves names to the variables in scope. Each method, lambda and local class opens a frame. */
+/** The variables that exist at the point being evaluated. Each method, lambda and local class opens a frame. */
 public final class Variables {
-
-    private record Declaration(Variable variable, int node, int scopeEnd) {}
-
-    private static final class Frame {
-        final Map<String, Declaration> latest = new HashMap<>();
-        final List<Variable> all = new ArrayList<>();
-        int node;
-        int scopeEnd = Integer.MAX_VALUE;
-    }
+    private record Declared(Object declaration, Variable variable) {}
 
     private final Memory memory;
-    private final Deque<Frame> frames = new ArrayDeque<>();
+    private final Function<Expression, Optional<Object>> declarations;
+    private final IdentityHashMap<Object, Variable> latest = new IdentityHashMap<>();
+    private final Deque<List<Declared>> frames = new ArrayDeque<>();
 
-    public Variables(Memory memory) {
+    /** {@code declarations} resolves a name to the node that declares it. */
+    public Variables(Memory memory, Function<Expression, Optional<Object>> declarations) {
         this.memory = memory;
+        this.declarations = declarations;
     }
 
     public Memory memory() {
@@ -36,44 +31,34 @@ public final class Variables {
     }
 
     public void open() {
-        frames.push(new Frame());
+        frames.push(new ArrayList<>());
     }
 
     /** Ends the innermost frame, passing each of its variables to {@code last} before its value is dropped. */
     public void close(Consumer<Variable> last) {
-        for (Variable variable : frames.pop().all) {
-            last.accept(variable);
-            memory.restore(memory.store().without(variable));
+        for (Declared each : frames.pop()) {
+            last.accept(each.variable());
+            latest.remove(each.declaration());
+            memory.restore(memory.store().without(each.variable()));
         }
     }
 
-    /** Moves to a node of the graph. What it declares is visible up to the node {@code scopeEnd}. */
-    public void moveTo(int node, int scopeEnd) {
-        frames.element().node = node;
-        frames.element().scopeEnd = scopeEnd;
-    }
-
-    /** Declares an unassigned variable of a qualified type at the current node. */
-    public Variable declare(String name, String type, List<String> arguments, Span at) {
-        Variable variable = new Variable(memory, name, new WrittenType(type, arguments), at, Optional.empty());
-        Frame frame = frames.element();
-        frame.latest.put(name, new Declaration(variable, frame.node, frame.scopeEnd));
-        frame.all.add(variable);
+    /** Creates an unassigned variable of a qualified type. */
+    public Variable declare(Object declaration, String name, String type, Span at) {
+        Variable variable = new Variable(memory, name, type, at, Optional.empty());
+        latest.put(declaration, variable);
+        frames.element().add(new Declared(declaration, variable));
         return variable;
     }
 
-    public Optional<Variable> find(String name) {
-        for (Frame frame : frames) {
-            Declaration found = frame.latest.get(name);
-            if (found != null && found.node() <= frame.node && frame.node < found.scopeEnd()) {
-                return Optional.of(found.variable());
-            }
-        }
-        return Optional.empty();
+    public Optional<Variable> declaredBy(Object declaration) {
+        return Optional.ofNullable(latest.get(declaration));
     }
 
     /** Returns the variable that an expression names. */
     public Optional<Variable> find(Expression expression) {
-        return expression instanceof Expression.Name name ? find(name.name()) : Optional.empty();
+        return latest.isEmpty()
+                ? Optional.empty()
+                : declarations.apply(expression).map(latest::get);
     }
 }

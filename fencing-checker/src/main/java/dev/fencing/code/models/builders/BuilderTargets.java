@@ -10,6 +10,7 @@ import dev.fencing.code.library.QueryDsl;
 import dev.fencing.code.models.generated.BuilderNames;
 import dev.fencing.code.models.generated.QueryPaths;
 import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.resolve.Generics;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.spi.Evaluator;
 import dev.fencing.code.state.MethodState;
@@ -19,7 +20,6 @@ import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Value.Fragment;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Finds the table or entity of a built statement. */
 record BuilderTargets(MethodState body, Evaluator evaluator) {
@@ -75,7 +75,9 @@ record BuilderTargets(MethodState body, Evaluator evaluator) {
         if (isHelper(table)) {
             return Optional.of(Value.unknown());
         }
-        Set<String> entities = evaluator.elementTypes().ofClass(table);
+        List<String> entities = body.types().classes(List.of(table)).stream()
+                .flatMap(type -> new Generics(body.module()).possibleTypes(type).stream())
+                .toList();
         if (!entities.isEmpty() && !entities.contains(Names.OBJECT)) {
             return Optional.of(new Value.Building(entities.stream()
                     .map(type -> Fragment.of(entityName(type), table.span()))
@@ -96,7 +98,7 @@ record BuilderTargets(MethodState body, Evaluator evaluator) {
     }
 
     private Library library(Expression.Call call, Optional<String> owner) {
-        return owner.or(() -> evaluator.callees().ownerOfItself(call))
+        return owner.or(() -> body.callees().ownerOrSelf(call))
                 .flatMap(type -> Libraries.ALL.of(body.module().withSupertypes(type)))
                 .filter(QUERY_DSL::equals)
                 .orElse(JOOQ);

@@ -43,8 +43,8 @@ public record QueryBuilderModel(MethodState body, Evaluator evaluator) implement
         return onColumn(call)
                 .or(() -> call(call, owner, operations))
                 .or(() -> new BuilderTargets(body, evaluator)
-                        .byHelper(call, evaluator.callees().typeOf(call, owner)))
-                .or(() -> owner.filter(evaluator.callees()::isKnown).isPresent()
+                        .byHelper(call, body.types().of(call)))
+                .or(() -> owner.filter(body.callees()::isKnown).isPresent()
                         ? Optional.empty()
                         : call(call, Optional.empty(), new BuilderTargets(body, evaluator).ofUnknown(call)));
     }
@@ -130,8 +130,7 @@ public record QueryBuilderModel(MethodState body, Evaluator evaluator) implement
     private void assigned(List<Expression> arguments, Value.Building building, Span at) {
         List<Expression> columns = arguments.isEmpty() ? List.of() : row(arguments.get(0));
         boolean many = !arguments.isEmpty()
-                && evaluator
-                        .types()
+                && body.types()
                         .of(arguments.get(0))
                         .filter(ValueListModel::isList)
                         .isPresent();

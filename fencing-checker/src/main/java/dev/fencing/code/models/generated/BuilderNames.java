@@ -40,7 +40,7 @@ public record BuilderNames(MethodState body, Evaluator evaluator) {
         if (expression instanceof Expression.Call call && call.receiver().isPresent()) {
             return aliased(call).or(() -> part(evaluator.read(expression)));
         }
-        Optional<String> type = evaluator.types().of(expression);
+        Optional<String> type = body.types().of(expression);
         Optional<Known> generated = type.flatMap(body.module()::type);
         Optional<String> name = generated
                 .flatMap(this::nameOf)
@@ -119,8 +119,7 @@ public record BuilderNames(MethodState body, Evaluator evaluator) {
         if (table.isEmpty() || table.get().qualifier().isEmpty()) {
             return Optional.empty();
         }
-        String name = evaluator
-                .types()
+        String name = body.types()
                 .of(select.target())
                 .flatMap(type -> body.module().field(type, select.name()))
                 .flatMap(known -> nameIn(known.field()))
@@ -158,8 +157,7 @@ public record BuilderNames(MethodState body, Evaluator evaluator) {
 
     /** Whether an expression is a constant, or a variable whose value is a table. */
     public boolean looksGenerated(Expression expression) {
-        boolean text = evaluator
-                .types()
+        boolean text = body.types()
                 .of(expression)
                 .filter(type -> type.equals("java.lang.String") || type.equals("String"))
                 .isPresent();
@@ -168,8 +166,7 @@ public record BuilderNames(MethodState body, Evaluator evaluator) {
     }
 
     private boolean isTable(Expression expression) {
-        return evaluator
-                .types()
+        return body.types()
                 .of(expression)
                 .filter(type -> body.module().withSupertypes(type).stream()
                         .anyMatch(each -> each.equals("org.jooq.Table") || each.equals("org.jooq.impl.TableImpl")))

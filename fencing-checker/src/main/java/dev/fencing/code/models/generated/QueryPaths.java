@@ -37,7 +37,7 @@ public record QueryPaths(MethodState body, Evaluator evaluator) {
                         each -> QueryDsl.isOwn(each) && body.module().type(each).isEmpty())
                 .isPresent();
         return own
-                ? evaluator.elementTypes().of(expression).stream()
+                ? body.types().elements(expression).stream()
                         .flatMap(each -> Entities.of(body.module()).of(each).stream())
                         .map(entity -> new Root(entity.name(), Language.ENTITIES))
                         .findFirst()
@@ -87,7 +87,7 @@ public record QueryPaths(MethodState body, Evaluator evaluator) {
         Expression at = expression;
         while (at instanceof Expression.Select select
                 && !Trees.isThis(select.target())
-                && evaluator.types().named(select.target()).isEmpty()) {
+                && body.types().named(select.target()).isEmpty()) {
             path.insert(0, path.isEmpty() ? select.name() : select.name() + ".");
             at = select.target();
         }
@@ -102,16 +102,16 @@ public record QueryPaths(MethodState body, Evaluator evaluator) {
     }
 
     private Optional<String> type(Expression expression) {
-        return evaluator.types().of(expression).filter(this::isGenerated).or(() -> ofConstant(expression));
+        return body.types().of(expression).filter(this::isGenerated).or(() -> ofConstant(expression));
     }
 
     /** Returns the class of a default instance such as {@code QInventory.inventory}. */
     private Optional<String> ofConstant(Expression expression) {
         if (expression instanceof Expression.Select select) {
-            return evaluator.types().named(select.target()).filter(this::isGenerated);
+            return body.types().named(select.target()).filter(this::isGenerated);
         }
         return expression instanceof Expression.Name name
-                        && body.variables().find(name.name()).isEmpty()
+                        && body.types().syntax().variable(name).isEmpty()
                 ? body.names().staticOwners(name.name()).stream()
                         .filter(this::isGenerated)
                         .findFirst()

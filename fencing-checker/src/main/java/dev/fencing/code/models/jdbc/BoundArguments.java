@@ -6,13 +6,12 @@ import dev.fencing.code.library.Operation.Values;
 import dev.fencing.code.models.jdk.NamedParameterModel;
 import dev.fencing.code.models.jdk.ValueListModel;
 import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.spi.Evaluator;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.LambdaParameters.LambdaTarget;
 import dev.fencing.code.value.Indexes;
 import dev.fencing.code.value.NamedValues;
 import dev.fencing.code.value.PositionalBindings;
@@ -22,7 +21,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Binds the arguments of a library call to the parameters of its statement. */
 record BoundArguments(MethodState body, Evaluator evaluator, NamedParameterModel given) {
@@ -36,17 +34,15 @@ record BoundArguments(MethodState body, Evaluator evaluator, NamedParameterModel
                 boolean batch = call.name().startsWith("batch") || call.name().equals("executeBatch");
                 // In batchUpdate(sql, items, size, setter), only the setter binds.
                 boolean each = batch && arguments.size() == inOrder.from() + 3;
-                List<String> row = Stream.concat(
-                                Stream.of(""), evaluator.elementTypes().of(arguments.get(inOrder.from())).stream())
-                        .toList();
-                if (!binder(argument, use, row) && !(rows && i == inOrder.from() && isMapper(argument)) && !each) {
+
+                if (!binder(argument, use) && !(rows && i == inOrder.from() && isMapper(argument)) && !each) {
                     bindNext(use, argument, batch);
                 }
             }
         } else if (values instanceof Values.ByName byName) {
             for (int i = byName.map(); i < arguments.size(); i++) {
                 Expression argument = inside(arguments.get(i));
-                if (!binder(argument, use, List.of())) {
+                if (!binder(argument, use)) {
                     Value value = evaluator.read(argument);
                     if (i == byName.map()) {
                         use.bindAll(given.named(argument, value));
@@ -57,7 +53,7 @@ record BoundArguments(MethodState body, Evaluator evaluator, NamedParameterModel
             arguments.stream()
                     .skip(1)
                     .map(this::inside)
-                    .filter(argument -> !binder(argument, use, List.of()))
+                    .filter(argument -> !binder(argument, use))
                     .forEach(evaluator::read);
         }
     }
@@ -105,8 +101,7 @@ record BoundArguments(MethodState body, Evaluator evaluator, NamedParameterModel
     private boolean isMany(Expression argument) {
         boolean array = argument instanceof Expression.Call call && call.name().equals("toArray");
         return array
-                || evaluator
-                        .types()
+                || body.types()
                         .of(argument)
                         .filter(type -> (type.endsWith("[]") && !type.equals("byte[]")) || ValueListModel.isList(type))
                         .isPresent();
@@ -128,14 +123,11 @@ record BoundArguments(MethodState body, Evaluator evaluator, NamedParameterModel
                 : evaluator.closures().resolve(argument);
     }
 
-    /**
-     * Evaluates a callback that binds the statement, if the argument is one. {@code given} holds its known parameter
-     * types.
-     */
-    private boolean binder(Expression argument, SqlUse use, List<String> given) {
+    /** Evaluates a callback that binds the statement, if the argument is one. */
+    private boolean binder(Expression argument, SqlUse use) {
         if (argument instanceof Expression.Lambda lambda) {
-            LambdaTarget made = new LambdaTarget(given, Optional.empty());
-            evaluator.closures().bind(lambda, new Value.Prepared(use), made);
+
+            evaluator.closures().bind(lambda, new Value.Prepared(use));
             return true;
         }
         if (argument instanceof Expression.New made && made.body().isPresent()) {
@@ -149,8 +141,7 @@ record BoundArguments(MethodState body, Evaluator evaluator, NamedParameterModel
     private boolean isMapper(Expression argument) {
         return argument instanceof Expression.ClassLiteral
                 || argument instanceof Expression.New
-                || evaluator
-                        .types()
+                || body.types()
                         .of(argument)
                         .filter(type ->
                                 type.endsWith("Mapper") || type.endsWith("Extractor") || type.endsWith("Handler"))
@@ -201,8 +192,7 @@ record BoundArguments(MethodState body, Evaluator evaluator, NamedParameterModel
     }
 
     private boolean isNamed(Expression argument) {
-        return evaluator
-                .types()
+        return body.types()
                 .of(argument)
                 .filter(type -> type.equals("java.util.Map") || NamedParameterModel.isMap(type))
                 .isPresent();
@@ -212,7 +202,7 @@ record BoundArguments(MethodState body, Evaluator evaluator, NamedParameterModel
         Optional<Integer> position = value.number().map(number -> number + offset);
         boolean counter = (index instanceof Expression.Operation operation
                         && operation.operator().contains("++"))
-                || (index instanceof Expression.Name name && isIncremented(name.name()));
+                || (index instanceof Expression.Name && isIncremented(index));
         if (counter) {
             positions.setNext(position, bound, body.memory());
         } else if (position.isEmpty()) {
@@ -229,17 +219,18 @@ record BoundArguments(MethodState body, Evaluator evaluator, NamedParameterModel
         }
     }
 
-    private boolean isIncremented(String variable) {
-        return body.place().method().stream()
-                .flatMap(method -> Trees.find(method, Expression.Operation.class))
-                .anyMatch(step -> step.operator().contains("++")
-                        && Trees.nameOf(step.operands().get(0)).equals(variable));
+    private boolean isIncremented(Expression index) {
+        BodySyntax syntax = body.types().syntax();
+        return syntax.variable(index).stream()
+                .flatMap(variable -> syntax.uses(variable.declaration()).stream())
+                .anyMatch(use -> syntax.change(use).orElse(null) instanceof Expression.Operation step
+                        && step.operator().contains("++"));
     }
 
     /** Evaluates the method of a setter object, or a referenced method, that takes the statement. */
     private boolean bindsInMethod(Expression argument, SqlUse use) {
         Expression object = argument instanceof Expression.Reference reference ? reference.target() : argument;
-        Optional<ProgramIndex.Known> type = evaluator.types().ofReceiver(object).flatMap(body.module()::type);
+        Optional<ProgramIndex.Known> type = body.types().ofReceiver(object).flatMap(body.module()::type);
         List<Method> setters = type.stream()
                 .flatMap(known -> known.type().methods().stream())
                 .filter(method -> method.name()

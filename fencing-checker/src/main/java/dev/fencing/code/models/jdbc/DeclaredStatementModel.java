@@ -45,7 +45,7 @@ public record DeclaredStatementModel(MethodState body, Evaluator evaluator) impl
      * {@code UnlockedRead}.
      */
     private Optional<Value> fenced(Expression.Call call) {
-        Optional<KnownField> field = call.receiver().flatMap(evaluator.types()::field);
+        Optional<KnownField> field = call.receiver().flatMap(body.types()::field);
         if (!(field.flatMap(each -> each.field().initializer()).orElse(null) instanceof Expression.Call factory)
                 || factory.arguments().size() < 2) {
             return Optional.empty();

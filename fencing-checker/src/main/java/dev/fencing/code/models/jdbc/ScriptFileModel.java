@@ -6,7 +6,6 @@ import dev.fencing.code.spi.LibraryModel;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Value;
 import dev.fencing.sql.SqlFiles;
 import dev.fencing.text.Expansion;
@@ -79,8 +78,8 @@ public record ScriptFileModel(MethodState body, Evaluator evaluator) implements 
 
     /** {@code @Value("classpath:db/seed.sql") Resource seed} */
     private boolean isInjected(Expression file) {
-        String name = Trees.nameOf(file);
-        return evaluator.types().field(name).stream()
+
+        return body.types().field(file).stream()
                 .flatMap(field -> field.field().annotations().stream())
                 .map(Annotation::values)
                 .flatMap(values -> values.values().stream())

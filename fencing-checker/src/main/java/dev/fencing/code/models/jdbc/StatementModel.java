@@ -86,12 +86,11 @@ public final class StatementModel implements LibraryModel {
         boolean writesRow = operations.stream().anyMatch(Operation.WritesRow.class::isInstance);
         // A repository's @FencedWrite method is checked at its declaration, also if that is in another module.
         boolean fencedRepositoryMethod = operations.stream().anyMatch(Operation.WritesOwn.class::isInstance)
-                && evaluator
-                        .callees()
-                        .callee(call, owner)
+                && body.callees()
+                        .of(call)
                         .filter(callee -> callee.isFencedWrite())
                         .isPresent();
-        return fencedRepositoryMethod || (!writesRow && evaluator.callees().isDeclaredHere(call, owner))
+        return fencedRepositoryMethod || (!writesRow && body.callees().hasSource(call))
                 ? Optional.empty()
                 : call(call, owner.orElse(""), operations);
     }
@@ -185,7 +184,7 @@ public final class StatementModel implements LibraryModel {
             }
             if (operation instanceof Operation.WritesOwn) {
                 others(call, -1);
-                generated.own(call);
+                generated.own(body.types().type(body.types().receiver(call)), call.span(), call.name());
                 return true;
             }
         }
@@ -226,8 +225,7 @@ public final class StatementModel implements LibraryModel {
                 && LibraryTypes.isWrapped(call.name())
                 && owner.filter(this::isDescribed).isEmpty();
         if (delegates
-                && evaluator
-                        .types()
+                && body.types()
                         .of(call.arguments().get(0))
                         .filter(type -> !type.equals(Names.OBJECT))
                         .filter(type -> !Entities.of(body.module()).below(type).isEmpty())
@@ -254,7 +252,12 @@ public final class StatementModel implements LibraryModel {
         if (argument instanceof Expression.Lambda || argument instanceof Expression.Reference) {
             return false;
         }
-        Optional<String> type = evaluator.types().of(argument);
+        // A guess must not hide SQL.
+        Optional<String> type = argument.facts()
+                .type()
+                .or(() -> body.types()
+                        .of(argument)
+                        .filter(any -> !body.types().type(argument).guessed()));
         if (overloaded) {
             return type.map(TEXTS::contains).orElseGet(() -> isText(evaluator.read(argument)));
         }
@@ -287,7 +290,7 @@ public final class StatementModel implements LibraryModel {
         // A query with a result class can only read (Jakarta Persistence 3.1, EntityManager.createQuery).
         boolean reads = language == Operation.Language.ENTITIES
                 && (call.arguments().size() == 2
-                        || evaluator.types().of(text).filter(QUERIES::contains).isPresent());
+                        || body.types().of(text).filter(QUERIES::contains).isPresent());
         SqlUse use =
                 new SqlUse(evaluator.text(kept.orElse(value), text.span()), call.span(), !reads, library, language);
         kept.ifPresent(elsewhere -> use.mark(SqlUse.Trait.CHECKED_ELSEWHERE));

@@ -70,10 +70,10 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
         Span at = evaluator.bound(value, object.span()).at();
         String written = evaluator.written(object.span());
         Source itself = value.origin(written);
-        String type = evaluator.elementTypes().of(object).stream()
+        String type = body.types().elements(object).stream()
                 .reduce((first, last) -> last)
                 .filter(held -> body.module().type(held).isPresent())
-                .or(() -> evaluator.types().of(object))
+                .or(() -> body.types().of(object))
                 .orElse("");
         values.others(name -> itself instanceof Source.Other
                 ? evaluator.property(type, name, written + "." + name).map(source -> new SqlUse.Bound(source, at))

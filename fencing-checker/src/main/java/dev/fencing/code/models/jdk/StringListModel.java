@@ -1,5 +1,6 @@
 package dev.fencing.code.models.jdk;
 
+import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.spi.Evaluator;
 import dev.fencing.code.spi.LibraryModel;
 import dev.fencing.code.state.MethodState;
@@ -42,14 +43,14 @@ public final class StringListModel implements LibraryModel {
     }
 
     /** Starts tracking {@code List<String> conditions = new ArrayList<>()} or a {@code StringJoiner}. */
-    public static Optional<Value> begun(Expression initializer, Variable variable) {
+    public static Optional<Value> begun(Expression initializer, StaticType type) {
         if (!(initializer instanceof Expression.New made) || made.body().isPresent()) {
             return Optional.empty();
         }
-        boolean joiner = variable.type().equals("java.util.StringJoiner");
+        boolean joiner = type.name().equals("java.util.StringJoiner");
         boolean list = made.arguments().isEmpty()
-                && variable.type().startsWith("java.util.")
-                && variable.arguments().equals(List.of("java.lang.String"));
+                && type.name().startsWith("java.util.")
+                && type.arguments().equals(List.of(StaticType.of("java.lang.String")));
         return joiner || list
                 ? Optional.of(new Value.StringList(literal("", made), List.of(), made.arguments()))
                 : Optional.empty();

@@ -4,7 +4,6 @@ import dev.fencing.code.spi.Evaluator;
 import dev.fencing.code.spi.LibraryModel;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.types.LambdaParameters.LambdaTarget;
 import dev.fencing.code.value.Sequences;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Variable;
@@ -52,7 +51,7 @@ public record ValueListModel(MethodState body, Evaluator evaluator) implements L
                 || arguments.get(0) instanceof Expression.Operation
                 || (arguments.get(0) instanceof Expression.Call size
                         && size.name().equals("size"))
-                || evaluator.types().of(arguments.get(0)).equals(Optional.of("int"));
+                || body.types().of(arguments.get(0)).equals(Optional.of("int"));
         return sized ? new Value.Row(List.of()) : others.in(List.of());
     }
 
@@ -67,8 +66,7 @@ public record ValueListModel(MethodState body, Evaluator evaluator) implements L
             Value.Row added = (Value.Row)
                     evaluator.row(call.arguments().subList(1, call.arguments().size()));
             boolean array = Sequences.isList(added.elements().get(0))
-                    || evaluator
-                            .types()
+                    || body.types()
                             .of(call.arguments().get(1))
                             .filter(type -> type.endsWith("[]"))
                             .isPresent();
@@ -167,13 +165,14 @@ public record ValueListModel(MethodState body, Evaluator evaluator) implements L
         }
         if (arguments.size() == 1 && arguments.get(0) instanceof Expression.Lambda lambda) {
 
-            evaluator.closures().lambda(lambda, Optional.of(any), LambdaTarget.UNKNOWN);
+            evaluator.closures().lambda(lambda, Optional.of(any));
+            return Optional.of(Value.unknown());
+        }
+        if (arguments.size() == 1 && arguments.get(0) instanceof Expression.Reference reference) {
+            evaluator.closures().reference(reference, Optional.of(any));
             return Optional.of(Value.unknown());
         }
         arguments.forEach(evaluator::read);
-        if (arguments.size() == 1 && arguments.get(0) instanceof Expression.Reference) {
-            return Optional.of(Value.unknown());
-        }
         if (CONVERSIONS.contains(call.name())) {
             return Optional.of(row.in(List.of()));
         }

@@ -74,11 +74,6 @@ public final class StoredRecords {
         return name.append("Record").toString();
     }
 
-    /** Whether a type was named so. */
-    public static boolean isNamed(String type) {
-        return type.startsWith(GENERATED);
-    }
-
     /** A type by whose operations such a record is known, if nothing else is known of it. */
     public static Optional<String> base(String type, ProgramIndex module) {
         return isOne(type, module) ? Optional.of(BASE) : Optional.empty();

@@ -121,12 +121,14 @@ public record DynamicSqlModel(MethodState body, Evaluator evaluator) implements 
                 && Set.of("column", "of", "super").contains(call.name())) {
             return call.arguments().stream().findFirst().map(scope::read).flatMap(NamedParameterModel::name);
         }
-        Optional<String> ofField = scope.types()
+        Optional<String> ofField = scope.body()
+                .types()
                 .field(expression)
                 .filter(field -> field.field().isFinal() && visited.add(field.qualifiedName()))
                 .flatMap(field ->
                         field.field().initializer().flatMap(value -> definition(value, scope.in(field.in()), visited)));
-        return ofField.or(() -> scope.types()
+        return ofField.or(() -> scope.body()
+                .types()
                 .of(expression)
                 .flatMap(body.module()::type)
                 .flatMap(type -> body.module().methods().of(type, "<init>").stream()

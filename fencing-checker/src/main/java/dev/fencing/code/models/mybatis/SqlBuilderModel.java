@@ -14,11 +14,10 @@ import dev.fencing.code.value.Variable;
 import dev.fencing.text.TextExpression;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Models the {@code SQL} builder of MyBatis. */
 public record SqlBuilderModel(MethodState body, Evaluator evaluator) implements LibraryModel {
-
-    private static final String THIS = "this";
 
     @Override
     public Optional<Value> onValue(Expression.Call call, Value receiver, Optional<String> owner) {
@@ -45,7 +44,7 @@ public record SqlBuilderModel(MethodState body, Evaluator evaluator) implements 
             return begun;
         }
         body.variables().open();
-        Variable itself = body.variables().declare(THIS, body.qualified(made.type()), List.of(), made.span());
+        Variable itself = body.variables().declare(made, "this", body.qualified(made.type()), made.span());
         itself.set(evaluator.kept(begun, itself));
         evaluator.closures().inner(made.body().get(), Optional.empty());
         Value built = itself.value().in(List.of());
@@ -58,8 +57,13 @@ public record SqlBuilderModel(MethodState body, Evaluator evaluator) implements 
         if (call.receiver().isPresent() || MyBatis.step(call.name()).isEmpty()) {
             return Optional.empty();
         }
-        return body.variables()
-                .find(THIS)
+        return Stream.iterate(
+                        Optional.<Object>of(call),
+                        Optional::isPresent,
+                        node -> node.flatMap(body.types().syntax()::container))
+                .flatMap(node ->
+                        node.filter(Expression.New.class::isInstance).flatMap(body.variables()::declaredBy).stream())
+                .findFirst()
                 .map(Variable::value)
                 .filter(Value.Clauses.class::isInstance)
                 .map(value -> on(call, (Value.Clauses) value));

@@ -10,6 +10,7 @@ import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.code.models.orm.QueryParts;
 import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.spi.Evaluator;
 import dev.fencing.code.spi.LibraryModel;
 import dev.fencing.code.state.MethodState;
@@ -17,7 +18,6 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
-import dev.fencing.code.types.LambdaParameters.LambdaTarget;
 import dev.fencing.code.types.Repositories;
 import dev.fencing.code.value.BuiltStatement;
 import dev.fencing.code.value.SqlUse;
@@ -73,12 +73,11 @@ public record WrapperModel(MethodState body, Evaluator evaluator, QueryBuilderMo
             return tables(new QueryParts(body, evaluator).entity(call));
         }
         Expression first = call.arguments().get(0);
-        Optional<String> named = evaluator.elementTypes().ofClass(first).stream()
+        Optional<String> named = body.types().classes(List.of(first)).stream()
                 .findFirst()
-                .or(() -> new Repositories(body.module())
-                        .of(first, body, evaluator)
-                        .filter(Repositories.Rows::sure)
-                        .flatMap(rows -> rows.types().stream().findFirst()));
+                .or(() -> new Repositories(body.module()).entity(body.types().type(first)))
+                .filter(type -> !type.isVariable())
+                .map(StaticType::name);
         return tables(named.flatMap(Entities.of(body.module())::ofRows));
     }
 
@@ -110,8 +109,8 @@ public record WrapperModel(MethodState body, Evaluator evaluator, QueryBuilderMo
     /** The entity that a wrapper is for by its type, or by the getters that name its columns. */
     private Optional<Entity> named(Expression wrapper) {
         Stream<String> getters = Trees.find(wrapper, Expression.Reference.class)
-                .flatMap(each -> evaluator.types().named(each.target()).stream());
-        return Stream.concat(evaluator.elementTypes().of(wrapper).stream(), getters)
+                .flatMap(each -> body.types().named(each.target()).stream());
+        return Stream.concat(body.types().elements(wrapper).stream(), getters)
                 .flatMap(type -> Entities.of(body.module()).ofRows(type).stream())
                 .findFirst();
     }
@@ -133,7 +132,7 @@ public record WrapperModel(MethodState body, Evaluator evaluator, QueryBuilderMo
         Value value = evaluator.read(entity);
         Span at = entity.span();
         if (value instanceof Value.Bean made) {
-            String type = evaluator.types().of(entity).orElse("");
+            String type = body.types().of(entity).orElse("");
             made.values().all().forEach((name, bound) -> {
                 Fragment column = Fragment.of(Entities.of(body.module()).column(type, name), at);
                 boolean sure = made.values().isDefinite(name);
@@ -207,7 +206,7 @@ public record WrapperModel(MethodState body, Evaluator evaluator, QueryBuilderMo
     private Fragment condition(List<Expression> arguments, Span at) {
         if (arguments.get(0) instanceof Expression.Lambda lambda) {
             Wrapper inner = new Wrapper(at, body.memory(), LIBRARY);
-            evaluator.closures().once(lambda, Optional.of(new Value.Wrapped(inner, List.of())), LambdaTarget.UNKNOWN);
+            evaluator.closures().once(lambda, Optional.of(new Value.Wrapped(inner, List.of())));
             return inner.condition().orElseGet(() -> Fragment.unknown(at));
         }
         return builders.written(arguments).orElseGet(() -> Fragment.unknown(at));
@@ -228,7 +227,7 @@ public record WrapperModel(MethodState body, Evaluator evaluator, QueryBuilderMo
 
     private Optional<String> attribute(Expression expression) {
         if (expression instanceof Expression.Reference reference) {
-            String type = evaluator.types().named(reference.target()).orElse("");
+            String type = body.types().named(reference.target()).orElse("");
             return Optional.of(Entities.of(body.module()).column(type, Names.property(reference.name())));
         }
         if (expression instanceof Expression.Lambda lambda

@@ -1,10 +1,11 @@
 package dev.fencing.code.models.orm;
 
 import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.resolve.Generics;
 import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.state.EnclosingMember;
 import dev.fencing.code.types.Repositories;
-import dev.fencing.code.types.Repositories.Rows;
 import dev.fencing.text.Alternative;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +28,7 @@ public final class EntityNames {
         if (!query.atUse().text().contains("#entityName")) {
             return List.of(query);
         }
-        Optional<Rows> rows = new Repositories(module).of(place.className());
+        Optional<StaticType> rows = new Repositories(module).entity(StaticType.of(place.className()));
         List<Alternative> all = rows.stream()
                 .flatMap(this::names)
                 .distinct()
@@ -40,10 +41,12 @@ public final class EntityNames {
         return all.isEmpty() ? List.of(query) : all;
     }
 
-    private Stream<String> names(Rows rows) {
+    private Stream<String> names(StaticType rows) {
         Entities entities = Entities.of(module);
-        return rows.types().stream()
-                .flatMap(type -> rows.sure() ? entities.ofRows(type).stream() : entities.below(type).stream())
-                .map(Entities.Entity::name);
+        return new Generics(module)
+                .possibleTypes(rows).stream()
+                        .flatMap(type ->
+                                !rows.isVariable() ? entities.ofRows(type).stream() : entities.below(type).stream())
+                        .map(Entities.Entity::name);
     }
 }

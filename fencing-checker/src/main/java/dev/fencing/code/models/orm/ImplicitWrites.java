@@ -5,7 +5,10 @@ import dev.fencing.code.models.generated.BuilderNames;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.code.models.mapping.StoredRecords;
+import dev.fencing.code.resolve.Generics;
 import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.resolve.TypeScope;
 import dev.fencing.code.spi.Evaluator;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.state.Problem;
@@ -13,12 +16,9 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
-import dev.fencing.code.tree.WrittenType;
 import dev.fencing.code.types.Repositories;
-import dev.fencing.code.types.Repositories.Rows;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
-import dev.fencing.code.value.Variable;
 import dev.fencing.rule.Rule;
 import dev.fencing.sql.SqlText;
 import dev.fencing.table.TableName;
@@ -51,9 +51,10 @@ public final class ImplicitWrites {
     /** What is passed is written: each entity or record among the arguments, or else what the library names. */
     public void arguments(Expression.Call call, Operation.WritesEntity writes) {
         Expression passed = call.arguments().get(writes.entity());
-        List<String> variables = types(passed).filter(this::isVariable).toList();
+        List<StaticType> variables =
+                candidates(passed).filter(type -> !type.variable().isEmpty()).toList();
         if (!variables.isEmpty()) {
-            variables.forEach(each -> open(call.span(), call.name(), possibleTypes(each)));
+            variables.forEach(each -> rows(each, call.span(), call.name()));
             return;
         }
         boolean known = false;
@@ -67,7 +68,7 @@ public final class ImplicitWrites {
                             () -> open(
                                     call.span(),
                                     call.name(),
-                                    Set.of(evaluator.types().of(passed).orElse(Names.OBJECT))));
+                                    Set.of(body.types().of(passed).orElse(Names.OBJECT))));
         }
     }
 
@@ -95,14 +96,6 @@ public final class ImplicitWrites {
             add(body, record.get(), call.span(), call.name());
         }
         return entity.isPresent() || record.isPresent();
-    }
-
-    private boolean isVariable(String type) {
-        return body.module().variables().isVariable(type, body.place().scope());
-    }
-
-    private Set<String> possibleTypes(String type) {
-        return body.module().variables().possibleTypes(type, body.place().scope());
     }
 
     /** An object is written of which only types above are known. */
@@ -148,48 +141,28 @@ public final class ImplicitWrites {
                         query));
     }
 
-    /** What the receiver is for is written: the rows of a repository, or a record's own. */
-    public void own(Expression.Call call) {
-        Optional<Expression> receiver = call.receiver().filter(each -> !Trees.isItself(each));
-        if (receiver.isEmpty()) {
-            own(body.place().className(), call.span(), call.name());
-            return;
-        }
-        new Repositories(body.module())
-                .of(receiver.get(), body, evaluator)
-                .ifPresentOrElse(
-                        rows -> rows(rows, call.span(), call.name()),
-                        () -> evaluator
-                                .types()
-                                .named(receiver.get())
-                                .or(() -> evaluator.types().of(receiver.get()))
-                                .ifPresent(type -> own(type, call.span(), call.name())));
-    }
-
     /** What a type is for is written: the rows of a repository, or those that are objects of the type itself. */
-    public void own(String type, Span at, String method) {
-        Optional<Rows> rows = new Repositories(body.module()).of(type);
-        Optional<Entity> entity = Entities.of(body.module()).of(type);
+    public void own(StaticType type, Span at, String method) {
+        Optional<StaticType> rows = new Repositories(body.module()).entity(type);
+        Optional<Entity> entity = Entities.of(body.module()).of(type.name());
         if (rows.isPresent()) {
             rows(rows.get(), at, method);
         } else if (entity.isPresent()) {
             add(body, entity.get(), at, method);
         } else {
-            StoredRecords.of(type, body.module()).ifPresent(record -> add(body, record, at, method));
+            StoredRecords.of(type.name(), body.module()).ifPresent(record -> add(body, record, at, method));
         }
     }
 
     /** Rows of a repository are written. */
-    private void rows(Rows rows, Span at, String method) {
-        if (rows.sure()) {
-            rows.types().stream()
-                    .flatMap(type -> Entities.of(body.module()).ofRows(type).stream())
-                    .forEach(entity -> {
-                        add(body, entity, at, method);
-                        subclasses(entity, at, method);
-                    });
+    private void rows(StaticType rows, Span at, String method) {
+        if (!rows.isVariable()) {
+            Entities.of(body.module()).ofRows(rows.name()).ifPresent(entity -> {
+                add(body, entity, at, method);
+                subclasses(entity, at, method);
+            });
         } else {
-            open(at, method, rows.types());
+            open(at, method, new Generics(body.module()).possibleTypes(rows));
         }
     }
 
@@ -259,26 +232,19 @@ public final class ImplicitWrites {
     /** The entity that an expression gives, or that its elements are. */
     private Optional<Entity> entity(Expression expression) {
         Entities entities = Entities.of(body.module());
-        Expression at = expression;
-        while (at instanceof Expression.Call call
-                && call.name().equals("merge")
-                && call.arguments().size() == 1) {
-            at = call.arguments().get(0);
-        }
-        return types(at).flatMap(type -> entities.of(type).stream()).findFirst();
+        return types(expression).flatMap(type -> entities.of(type).stream()).findFirst();
     }
 
     private Stream<String> types(Expression expression) {
-        if (expression instanceof Expression.ClassLiteral type) {
-            return Stream.of(body.qualified(type.type()));
-        }
-        // A compiler tells of a variable's type only what it must extend.
-        Optional<String> declared = expression instanceof Expression.Name name
-                ? body.variables().find(name.name()).map(Variable::type).filter(this::isVariable)
-                : Optional.empty();
+        return candidates(expression).filter(StaticType::isKnown).map(StaticType::name);
+    }
+
+    /** Returns the type of an argument, then those of its elements. */
+    private Stream<StaticType> candidates(Expression expression) {
+        StaticType type = body.types().type(expression);
         return Stream.concat(
-                declared.or(() -> evaluator.types().of(expression)).stream(),
-                evaluator.elementTypes().of(expression).stream());
+                Stream.of(type).filter(each -> !each.isContainer()),
+                type.arguments().stream().map(StaticType::content));
     }
 
     /**
@@ -299,7 +265,12 @@ public final class ImplicitWrites {
             });
             candidates.addAll(method.resultArguments());
         });
-        String type = candidates.stream().findFirst().map(body::qualified).orElse(WrittenType.ANY);
-        rows(new Rows(possibleTypes(type), !isVariable(type)), created, "write");
+        rows(
+                candidates.stream()
+                        .findFirst()
+                        .map(new TypeScope(body.module(), body.types().member())::resolve)
+                        .orElse(StaticType.ANY),
+                created,
+                "write");
     }
 }

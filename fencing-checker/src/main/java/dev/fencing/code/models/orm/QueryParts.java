@@ -3,13 +3,12 @@ package dev.fencing.code.models.orm;
 import dev.fencing.code.library.Operation.Verb;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.mapping.Entities.Entity;
+import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.spi.Evaluator;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Trees;
 import dev.fencing.code.types.Repositories;
-import dev.fencing.code.types.Repositories.Rows;
 import dev.fencing.code.value.Value;
 import dev.fencing.sql.SqlText;
 import dev.fencing.text.Expansion;
@@ -44,21 +43,13 @@ public final class QueryParts {
 
     /** The entity whose rows a call is for, by what it is made on. */
     public Optional<Entity> entity(Expression.Call call) {
-        Optional<Expression> receiver = call.receiver().filter(each -> !Trees.isItself(each));
-        Repositories repositories = new Repositories(body.module());
-        Optional<Rows> rows = receiver.isPresent()
-                ? repositories.of(receiver.get(), body, evaluator)
-                : repositories.of(body.place().className());
-        Optional<String> itself = receiver.isPresent()
-                ? evaluator
-                        .types()
-                        .named(receiver.get())
-                        .or(() -> evaluator.types().of(receiver.get()))
-                : Optional.of(body.place().className());
-        return rows.filter(Rows::sure)
-                .flatMap(each -> each.types().stream().findFirst())
-                .or(() -> itself)
-                .flatMap(Entities.of(body.module())::ofRows);
+        StaticType receiver = body.types().type(body.types().receiver(call));
+        return Entities.of(body.module())
+                .ofRows(new Repositories(body.module())
+                        .entity(receiver)
+                        .filter(type -> !type.isVariable())
+                        .orElse(receiver)
+                        .name());
     }
 
     private static TextExpression literal(String text, Span at) {

@@ -63,8 +63,7 @@ public final class RestExports {
             return Stream.empty();
         }
         return new Repositories(module)
-                .of(name).stream()
-                        .flatMap(rows -> rows.types().stream())
+                .entities(name).stream()
                         .flatMap(type -> entities.of(type).stream())
                         .flatMap(entity -> Stream.of(
                                         entities.fenced(entity.tables()),

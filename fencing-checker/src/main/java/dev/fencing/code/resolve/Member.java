@@ -1,0 +1,89 @@
+package dev.fencing.code.resolve;
+
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.tree.Annotation;
+import dev.fencing.code.tree.Field;
+import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** A method or constructor, or an initializer in the form of one. {@code field} is the field that it initializes. */
+public record Member(Known in, Method method, Optional<Field> field) {
+    public Member(Known in, Method method) {
+        this(in, method, Optional.empty());
+    }
+
+    /** Returns the methods and initializers of a type. */
+    public static List<Member> of(Known in) {
+        List<Member> all = new ArrayList<>();
+        in.type().methods().forEach(method -> all.add(new Member(in, method)));
+        in.type()
+                .initializers()
+                .forEach(block -> all.add(initializer(in, block.span(), List.of(block), Optional.empty())));
+        for (Field field : in.type().fields()) {
+            if (field.initializer().isPresent()) {
+                all.add(initializer(in, field.span(), List.of(asStatement(field)), Optional.of(field)));
+            }
+        }
+        return all;
+    }
+
+    /** Returns all initializers of a type as one member. */
+    public static Member initializers(Known in) {
+        List<Statement> code = new ArrayList<>(in.type().initializers());
+        in.type().fields().forEach(field -> code.add(asStatement(field)));
+        return initializer(in, in.type().span(), code, Optional.empty());
+    }
+
+    private static Statement asStatement(Field field) {
+        return new Statement.Local(field.span(), field.type(), field.arguments(), "", field.initializer(), List.of());
+    }
+
+    private static Member initializer(Known in, Span span, List<Statement> code, Optional<Field> field) {
+        List<Annotation> annotations = field.map(Field::annotations).orElse(List.of());
+        return new Member(
+                in,
+                new Method(
+                        span,
+                        BodySyntax.CONSTRUCTOR,
+                        List.of(),
+                        "void",
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        false,
+                        annotations,
+                        Optional.of(new Statement.Block(span, code))),
+                field);
+    }
+
+    public String className() {
+        return in.type().qualifiedName();
+    }
+
+    public boolean isCompiled() {
+        return in.file().text().isEmpty();
+    }
+
+    /** Compares declarations without their bodies, because javac may convert a file twice. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Member that
+                && className().equals(that.className())
+                && in.file().path().equals(that.in.file().path())
+                && method.span().equals(that.method.span())
+                && method.name().equals(that.method.name())
+                && (!isCompiled() || method.parameters().equals(that.method.parameters()));
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(className(), method.name(), method.span());
+    }
+}

@@ -1,0 +1,114 @@
+package dev.fencing.code.resolve;
+
+import dev.fencing.code.library.Libraries;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.TypeParameter;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Resolves the types that are written in a class, or in a method with these type variables. */
+public record TypeScope(ProgramIndex module, Known in, List<TypeParameter> variables) {
+    private static final Pattern DECORATION =
+            Pattern.compile("@[\\w.]++(?:\\([^()]*+\\))?|\\?\\s*+(?:extends|super)\\b|\\s++");
+
+    public TypeScope(ProgramIndex module, Known in) {
+        this(module, in, List.of());
+    }
+
+    public TypeScope(ProgramIndex module, Member member) {
+        this(module, member.in(), member.method().variables());
+    }
+
+    /** Returns the type of {@code this}. */
+    public StaticType self() {
+        return StaticType.of(in.type().qualifiedName())
+                .with(in.type().parameters().stream()
+                        .map(each -> resolve(each.name()))
+                        .toList());
+    }
+
+    /** Resolves a type such as {@code Map<String,List<Item>>}. */
+    public StaticType resolve(String written) {
+        return resolve(written, List.of());
+    }
+
+    /**
+     * Resolves the type of a declaration. The tree keeps one level of arguments, so the others are taken from the
+     * source.
+     */
+    public StaticType resolve(String name, List<String> arguments, Span declaration) {
+        List<String> nested = arguments.isEmpty() ? arguments : argumentsIn(declaration, name);
+        boolean same = nested.stream().map(TypeScope::erased).toList().equals(arguments);
+        return resolve(name, same ? nested : arguments, List.of());
+    }
+
+    /** Returns the arguments of the first mention of a generic type in a piece of source code. */
+    public List<String> argumentsIn(Span code, String name) {
+        String source = in.file().written(code);
+        int start = source.indexOf(Names.simple(name) + "<");
+        return start < 0 ? List.of() : split(source, source.indexOf('<', start));
+    }
+
+    private StaticType resolve(String written, List<String> open) {
+        return resolve(erased(written), written.contains("<") ? split(written, written.indexOf('<')) : List.of(), open);
+    }
+
+    /** {@code open} holds the variables whose bounds are being resolved, which may mention them again. */
+    private StaticType resolve(String name, List<String> arguments, List<String> open) {
+        if (name.endsWith("[]")) {
+            return resolve(name.substring(0, name.length() - 2), arguments, open)
+                    .array();
+        }
+        Optional<StaticType> variable = variable(name, variables, "", open);
+        for (Known type : module.withEnclosing(in)) {
+            variable = variable.or(
+                    () -> variable(name, type.type().parameters(), type.type().qualifiedName(), open));
+        }
+        return variable.orElseGet(() -> StaticType.of(module.qualified(name, in))
+                .with(arguments.stream().map(each -> resolve(each, open)).toList()));
+    }
+
+    private Optional<StaticType> variable(String name, List<TypeParameter> declared, String owner, List<String> open) {
+        for (TypeParameter each : declared) {
+            if (each.name().equals(name)) {
+                List<String> inner =
+                        Stream.concat(open.stream(), Stream.of(name)).toList();
+                // Of several bounds, the one through which code can write matters.
+                StaticType bound = each.bounds().stream()
+                        .filter(any -> !open.contains(name))
+                        .map(written ->
+                                resolve(written.name(), open.isEmpty() ? written.arguments() : List.of(), inner))
+                        .max(Comparator.comparing(type ->
+                                module.withSupertypes(type.name()).stream().anyMatch(Libraries.ALL::isWriter)))
+                        .orElse(StaticType.of(Names.OBJECT));
+                return Optional.of(new StaticType(bound.name(), bound.arguments(), owner + "#" + name, false));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static String erased(String written) {
+        int open = written.indexOf('<');
+        return open < 0
+                ? written
+                : written.substring(0, open) + written.substring(Math.max(open, written.lastIndexOf('>')) + 1);
+    }
+
+    private static List<String> split(String source, int open) {
+        List<String> arguments = new ArrayList<>();
+        for (int i = open + 1, start = i, depth = 1; i < source.length() && depth > 0; i++) {
+            char next = source.charAt(i);
+            depth += next == '<' || next == '(' ? 1 : next == '>' || next == ')' ? -1 : 0;
+            if (i > start && (depth == 0 || (depth == 1 && next == ','))) {
+                arguments.add(DECORATION.matcher(source.substring(start, i)).replaceAll(""));
+                start = i + 1;
+            }
+        }
+        return arguments;
+    }
+}

@@ -1,0 +1,246 @@
+package dev.fencing.code.scope;
+
+import dev.fencing.code.scope.Scopes.Context;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Facts;
+import dev.fencing.code.tree.Statement;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.tree.TypeDeclaration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Indexes the syntax of a member. Method references and object creations are also presented as calls. */
+public final class BodySyntax {
+    /** The name under which a constructor is called. */
+    public static final String CONSTRUCTOR = "<init>";
+
+    private final Scopes scopes;
+    private final List<Expression> expressions = new ArrayList<>();
+    private final List<Expression.Call> calls = new ArrayList<>();
+    private final Map<String, TypeDeclaration> localTypes = new HashMap<>();
+    private final IdentityHashMap<Expression, Expression.Call> asCall = new IdentityHashMap<>();
+    private final IdentityHashMap<Object, List<Expression>> uses = new IdentityHashMap<>();
+    private final IdentityHashMap<Object, List<Expression>> results = new IdentityHashMap<>();
+
+    /** Indexes methods, fields or types. The fields among them count as variables. */
+    public BodySyntax(List<?> roots) {
+        scopes = new Scopes(roots);
+        for (Object node : scopes.nodes) {
+            if (node instanceof Expression each) {
+                expressions.add(each);
+                variable(each).ifPresent(found -> add(uses, found.declaration(), each));
+                if (each instanceof Expression.Call
+                        || each instanceof Expression.New
+                        || each instanceof Expression.Reference) {
+                    calls.add(asCall(each));
+                }
+            } else if (node instanceof Statement.Return exit) {
+                exit.value().ifPresent(value -> add(results, function(exit).orElse(exit), value));
+            } else if (node instanceof Statement.Declare local) {
+                localTypes.put(local.type().name(), local.type());
+            }
+        }
+    }
+
+    /** Returns all expressions in source order, each before its operands. */
+    public List<Expression> expressions() {
+        return expressions;
+    }
+
+    public List<Expression.Call> calls() {
+        return calls;
+    }
+
+    public <T> Stream<T> nodes(Class<T> kind) {
+        return scopes.nodes.stream().filter(kind::isInstance).map(kind::cast);
+    }
+
+    /** Returns all variables, each after those on which its initializer depends. */
+    public List<LocalVariable> variables() {
+        return scopes.variables;
+    }
+
+    /** Returns the variable that {@code name} or {@code this.name} refers to. */
+    public Optional<LocalVariable> variable(Expression name) {
+        return name instanceof Expression.TypePattern
+                ? Optional.empty()
+                : Optional.ofNullable(scopes.bindings.get(name));
+    }
+
+    public LocalVariable declaredBy(Object declaration) {
+        return Optional.ofNullable(scopes.bindings.get(declaration))
+                .or(() -> LocalVariable.of(declaration, null))
+                .orElseThrow();
+    }
+
+    public List<Expression> uses(Object declaration) {
+        return uses.getOrDefault(declaration, List.of());
+    }
+
+    /** Returns the assignment, increment or decrement that changes an expression. */
+    public Optional<Expression> change(Expression target) {
+        return container(target).orElse(null) instanceof Expression change
+                        && position(Trees.changedBy(change).stream().toList(), target) == 0
+                ? Optional.of(change)
+                : Optional.empty();
+    }
+
+    /** Returns the node that directly contains another. */
+    public Optional<Object> container(Object node) {
+        return Optional.ofNullable(context(node).parent());
+    }
+
+    /**
+     * Returns the call, field access, array access or cast that an expression is an operand of, or the assignment to
+     * it.
+     */
+    public Optional<Expression> parent(Expression operand) {
+        Object parent = context(operand).parent();
+        boolean uses = parent instanceof Expression.Call
+                || parent instanceof Expression.Cast
+                || parent instanceof Expression.Select
+                || ((parent instanceof Expression.Element || parent instanceof Expression.Assignment)
+                        && position(Trees.children(parent), operand) == 0);
+        return uses ? Optional.ofNullable((Expression) parent) : Optional.empty();
+    }
+
+    /** Returns the call to which an expression is passed. */
+    public Optional<Expression.Call> consumer(Expression argument) {
+        return context(argument).parent() instanceof Expression.Call call && position(call.arguments(), argument) >= 0
+                ? Optional.of(call)
+                : Optional.empty();
+    }
+
+    /** Returns the local variable that an expression initializes. */
+    public Optional<Statement.Local> initialized(Expression value) {
+        return context(value).parent() instanceof Statement.Local local ? Optional.of(local) : Optional.empty();
+    }
+
+    /** Returns the outermost assignment to a field that contains an expression. */
+    public Optional<Expression.Assignment> store(Expression value) {
+        return Optional.ofNullable(context(value).store());
+    }
+
+    /** Returns the innermost method, lambda or method reference around a node. */
+    public Optional<Object> function(Object node) {
+        return Optional.ofNullable(context(node).function());
+    }
+
+    /** Returns the innermost lambda, method reference or class body around an expression. */
+    public Optional<Expression> enclosingClosure(Expression expression) {
+        if (context(expression).function() instanceof Expression closure) {
+            return Optional.of(closure);
+        }
+        // The closure of a local class is a node that nothing uses, so its methods may run anywhere.
+        return function(expression)
+                .flatMap(this::container)
+                .flatMap(this::container)
+                .map(owner -> owner instanceof Expression created
+                        ? created
+                        : new Expression.ClassLiteral(expression.span(), ""));
+    }
+
+    public Optional<TypeDeclaration> localType(String name) {
+        return Optional.ofNullable(localTypes.get(name));
+    }
+
+    public boolean isReference(Expression.Call call) {
+        return context(call).function() instanceof Expression.Reference;
+    }
+
+    /** Returns the lambda or method reference whose parameter an expression names. */
+    public Optional<Expression> inputOf(Expression name) {
+        if (name instanceof Expression.Name && context(name).function() instanceof Expression.Reference reference) {
+            return Optional.of(reference);
+        }
+        return variable(name).flatMap(found -> container(found.declaration())).orElse(null)
+                        instanceof Expression.Lambda lambda
+                ? Optional.of(lambda)
+                : Optional.empty();
+    }
+
+    public Optional<Expression> initialValue(Expression name) {
+        return variable(name).flatMap(LocalVariable::initialValue);
+    }
+
+    /** Returns the expressions that a method, lambda, method reference or anonymous class returns. */
+    public List<Expression> results(Object code) {
+        if (code instanceof Expression.New created && created.body().isPresent()) {
+            return created.body().get().methods().stream()
+                    .flatMap(method -> results(method).stream())
+                    .toList();
+        }
+        return code instanceof Expression.Reference reference
+                ? List.of(asCall(reference))
+                : results.getOrDefault(code, List.of());
+    }
+
+    /** Returns an expression and the receivers, casts and initializers from which it is derived, nearest first. */
+    public Stream<Expression> chain(Expression last) {
+        // The fields of a local class can be defined by each other.
+        return Stream.iterate(Optional.of(last), Optional::isPresent, each -> previous(each.orElseThrow()))
+                .limit(2L * expressions.size() + 2)
+                .map(Optional::orElseThrow);
+    }
+
+    private Optional<Expression> previous(Expression each) {
+        return each instanceof Expression.Call call
+                ? call.receiver()
+                : each instanceof Expression.Cast cast ? Optional.of(cast.value()) : initialValue(each);
+    }
+
+    /**
+     * Returns {@code Type.<init>(arguments)} for an object creation, and {@code target.name(input)} for a method
+     * reference.
+     */
+    public Expression.Call asCall(Expression expression) {
+        return expression instanceof Expression.Call call ? call : asCall.computeIfAbsent(expression, this::toCall);
+    }
+
+    private Expression.Call toCall(Expression each) {
+        Context outer = context(each);
+        Object function = each instanceof Expression.Reference ? each : outer.function();
+        Expression.Call call;
+        if (each instanceof Expression.New created) {
+            Expression type = new Expression.Name(
+                    each.span(), created.type(), created.body().isEmpty() ? each.facts() : Facts.NONE);
+            call = new Expression.Call(each.span(), Optional.of(type), CONSTRUCTOR, created.arguments(), Facts.NONE);
+        } else {
+            Expression.Reference reference = (Expression.Reference) each;
+            String name = reference.name().equals("new") ? CONSTRUCTOR : reference.name();
+            call = new Expression.Call(
+                    each.span(),
+                    Optional.of(reference.target()),
+                    name,
+                    List.of(new Expression.Name(each.span(), "", Facts.NONE)),
+                    Facts.NONE);
+        }
+        scopes.contexts.put(call, new Context(each, function, outer.store()));
+        scopes.contexts.put(call.receiver().orElseThrow(), new Context(call, outer.function(), outer.store()));
+        call.arguments().forEach(argument -> scopes.contexts.put(argument, new Context(call, function, outer.store())));
+        return call;
+    }
+
+    /** Returns the index of this very node, or -1. */
+    public static int position(List<?> nodes, Object node) {
+        for (int i = 0; i < nodes.size(); i++) {
+            if (nodes.get(i) == node) {
+                return i;
+            }
+        }
+        return -1;
+    }
+
+    private Context context(Object node) {
+        return scopes.contexts.getOrDefault(node, Context.ROOT);
+    }
+
+    private static void add(IdentityHashMap<Object, List<Expression>> index, Object key, Expression value) {
+        index.computeIfAbsent(key, any -> new ArrayList<>()).add(value);
+    }
+}

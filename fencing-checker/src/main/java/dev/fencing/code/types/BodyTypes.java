@@ -1,0 +1,243 @@
+package dev.fencing.code.types;
+
+import dev.fencing.code.library.Callbacks;
+import dev.fencing.code.library.Libraries;
+import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.resolve.Generics;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.scope.LocalVariable;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Facts;
+import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.tree.TypeDeclaration;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Resolves the types, fields and calls of one member for every analysis. It prefers the compiler's types, then
+ * declarations, then naming conventions.
+ */
+public final class BodyTypes {
+    private record Cache(IdentityHashMap<Object, BodyTypes> bodies) {}
+
+    final ProgramIndex module;
+    final Generics generics;
+    private final Member member;
+    private final BodySyntax syntax;
+    private final Expression self;
+    private final TypeInference inference;
+    private final Callees callees;
+
+    /** Creates a resolver that is not cached. */
+    public BodyTypes(ProgramIndex module, Member member) {
+        this.module = module;
+        this.generics = new Generics(module);
+        this.member = member;
+        this.syntax = new BodySyntax(List.of(member.method()));
+        this.self = new Expression.Name(member.method().span(), "this", Facts.NONE);
+        this.inference = new TypeInference(this);
+        this.callees = new Callees(this);
+    }
+
+    public static BodyTypes in(ProgramIndex module, Member member) {
+        return in(module, member.in(), Optional.of(member.method()));
+    }
+
+    /** Returns the resolver for a method, or else for the initializers of a type. */
+    public static BodyTypes in(ProgramIndex module, Known in, Optional<Method> method) {
+        return module.shared(Cache.class, "", () -> new Cache(new IdentityHashMap<>()))
+                .bodies()
+                .computeIfAbsent(
+                        method.isPresent() ? method.get() : in.type(),
+                        key -> new BodyTypes(
+                                module, method.isPresent() ? new Member(in, method.get()) : Member.initializers(in)));
+    }
+
+    public Member member() {
+        return member;
+    }
+
+    public BodySyntax syntax() {
+        return syntax;
+    }
+
+    public Callees callees() {
+        return callees;
+    }
+
+    /** Returns the type of a value, or the type that an expression names. */
+    public StaticType type(Expression expression) {
+        return inference.of(expression);
+    }
+
+    public StaticType type(LocalVariable variable) {
+        return inference.of(variable);
+    }
+
+    /** Returns the name of a value's type. */
+    public Optional<String> of(Expression value) {
+        return value.facts()
+                .type()
+                .or(() -> named(value).isPresent()
+                        ? Optional.empty()
+                        : name(type(value))
+                                .filter(type -> !(value instanceof Expression.Call && type.equals(Names.OBJECT))));
+    }
+
+    public Optional<String> of(LocalVariable variable) {
+        return name(type(variable));
+    }
+
+    /** A guess counts only where it leads to more code that may write. */
+    private Optional<String> name(StaticType type) {
+        return Optional.of(type.name())
+                .filter(name -> type.isKnown()
+                        && (!type.guessed()
+                                || module.type(name).isPresent()
+                                || new Repositories(module).isWriter(name)));
+    }
+
+    /** Returns the known type arguments of a collection, optional or query. */
+    public List<String> elements(Expression container) {
+        return type(container).arguments().stream()
+                .filter(StaticType::isKnown)
+                .map(StaticType::name)
+                .toList();
+    }
+
+    /** Returns {@code T} for each expression of type {@code Class<T>}. */
+    public List<StaticType> classes(List<Expression> expressions) {
+        return expressions.stream()
+                .map(this::type)
+                .filter(type -> type.name().equals("java.lang.Class"))
+                .flatMap(type -> type.arguments().stream())
+                .toList();
+    }
+
+    /** Returns the type that an expression names, if it is not a value. */
+    public Optional<String> named(Expression expression) {
+        String name = Names.simple(Trees.nameOf(expression));
+        if (name.isEmpty()
+                || !Character.isUpperCase(name.charAt(0))
+                || syntax.variable(expression).isPresent()) {
+            return Optional.empty();
+        }
+        StringBuilder path = new StringBuilder();
+        Expression first = expression;
+        for (; first instanceof Expression.Select select; first = select.target()) {
+            path.insert(0, "." + select.name());
+        }
+        String type = module.qualified(Trees.nameOf(first) + path, member.in());
+        boolean constant = name.length() > 1
+                && name.equals(name.toUpperCase(Locale.ROOT))
+                && (!path.isEmpty()
+                        || !type.contains(".")
+                        || module.names(member.in().file()).staticOwners(name).contains(Names.parent(type)));
+        return first instanceof Expression.Name
+                        && field(first).isEmpty()
+                        && (!constant || module.type(type).isPresent() || Libraries.ALL.knows(type))
+                ? Optional.of(type)
+                : Optional.empty();
+    }
+
+    /** Returns the type in which the members of a value or of a type name are looked up. */
+    public Optional<String> ofReceiver(Expression receiver) {
+        return named(receiver).or(() -> of(receiver));
+    }
+
+    /** Returns the object whose method or field an expression uses, or the name of its class. */
+    public Expression receiver(Expression access) {
+        return access instanceof Expression.Call call
+                ? call.receiver().orElse(self)
+                : access instanceof Expression.Select select ? select.target() : self;
+    }
+
+    /** Whether a call has no receiver, or a class as its receiver. */
+    public boolean isStatic(Expression.Call call) {
+        return call.receiver().filter(each -> named(each).isEmpty()).isEmpty();
+    }
+
+    /** Returns the types in which the method or field that an expression uses is looked up, in order. */
+    public List<String> owners(Expression access) {
+        String name = access instanceof Expression.Call call ? call.name() : Trees.nameOf(access);
+        if (name.isEmpty() || syntax.variable(access).isPresent()) {
+            return List.of();
+        } else if (!(receiver(access) instanceof Expression.Name receiver && Trees.isThis(receiver))) {
+            return ofReceiver(receiver(access)).map(List::of).orElse(List.of());
+        }
+        List<String> owners = new ArrayList<>();
+        module.withEnclosing(member.in()).forEach(each -> owners.add(each.type().qualifiedName()));
+        owners.addAll(module.names(member.in().file()).staticOwners(name));
+        return owners;
+    }
+
+    /** Like {@link #owners}, but a receiver of unknown type may be any entity that the file names. */
+    public List<String> possibleOwners(Expression access) {
+        StaticType type = type(receiver(access));
+        if (type.isAny()) {
+            return Entities.of(module).all().stream()
+                    .map(each -> each.in().type())
+                    .filter(each -> member.in().file().text().contains(each.name()))
+                    .map(TypeDeclaration::qualifiedName)
+                    .toList();
+        }
+        return Trees.isThis(receiver(access)) ? owners(access) : List.of(type.name());
+    }
+
+    /** Returns the field among the sources that a name or field access reads. */
+    public Optional<KnownField> field(Expression access) {
+        for (String owner : access instanceof Expression.Call ? List.<String>of() : owners(access)) {
+            Optional<KnownField> found = module.field(owner, Trees.nameOf(access));
+            if (found.isPresent()) {
+                return found;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the field in {@code name} or {@code this.name}. */
+    public Optional<KnownField> ownField(Expression access) {
+        return Trees.isThis(receiver(access)) ? field(access) : Optional.empty();
+    }
+
+    /** Returns the field of one of these types, possibly compiled, behind a field access or a generated accessor. */
+    public Optional<KnownField> property(Expression access, Stream<String> owners) {
+        List<String> names = !(access instanceof Expression.Call call)
+                ? List.of(Trees.nameOf(access))
+                : call.arguments().size() > 1
+                        ? List.of()
+                        : List.of(Names.property(call.name()), call.name().replaceFirst("^(set|with)", "is"));
+        return owners.flatMap(owner -> names.stream().flatMap(name -> module.fieldSignature(owner, name).stream()))
+                .findFirst();
+    }
+
+    /** Whether a call of a generated accessor takes a value. */
+    public boolean passesValue(Expression.Call call) {
+        return !syntax.isReference(call)
+                ? !call.arguments().isEmpty()
+                : call.name().startsWith("set")
+                        || syntax.enclosingClosure(call)
+                                .flatMap(syntax::consumer)
+                                .filter(consumer -> Callbacks.flow(consumer.name()) == Callbacks.Flow.CONSUME)
+                                .isPresent();
+    }
+
+    /** Returns the class that a builder builds, such as {@code Stock} for {@code Stock.StockBuilder}. */
+    public Optional<String> builtBy(Expression builder) {
+        return Optional.of(type(builder).name())
+                .filter(type -> type.endsWith("Builder"))
+                .map(Names::parent)
+                .filter(type -> module.signature(type).isPresent());
+    }
+}

@@ -1,0 +1,176 @@
+package dev.fencing.code.types;
+
+import dev.fencing.code.library.Callbacks;
+import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.Libraries;
+import dev.fencing.code.library.LibraryTypes;
+import dev.fencing.code.library.ManagedEntities;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.models.mapping.StoredRecords;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Infers the types of members that have no usable declaration: those of containers, repositories, sessions and
+ * generated classes.
+ */
+record LibraryResults(BodyTypes types) {
+    /** Returns the type that the library tables list for a method or field. */
+    Optional<StaticType> listed(Expression access) {
+        StaticType receiver = types.type(types.receiver(access));
+        String name = access instanceof Expression.Call call ? call.name() : Trees.nameOf(access);
+        if (types.module.withSupertypes(receiver.name()).stream()
+                .anyMatch(each -> LibraryTypes.isFieldOfItself(each, name))) {
+            return Optional.of(receiver);
+        } else if (!(access instanceof Expression.Call)) {
+            return Libraries.typeOfField(receiver.name(), name).map(StaticType::of);
+        }
+        return types.callees().operations(access).stream()
+                .flatMap(each -> each instanceof Operation.Returns result
+                        ? Stream.of(StaticType.of(result.type()))
+                        : Stream.empty())
+                .map(type ->
+                        type.isContainer() && !receiver.arguments().isEmpty() ? type.with(receiver.arguments()) : type)
+                .findFirst();
+    }
+
+    /** Returns the type that the name of an undeclared field or getter suggests. */
+    Optional<StaticType> byName(Expression access, String name) {
+        boolean inherited = Trees.isItself(types.receiver(access))
+                && types.module.withSupertypes(types.member().className()).stream()
+                        .anyMatch(type -> types.module.type(type).isEmpty());
+        return (inherited ? LibraryTypes.typeInherited(name) : LibraryTypes.typeCalled(name)).map(StaticType::of);
+    }
+
+    StaticType of(Expression.Call call) {
+        StaticType receiver = types.type(types.receiver(call));
+        String name = call.name();
+        StaticType first = call.arguments().isEmpty()
+                ? StaticType.ANY
+                : types.type(call.arguments().get(0));
+        Optional<StaticType> special = (call.arguments().isEmpty() ? byName(call, name) : generatedRecord(call))
+                .or(() -> new Repositories(types.module)
+                        .entity(receiver)
+                        .map(row -> ManagedEntities.returnsEntity(name) ? row.guess() : StaticType.listOf(row)))
+                .or(() -> types.builtBy(types.receiver(call))
+                        .map(built -> name.equals("build") ? StaticType.of(built) : receiver));
+        if (special.isPresent()) {
+            return special.get();
+        } else if (ManagedEntities.isLockedLoad(receiver.name())) {
+            return StaticType.listOf(receiver.element());
+        } else if (name.equals("builder") || name.equals("toBuilder") || name.equals("newBuilder")) {
+            return StaticType.of(receiver.name() + "." + Names.simple(receiver.name()) + "Builder")
+                    .guess();
+        } else if (name.equals("cast")
+                || (name.equals("newInstance") && !receiver.arguments().isEmpty())) {
+            return receiver.element();
+        } else if (Containers.returnsArgument(name) || (name.equals("merge") && !receiver.isContainer())) {
+            return first;
+        }
+        String owner = types.callees().receiverType(call);
+        if (Containers.isContainer(owner)) {
+            return types.isStatic(call) ? ofFactory(call, owner, first) : ofContainer(call, receiver);
+        }
+        Optional<StaticType> requested =
+                types.classes(call.arguments()).stream().findFirst();
+        if (name.endsWith("Query")
+                || name.equals("selectFrom")
+                || name.endsWith("List")
+                || name.endsWith("Multiple")
+                || name.equals("stream")) {
+            return StaticType.listOf(requested.orElse(receiver.element()));
+        } else if (requested.isPresent()) {
+            // The result is an instance of the class, or a query for such instances.
+            return Callbacks.looksUpByClass(name)
+                    ? requested.get()
+                    : requested.get().with(List.of(requested.get())).guess();
+        } else if (call.receiver().isPresent()
+                && (receiver.isAny() || !receiver.arguments().isEmpty())) {
+            return ofContainer(call, StaticType.ANY.with(receiver.arguments()));
+        } else if (name.equals("submit")) {
+            return StaticType.of("java.util.concurrent.Future", callbackResult(call, 0))
+                    .guess();
+        } else if (types.isStatic(call) && call.arguments().size() == 1 && first.isKnown()) {
+            return StaticType.FOREIGN.with(Callbacks.wraps(name) ? List.of(first) : first.arguments());
+        }
+        StaticType result = callbackResult(call, call.arguments().size() - 1);
+        return Callbacks.flow(name) == Callbacks.Flow.MAP ? result : result.guess();
+    }
+
+    /** Recognises {@code newRecord(STOCK)} and {@code selectFrom(STOCK)}, whose generated classes may be missing. */
+    private Optional<StaticType> generatedRecord(Expression.Call call) {
+        Expression table = call.arguments().get(0);
+        boolean many = LibraryTypes.returnsRecords(call.name(), true);
+        return Optional.of(Trees.nameOf(table))
+                .filter(name -> (many
+                                || LibraryTypes.returnsRecords(call.name(), false)
+                                || call.name().equals("into"))
+                        && name.matches("\\p{Lu}[\\p{Lu}\\p{Digit}_]*")
+                        && types.of(table).filter(Names::isTextType).isEmpty())
+                .map(name -> StaticType.of(StoredRecords.named(name)))
+                .map(row -> many ? StaticType.listOf(row) : row);
+    }
+
+    private StaticType ofFactory(Expression.Call call, String owner, StaticType first) {
+        if (call.name().equals("max") || call.name().equals("min")) {
+            return first.element();
+        } else if (first.name().endsWith("[]")) {
+            return StaticType.listOf(first.element());
+        } else if (first.isContainer() && !call.name().equals("partition") && !Callbacks.wraps(call.name())) {
+            return first.guess();
+        } else if (owner.endsWith("Map") && call.arguments().size() > 1) {
+            return StaticType.of(owner, first, types.type(call.arguments().get(1)))
+                    .guess();
+        }
+        return StaticType.of(owner, first.equals(StaticType.FOREIGN) ? callbackResult(call, 0) : first)
+                .guess();
+    }
+
+    /** A method that is not known is assumed to keep the elements. */
+    private StaticType ofContainer(Expression.Call call, StaticType container) {
+        if (Containers.returnsElement(call.name(), call.arguments().size())) {
+            return container.element();
+        } else if (Callbacks.flow(call.name()) == Callbacks.Flow.MAP) {
+            StaticType mapped = callbackResult(call, 0);
+            return container
+                    .with(List.of(Containers.flattens(call.name()) ? mapped.element() : mapped))
+                    .guess();
+        } else if (call.name().equals("collect")
+                && !call.arguments().isEmpty()
+                && call.arguments().get(0) instanceof Expression.Call collector) {
+            return collected(collector, container.element());
+        }
+        return switch (call.name()) {
+            case "getKey" -> container.argument(0);
+            case "keySet" -> StaticType.listOf(container.argument(0));
+            case "values" -> StaticType.listOf(container.element());
+            case "entrySet" ->
+                StaticType.listOf(StaticType.of("java.util.Map.Entry").with(container.arguments()));
+            default -> Callbacks.flow(call.name()) == Callbacks.Flow.MEASURE ? StaticType.FOREIGN : container.guess();
+        };
+    }
+
+    private StaticType collected(Expression.Call collector, StaticType element) {
+        if (collector.name().endsWith("Map")) {
+            StaticType value = callbackResult(collector, 1);
+            return StaticType.of("java.util.Map", StaticType.ANY, value.equals(StaticType.FOREIGN) ? element : value);
+        }
+        return collector.name().endsWith("ingBy")
+                ? StaticType.of(
+                        "java.util.Map",
+                        StaticType.ANY,
+                        StaticType.listOf(collector.arguments().size() == 1 ? element : StaticType.ANY))
+                : StaticType.listOf(element);
+    }
+
+    private StaticType callbackResult(Expression.Call call, int position) {
+        return position >= 0 && position < call.arguments().size()
+                ? new LambdaParameters(types).result(call.arguments().get(position))
+                : StaticType.FOREIGN;
+    }
+}
