@@ -22,10 +22,9 @@ import dev.fencing.text.Expansion;
 import dev.fencing.write.Target;
 import dev.fencing.write.Write;
 import dev.fencing.write.WriteFinder;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Reports a {@code @ClaimStatement} method that claims nothing, because its result is trusted as an epoch. */
 final class ClaimMethodCheck {
@@ -33,12 +32,13 @@ final class ClaimMethodCheck {
     private final ProgramIndex module;
     private final Declarations declarations;
     private final MethodSummaries summaries;
-    private final Map<Callee, Boolean> claiming = new HashMap<>();
+    private final Predicate<Callee> claiming;
 
     ClaimMethodCheck(ProgramIndex module, Declarations declarations, MethodSummaries summaries) {
         this.module = module;
         this.declarations = declarations;
         this.summaries = summaries;
+        this.claiming = summaries.reaching(this::mayClaim);
     }
 
     void check(MethodState body, FileFindings findings) {
@@ -64,11 +64,7 @@ final class ClaimMethodCheck {
             return;
         }
         boolean visible = !body.code().isEmpty() || !body.uses().isEmpty();
-        if (visible
-                && !mayClaim(body)
-                && body.calls().values().stream()
-                        .flatMap(site -> site.callee().stream())
-                        .noneMatch(callee -> summaries.reaches(callee, claiming, this::mayClaim))) {
+        if (visible && !mayClaim(body) && MethodSummaries.callees(body).noneMatch(claiming)) {
             body.report(
                     Rule.UnfencedClaim,
                     at,

@@ -1,8 +1,8 @@
 package dev.fencing.code.checks;
 
+import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.cfg.Taint;
 import dev.fencing.code.library.FencingRuntime;
-import dev.fencing.code.state.Budget;
 import dev.fencing.code.state.CallSite;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.state.Problem;
@@ -19,10 +19,10 @@ import dev.fencing.table.Declarations;
 import dev.fencing.table.TableName;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -32,10 +32,13 @@ import java.util.stream.Stream;
 /** Reports a fenced update that stores a value computed from a read which neither locked nor stamped the row. */
 final class UnlockedReadCheck {
 
+    /** A call whose arguments at the given positions were computed from a read of the table. */
+    private record TaintedCall(Callee callee, List<Integer> arguments, TableName table) {}
+
     private final Declarations declarations;
     private final MethodSummaries summaries;
-    private final Map<Callee, List<RowAccess>> ofCallees = new HashMap<>();
-    private final Set<List<?>> visited = new HashSet<>();
+    private final Fixpoint<Callee, RowAccess> ofCallees = new Fixpoint<>(this::accessesIn);
+    private final Fixpoint<TaintedCall, Boolean> storing = new Fixpoint<>(call -> Set.of(storesArgument(call)));
 
     UnlockedReadCheck(Declarations declarations, MethodSummaries summaries) {
         this.declarations = declarations;
@@ -51,27 +54,24 @@ final class UnlockedReadCheck {
         List<Problem> problems = new ArrayList<>();
         Set<TableName> locked = new HashSet<>();
         for (Expression call : callsInOrder(body)) {
-            for (RowAccess access : accesses(body, call, 0)) {
+            for (RowAccess access : accesses(body, call)) {
                 if (access.locks()) {
                     locked.add(access.table());
                 } else if (!locked.contains(access.table())) {
-                    visited.clear();
-                    stores(body, new Taint(body.code().get(0), Set.of(), Set.of(call.span())), access.table(), 0)
-                            .forEach(
-                                    write -> problems.add(
-                                            new Problem(
-                                                    Rule.UnlockedRead,
-                                                    write,
-                                                    Optional.of(access.table().toString()),
-                                                    "This write stores a value computed from an unlocked read of "
-                                                            + access.table()
-                                                            + ", so an update between the two is lost.",
-                                                    Optional.of(
-                                                            "Read with SELECT ... FOR UPDATE in the same transaction, use FencedRead, or compute the value in the UPDATE."))));
+                    Taint taint = new Taint(body.code().get(0), Set.of(), Set.of(call.span()));
+                    stores(body, taint, access.table()).forEach(write -> problems.add(problem(write, access.table())));
                 }
             }
         }
         return problems;
+    }
+
+    private static Problem problem(Span write, TableName table) {
+        String message = "This write stores a value computed from an unlocked read of " + table
+                + ", so an update between the two is lost.";
+        String fix =
+                "Read with SELECT ... FOR UPDATE in the same transaction, use FencedRead, or compute the value in the UPDATE.";
+        return new Problem(Rule.UnlockedRead, write, Optional.of(table.toString()), message, Optional.of(fix));
     }
 
     private static List<Expression> callsInOrder(MethodState body) {
@@ -86,46 +86,41 @@ final class UnlockedReadCheck {
                 .toList();
     }
 
-    private List<RowAccess> accesses(MethodState body, Expression call, int depth) {
-        if (Optional.ofNullable(body.calls().get(call))
-                .filter(site -> site.owner().equals(FencingRuntime.READ))
-                .isPresent()) {
+    private List<RowAccess> accesses(MethodState body, Expression call) {
+        CallSite site = Objects.requireNonNull(body.calls().get(call));
+        if (site.owner().equals(FencingRuntime.READ)) {
             return declarations.fenced().stream()
                     .map(table -> new RowAccess(table.name(), true, List.of(), List.of()))
                     .toList();
         }
-        Optional<Callee> callee = Optional.ofNullable(body.calls().get(call)).flatMap(CallSite::callee);
-        if (callee.isEmpty() || !body.executedBy(call).isEmpty() || depth >= Budget.MAX_CALL_DEPTH) {
-            return direct(body, call);
-        }
-        if (ofCallees.putIfAbsent(callee.get(), List.of()) == null) {
-            Stream<RowAccess> inCode = summaries.bodies(callee.get()).stream()
-                    .flatMap(inner ->
-                            callsInOrder(inner).stream().flatMap(each -> accesses(inner, each, depth + 1).stream()));
-            ofCallees.put(
-                    callee.get(),
-                    Stream.concat(annotated(body, callee.get()), inCode)
-                            .distinct()
-                            .toList());
-        }
-        return ofCallees.getOrDefault(callee.get(), List.of());
+        return site.callee()
+                .filter(callee -> body.executedBy(call).isEmpty())
+                .map(callee -> Stream.concat(annotated(body, callee), ofCallees.get(callee).stream())
+                        .toList())
+                .orElseGet(() -> direct(body, call));
+    }
+
+    private Set<RowAccess> accessesIn(Callee callee) {
+        return summaries.bodies(callee).stream()
+                .flatMap(body -> callsInOrder(body).stream().flatMap(call -> accesses(body, call).stream()))
+                .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
     /** Returns the calls that store a tainted value in the table. */
-    private List<Span> stores(MethodState body, Taint taint, TableName table, int depth) {
+    private List<Span> stores(MethodState body, Taint taint, TableName table) {
         return callsInOrder(body).stream()
-                .filter(call -> storesInCallee(body, call, taint, table, depth)
+                .filter(call -> storesInCallee(body, call, taint, table)
                         || direct(body, call).stream().anyMatch(access -> access.overwrites(table, taint::reaches)))
                 .map(Expression::span)
                 .toList();
     }
 
-    private boolean storesInCallee(MethodState body, Expression expression, Taint taint, TableName table, int depth) {
+    private boolean storesInCallee(MethodState body, Expression expression, Taint taint, TableName table) {
         Optional<Callee> callee = Optional.ofNullable(body.calls().get(expression))
                 .filter(summaries::sharesClaim)
                 .flatMap(CallSite::callee);
         Optional<Method> method = callee.flatMap(body.module().methods()::declaration);
-        if (method.isEmpty() || !(expression instanceof Expression.Call call) || depth >= Budget.MAX_CALL_DEPTH) {
+        if (method.isEmpty() || !(expression instanceof Expression.Call call)) {
             return false;
         }
         List<Parameter> parameters = method.get().parameters();
@@ -134,21 +129,19 @@ final class UnlockedReadCheck {
                 .filter(i -> taint.reaches(call.arguments().get(i).span()))
                 .boxed()
                 .toList();
-        if (tainted.isEmpty() || !visited.add(List.of(callee, tainted))) {
-            return false;
-        }
-        for (MethodState inner : summaries.bodies(callee.orElseThrow())) {
-            Set<String> names = tainted.stream()
-                    .map(inner.place().method().orElseThrow().parameters()::get)
-                    .map(Parameter::name)
-                    .collect(Collectors.toSet());
-            if (!stores(inner, new Taint(inner.code().get(0), names, Set.of()), table, depth + 1)
-                    .isEmpty()) {
-                return true;
-            }
-        }
         List<Span> bound = tainted.stream().map(i -> parameters.get(i).span()).toList();
-        return annotated(body, callee.get()).anyMatch(access -> access.overwrites(table, bound::contains));
+        return !tainted.isEmpty()
+                && (storing.get(new TaintedCall(callee.orElseThrow(), tainted, table))
+                                .contains(true)
+                        || annotated(body, callee.get()).anyMatch(access -> access.overwrites(table, bound::contains)));
+    }
+
+    private boolean storesArgument(TaintedCall call) {
+        return summaries.bodies(call.callee()).stream().anyMatch(body -> {
+            Stream<String> names = call.arguments().stream().map(MethodSummaries.parameterNames(body)::get);
+            Taint taint = new Taint(body.code().get(0), names.collect(Collectors.toSet()), Set.of());
+            return !stores(body, taint, call.table()).isEmpty();
+        });
     }
 
     private Stream<RowAccess> annotated(MethodState caller, Callee callee) {

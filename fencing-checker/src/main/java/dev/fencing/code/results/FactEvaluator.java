@@ -125,7 +125,7 @@ final class FactEvaluator {
             return value.isResult() ? Fact.OPAQUE : Fact.UNRELATED;
         }
         if (operator.startsWith("-") && !value.constant().isEmpty()) {
-            return value.with("-" + value.constant());
+            return value.with(value.isResult() ? "" : "-" + value.constant());
         }
         return value.truth().map(truth -> value.with(!truth)).orElse(value.with(""));
     }

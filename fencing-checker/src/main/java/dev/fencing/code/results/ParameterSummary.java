@@ -9,4 +9,9 @@ package dev.fencing.code.results;
 public record ParameterSummary(boolean uses, boolean returns, RejectionSummary effect) {
 
     public static final ParameterSummary UNKNOWN = new ParameterSummary(true, true, RejectionSummary.NONE);
+    public static final ParameterSummary NONE = new ParameterSummary(false, false, RejectionSummary.NONE);
+
+    public ParameterSummary join(ParameterSummary other) {
+        return new ParameterSummary(uses || other.uses, returns || other.returns, effect.join(other.effect));
+    }
 }

@@ -168,12 +168,7 @@ public final class BodyCalls implements CallFacts {
                 .filter(callee -> index < callee.parameters() && !assumesFailure)
                 .flatMap(summaries::body)
                 .map(callee -> {
-                    String parameter = callee.place()
-                            .method()
-                            .orElseThrow()
-                            .parameters()
-                            .get(index)
-                            .name();
+                    String parameter = MethodSummaries.parameterNames(callee).get(index);
                     BodyCalls facts = new BodyCalls(callee, summaries, use -> false, (site, at) -> true);
                     facts.assumesFailure = true;
                     for (Expression each : callee.calls().keySet()) {

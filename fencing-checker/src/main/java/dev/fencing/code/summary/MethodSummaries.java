@@ -1,5 +1,6 @@
 package dev.fencing.code.summary;
 
+import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.dataflow.EpochFields;
 import dev.fencing.code.dataflow.Invocation;
 import dev.fencing.code.library.Callbacks;
@@ -13,18 +14,16 @@ import dev.fencing.code.results.Fact;
 import dev.fencing.code.results.ParameterSummary;
 import dev.fencing.code.results.RejectionSummary;
 import dev.fencing.code.results.ResultAnalysis;
-import dev.fencing.code.state.Budget;
 import dev.fencing.code.state.CallSite;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Callee;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,15 +36,18 @@ public final class MethodSummaries {
 
     private record Argument(Callee callee, int index, Fact value) {}
 
+    private record Search(Callee from, Predicate<Callee> wanted) {}
+
     private final ProgramIndex module;
     private final WriteClassifier sql;
     private final Map<Callee, Optional<MethodState>> bodies = new HashMap<>();
-    private final Map<Callee, RejectionSummary> rejections = new HashMap<>();
-    private final Map<Argument, ParameterSummary> parameters = new HashMap<>();
-    private final Map<Callee, Boolean> effects = new HashMap<>();
-    private final Map<Callee, Boolean> writes = new HashMap<>();
-    private final Map<Callee, Boolean> stops = new HashMap<>();
-    private int depth;
+    private final Fixpoint<Callee, RejectionSummary> rejections = new Fixpoint<>(key -> Set.of(summarize(key)));
+    private final Fixpoint<Argument, ParameterSummary> parameters = new Fixpoint<>(key -> Set.of(follow(key)));
+    private final Fixpoint<Search, Boolean> searches = new Fixpoint<>(this::search);
+    private final Predicate<Callee> effects = reaching(this::hasOwnEffect);
+    private final Predicate<Callee> writes = reaching(this::writesItself);
+    private final Predicate<Callee> stops =
+            reaching(each -> body(each).filter(MethodSummaries::stops).isPresent());
 
     public MethodSummaries(ProgramIndex module, WriteClassifier sql) {
         this.module = module;
@@ -74,28 +76,17 @@ public final class MethodSummaries {
     }
 
     RejectionSummary rejection(Callee callee) {
-        RejectionSummary known = rejections.get(callee);
-        if (known != null) {
-            return known;
-        }
-        // Recursive calls, and calls beyond the depth limit, are summarised by their signature.
-        RejectionSummary declared = declared(callee);
-        if (depth >= Budget.MAX_CALL_DEPTH) {
-            return declared;
-        }
-        rejections.put(callee, declared);
-        depth++;
-        RejectionSummary summary = body(callee)
-                .map(body -> derive(callee, body, declared))
-                .orElseGet(() -> callee.isFencedWrite()
-                        ? declared
-                        : implementations(callee).map(this::rejection).reduce(declared, RejectionSummary::join));
-        depth--;
-        rejections.put(callee, summary);
-        return summary;
+        return rejections.get(callee).stream().reduce(RejectionSummary.NONE, RejectionSummary::join);
     }
 
-    private RejectionSummary derive(Callee callee, MethodState body, RejectionSummary declared) {
+    private RejectionSummary summarize(Callee callee) {
+        RejectionSummary declared = declared(callee);
+        MethodState body = body(callee).orElse(null);
+        if (body == null) {
+            return callee.isFencedWrite()
+                    ? declared
+                    : implementations(callee).map(this::rejection).reduce(declared, RejectionSummary::join);
+        }
         RejectionSummary derived =
                 ResultAnalysis.of(body.code().get(0), facts(body)).summary();
         boolean unseen = callee.isFencedWrite()
@@ -145,54 +136,55 @@ public final class MethodSummaries {
 
     Optional<ParameterSummary> parameter(Callee callee, int index, Fact value) {
         Argument key = new Argument(callee, Math.min(index, callee.parameters() - 1), value);
-        if (!parameters.containsKey(key) && key.index() >= 0 && depth < Budget.MAX_CALL_DEPTH) {
-            body(callee).ifPresent(body -> {
-                parameters.put(key, ParameterSummary.UNKNOWN);
-                String name = body.place()
-                        .method()
-                        .orElseThrow()
-                        .parameters()
-                        .get(key.index())
-                        .name();
-                depth++;
-                parameters.put(key, ResultAnalysis.ofParameter(body.code().get(0), facts(body), name, value));
-                depth--;
-            });
-        }
-        return Optional.ofNullable(parameters.get(key));
+        return body(callee)
+                .filter(body -> key.index() >= 0)
+                .map(body -> parameters.get(key).stream().reduce(ParameterSummary.NONE, ParameterSummary::join));
+    }
+
+    private ParameterSummary follow(Argument key) {
+        MethodState body = body(key.callee()).orElseThrow();
+        return ResultAnalysis.ofParameter(
+                body.code().get(0), facts(body), parameterNames(body).get(key.index()), key.value());
+    }
+
+    public static List<String> parameterNames(MethodState body) {
+        Method method = body.place().method().orElseThrow();
+        return method.parameters().stream().map(Parameter::name).toList();
     }
 
     /** Whether the method writes a fenced table or has an effect outside the database. */
     public boolean hasEffect(Callee callee) {
-        return reaches(
-                callee,
-                effects,
-                each -> each.isFencedWrite()
-                        || body(each)
-                                .filter(body -> !body.effects().isEmpty()
-                                        || body.uses().stream().anyMatch(sql::areFenced)
-                                        || body.calls().values().stream()
-                                                .anyMatch(site -> site.is(Operation.Fences.class)))
-                                .isPresent());
+        return effects.test(callee);
+    }
+
+    private boolean hasOwnEffect(Callee callee) {
+        Predicate<MethodState> fences =
+                body -> body.uses().stream().anyMatch(sql::areFenced) || calls(body, Operation.Fences.class);
+        return callee.isFencedWrite()
+                || body(callee)
+                        .filter(fences.or(body -> !body.effects().isEmpty()))
+                        .isPresent();
     }
 
     /** Whether the method may execute SQL whose update count matters. */
     public boolean mayWrite(Callee callee) {
-        return body(callee).isEmpty()
-                || reaches(
-                        callee,
-                        writes,
-                        each -> body(each)
-                                .map(body -> body.uses().stream().anyMatch(use -> sql.writes(body, use))
-                                        || body.calls().values().stream()
-                                                .anyMatch(site -> site.is(Operation.ReturnsOutcome.class)))
-                                .orElse(each.answers()));
+        return body(callee).isEmpty() || writes.test(callee);
+    }
+
+    private boolean writesItself(Callee callee) {
+        return body(callee)
+                .map(body -> body.uses().stream().anyMatch(use -> sql.writes(body, use))
+                        || calls(body, Operation.ReturnsOutcome.class))
+                .orElse(callee.answers());
+    }
+
+    private static boolean calls(MethodState body, Class<? extends Operation> operation) {
+        return body.calls().values().stream().anyMatch(site -> site.is(operation));
     }
 
     /** Whether the method may throw on purpose or set a flag. */
     boolean mayStop(Callee callee) {
-        return reaches(
-                callee, stops, each -> body(each).filter(MethodSummaries::stops).isPresent());
+        return stops.test(callee);
     }
 
     private static boolean stops(MethodState body) {
@@ -212,25 +204,18 @@ public final class MethodSummaries {
                                         && Callbacks.mayStop(call.name())));
     }
 
-    /** Searches the call graph without recursion, so that chains of any length and cycles are handled. */
-    public boolean reaches(Callee start, Map<Callee, Boolean> known, Predicate<Callee> wanted) {
-        Set<Callee> visited = new HashSet<>();
-        Deque<Callee> pending = new ArrayDeque<>(List.of(start));
-        while (!pending.isEmpty()) {
-            Callee next = pending.pop();
-            if (!visited.add(next) || !known.getOrDefault(next, true)) {
-                continue;
-            }
-            if (known.containsKey(next) || wanted.test(next)) {
-                known.put(start, true);
-                return true;
-            }
-            body(next)
-                    .ifPresent(body ->
-                            body.calls().values().forEach(site -> site.callee().ifPresent(pending::push)));
-        }
-        visited.forEach(each -> known.put(each, false));
-        return false;
+    /** Returns a test for the methods that are wanted or that call a wanted one, directly or not. */
+    public Predicate<Callee> reaching(Predicate<Callee> wanted) {
+        return callee -> searches.get(new Search(callee, wanted)).contains(true);
+    }
+
+    private Set<Boolean> search(Search key) {
+        return Set.of(key.wanted().test(key.from())
+                || body(key.from()).stream().flatMap(MethodSummaries::callees).anyMatch(reaching(key.wanted())));
+    }
+
+    public static Stream<Callee> callees(MethodState body) {
+        return body.calls().values().stream().flatMap(site -> site.callee().stream());
     }
 
     /** Returns the body of a method, or else those of its implementations. */
