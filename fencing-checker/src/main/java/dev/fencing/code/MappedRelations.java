@@ -57,8 +57,7 @@ public final class MappedRelations {
     private String target(ProgramIndex.KnownField field) {
         List<String> arguments = field.field().arguments();
         String written = arguments.isEmpty() ? field.field().type() : arguments.get(arguments.size() - 1);
-        return module.names(field.in().file())
-                .qualified(written, field.in().type().qualifiedName());
+        return module.qualified(written, field.in());
     }
 
     private List<TableName> tables(String type) {

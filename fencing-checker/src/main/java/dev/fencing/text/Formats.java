@@ -29,7 +29,12 @@ public final class Formats {
             case "n" -> at("\n", source);
             default -> {
                 int index = match.group(1) == null ? next[0]++ : Integer.parseInt(match.group(1)) - 1;
-                yield argument(arguments, index, source);
+                // A precision cuts a string, and "<" repeats the previous argument.
+                yield argument(arguments, index, source)
+                        .then(
+                                match.group().matches(".*(<.*|\\.\\d+[sS])")
+                                        ? new TextExpression.Incomplete()
+                                        : new TextExpression.Nothing());
             }
         });
     }

@@ -130,7 +130,7 @@ class Frameworks {
         return new JdbcBatchItemWriterBuilder<Long>().sql("DELETE FROM stock WHERE id = ?").build();
     }
 
-    // expect: UnverifiableEpoch
+    // expect: EpochNotFromClaim
     @FencedWrite("stock")
     Object swappedWriter(@FencingEpoch long epoch) {
         return new JdbcBatchItemWriterBuilder<Long>()

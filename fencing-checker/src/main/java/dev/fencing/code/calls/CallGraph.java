@@ -147,8 +147,7 @@ public final class CallGraph {
 
     /** Returns an annotation and, if the application declares it, those that it is composed of. */
     public Stream<Annotation> withMetaAnnotations(Known in, Annotation annotation) {
-        String type =
-                module.names(in.file()).qualified(annotation.type(), in.type().qualifiedName());
+        String type = module.qualified(annotation.type(), in);
         return Stream.concat(
                 Stream.of(annotation),
                 module.signature(type).filter(known -> isApplication(type)).stream()

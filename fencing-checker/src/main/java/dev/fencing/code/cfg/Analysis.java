@@ -9,6 +9,19 @@ public interface Analysis<S> {
     /** Returns the state on each kind of outgoing edge. An edge without a state is not taken. */
     Map<Edge.Kind, S> transfer(Node node, S before);
 
+    /** Returns the result of a transfer that does not distinguish the outcomes of a branch. */
+    static <S> Map<Edge.Kind, S> onEveryEdge(S normal, S exceptional) {
+        return Map.of(
+                Edge.Kind.NORMAL,
+                normal,
+                Edge.Kind.TRUE,
+                normal,
+                Edge.Kind.FALSE,
+                normal,
+                Edge.Kind.EXCEPTION,
+                exceptional);
+    }
+
     /** Returns a state that covers both. Must be commutative, associative and idempotent. */
     S join(S one, S other);
 

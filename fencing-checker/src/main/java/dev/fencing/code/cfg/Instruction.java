@@ -3,9 +3,23 @@ package dev.fencing.code.cfg;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Statement;
 import java.util.List;
+import java.util.Optional;
 
 /** What a node of a control-flow graph does. */
 public sealed interface Instruction {
+    /** Returns the code that the instruction evaluates, with an expression in the form of a statement. */
+    default Optional<Statement> code() {
+        if (this instanceof Execute execute) {
+            return Optional.of(execute.statement());
+        }
+        Optional<Expression> value = this instanceof EnterLoop enter
+                ? enter.loop().over()
+                : Optional.ofNullable(
+                        this instanceof Branch branch
+                                ? branch.condition()
+                                : this instanceof Select select ? select.selector() : null);
+        return value.map(each -> new Statement.Run(each.span(), each));
+    }
 
     /** Does nothing: the entry, the exit, or a point where edges meet. */
     record Skip() implements Instruction {}

@@ -37,17 +37,16 @@ public final class Taint implements Analysis<Set<String>> {
     @Override
     public Map<Edge.Kind, Set<String>> transfer(Node node, Set<String> before) {
         Set<String> after = new HashSet<>(before);
-        if (node.instruction() instanceof Instruction.Branch branch) {
-            mark(branch.condition(), before);
-        } else if (node.instruction() instanceof Instruction.EnterLoop enter
+        node.instruction().code().ifPresent(code -> mark(code, before));
+        if (node.instruction() instanceof Instruction.EnterLoop enter
                 && enter.loop().over().isPresent()) {
-            mark(enter.loop().over().get(), before);
+
             assign(
                     ((Statement.Local) enter.loop().before().get(0)).name(),
                     enter.loop().over().get(),
                     after);
         } else if (node.instruction() instanceof Instruction.Execute execute) {
-            mark(execute.statement(), before);
+
             if (execute.statement() instanceof Statement.Local local) {
                 local.initializer().ifPresent(value -> assign(local.name(), value, after));
             } else if (execute.statement() instanceof Statement.Run run
@@ -56,7 +55,7 @@ public final class Taint implements Analysis<Set<String>> {
                 assign(name.name(), assignment.operator().equals("=") ? assignment.value() : assignment, after);
             }
         }
-        return Stream.of(Edge.Kind.values()).collect(Collectors.toMap(kind -> kind, kind -> after));
+        return Analysis.onEveryEdge(after, join(before, after));
     }
 
     private void mark(Object code, Set<String> variables) {

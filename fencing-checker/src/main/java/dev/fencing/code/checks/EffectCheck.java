@@ -1,24 +1,15 @@
 package dev.fencing.code.checks;
 
 import dev.fencing.code.library.Effects;
+import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.Usages;
 import dev.fencing.rule.Rule;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.Deque;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -27,39 +18,12 @@ import java.util.stream.Stream;
  * <p>The key may be set in the statement of the call, or in any statement that declares or configures a variable it
  * uses.
  */
-final class EffectCheck {
-
-    /** A statement, and the variables that it mentions. */
-    private record Step(Span span, Expression expression, Set<String> names) {
-
-        /** Returns the variable that the step configures, as opposed to sending it. */
-        Optional<String> prepared() {
-            boolean configures = expression instanceof Expression.Call
-                    && Trees.chain(expression).stream().noneMatch(call -> Effects.isSent(call.name()));
-            return configures && Trees.root(expression) instanceof Expression.Name name
-                    ? Optional.of(name.name())
-                    : Optional.empty();
-        }
-    }
-
-    private final MethodState body;
-    private final List<Step> steps = new ArrayList<>();
-    private final Map<String, List<Step>> declaring = new HashMap<>();
-    private final Map<String, List<Step>> preparing = new HashMap<>();
-
-    private EffectCheck(MethodState body) {
-        this.body = body;
-    }
-
-    /** Looks at the effects that were met in a handler. */
-    static void check(MethodState body, Method handler) {
-        if (body.effects().isEmpty()) {
-            return;
-        }
-        EffectCheck check = new EffectCheck(body);
-        Trees.forEachStatement(handler, check::step);
-        for (Span effect : body.effects()) {
-            if (!check.isDeduplicated(effect)) {
+record EffectCheck(MethodState body) {
+    void check() {
+        for (Expression.Call call : body.types().syntax().calls()) {
+            Span effect = call.span();
+            if (body.effects().contains(effect)
+                    && slice(whole(call), this::preparations).noneMatch(this::hasKey)) {
                 body.report(
                         Rule.UnmediatedEffect,
                         effect,
@@ -69,64 +33,36 @@ final class EffectCheck {
         }
     }
 
-    private void step(Statement statement) {
-        if (statement instanceof Statement.Local local) {
-            local.initializer().ifPresent(value -> add(local.span(), Optional.of(local.name()), value));
-        } else if (statement instanceof Statement.Run run
-                && run.expression() instanceof Expression.Assignment assignment
-                && assignment.target() instanceof Expression.Name name) {
-            add(run.span(), Optional.of(name.name()), assignment.value());
-        } else if (statement instanceof Statement.Run run) {
-            add(run.span(), Optional.empty(), run.expression());
-        } else if (statement instanceof Statement.Return returned) {
-            returned.value().ifPresent(value -> add(returned.span(), Optional.empty(), value));
-        } else if (statement instanceof Statement.If branch) {
-            add(branch.condition().span(), Optional.empty(), branch.condition());
+    /** Returns the definitions of a local variable and the calls that configure it, as opposed to sending it. */
+    private Stream<Mention> preparations(Mention use) {
+        BodySyntax syntax = body.types().syntax();
+        return syntax.variable(use.at()).stream()
+                .flatMap(variable -> Stream.concat(
+                        new Usages(body.module()).definitions(use),
+                        syntax.uses(variable.declaration()).stream()
+                                .filter(each -> Trees.root(whole(each)).equals(each))
+                                .map(this::whole)
+                                .filter(code -> body.effects().stream().noneMatch(code.span()::contains)
+                                        && Trees.chain(code).stream().noneMatch(call -> Effects.isSent(call.name())))
+                                .map(code -> new Mention(use.member(), code))));
+    }
+
+    /** Returns the outermost expression of the statement around an expression. */
+    private Expression whole(Expression part) {
+        Expression whole = part;
+        while (body.types().syntax().container(whole).orElse(null) instanceof Expression outer) {
+            whole = outer;
         }
+        return whole;
     }
 
-    private void add(Span span, Optional<String> declared, Expression expression) {
-        Set<String> names = Trees.find(expression, Expression.Name.class)
-                .map(Expression.Name::name)
-                .collect(Collectors.toCollection(HashSet::new));
-        declared.ifPresent(names::add);
-        Step step = new Step(span, expression, names);
-        steps.add(step);
-        declared.ifPresent(name ->
-                declaring.computeIfAbsent(name, key -> new ArrayList<>()).add(step));
-        step.prepared()
-                .filter(name -> !hasEffect(step))
-                .ifPresent(name -> preparing
-                        .computeIfAbsent(name, key -> new ArrayList<>())
-                        .add(step));
-    }
-
-    private boolean hasEffect(Step step) {
-        return body.effects().stream().anyMatch(step.span()::contains);
-    }
-
-    private boolean isDeduplicated(Span effect) {
-        Deque<Step> rest = new ArrayDeque<>();
-        steps.stream()
-                .filter(step -> step.span().contains(effect))
-                .min(Comparator.comparingInt(
-                        step -> step.span().end() - step.span().start()))
-                .ifPresent(rest::push);
-        Set<Span> seen = new HashSet<>();
-        while (!rest.isEmpty()) {
-            Step next = rest.pop();
-            if (!seen.add(next.span())) {
-                continue;
-            }
-            if (Trees.find(next.expression(), Expression.Call.class).anyMatch(this::hasKey)) {
-                return true;
-            }
-            for (String name : next.names()) {
-                rest.addAll(declaring.getOrDefault(name, List.of()));
-                rest.addAll(preparing.getOrDefault(name, List.of()));
-            }
-        }
-        return false;
+    private Stream<Expression.Call> slice(Expression start, Function<Mention, Stream<Mention>> next) {
+        BodySyntax syntax = body.types().syntax();
+        Stream<Expression> roots = Stream.concat(
+                Stream.of(start), syntax.initialized(start).stream().flatMap(local -> syntax.uses(local).stream()));
+        return Usages.slice(roots.map(each -> new Mention(body.types().member(), each)), next).stream()
+                .filter(Expression.Call.class::isInstance)
+                .map(Expression.Call.class::cast);
     }
 
     private boolean hasKey(Expression.Call call) {
@@ -148,13 +84,11 @@ final class EffectCheck {
     }
 
     private boolean isNondeterministic(Expression argument) {
-        return makesNew(argument)
-                || Trees.find(argument, Expression.Name.class)
-                        .flatMap(name -> declaring.getOrDefault(name.name(), List.of()).stream())
-                        .anyMatch(step -> makesNew(step.expression()));
-    }
-
-    private static boolean makesNew(Expression expression) {
-        return Trees.find(expression, Expression.Call.class).anyMatch(call -> Effects.isNondeterministic(call.name()));
+        return slice(
+                        argument,
+                        use -> argument.span().contains(use.at().span())
+                                ? new Usages(body.module()).definitions(use)
+                                : Stream.empty())
+                .anyMatch(call -> Effects.isNondeterministic(call.name()));
     }
 }

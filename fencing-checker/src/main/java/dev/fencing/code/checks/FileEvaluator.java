@@ -8,6 +8,7 @@ import dev.fencing.code.heuristics.MessageLists;
 import dev.fencing.code.heuristics.SqlShapes;
 import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.models.mapping.SqlProviders;
+import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
@@ -155,7 +156,7 @@ public final class FileEvaluator {
                         .usersOf(known, method)
                         .forEach(user -> evaluator.body().uses().forEach(use -> provided(use, user)));
                 if (Permissions.of(module, known).handles(method)) {
-                    EffectCheck.check(evaluator.body(), method);
+                    new EffectCheck(evaluator.body()).check();
                 }
             });
         }
@@ -163,7 +164,7 @@ public final class FileEvaluator {
     }
 
     /** Binds the parameters of a mapper method to the SQL of its provider. */
-    private void provided(SqlUse use, SqlProviders.User user) {
+    private void provided(SqlUse use, Member user) {
         Set<Integer> epochs = module.methods().callee(user.in(), user.method()).epochs();
         StatementParameters.bind(use, module, user.in(), epochs, user.method());
     }

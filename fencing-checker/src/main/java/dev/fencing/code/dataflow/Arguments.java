@@ -4,6 +4,7 @@ import dev.fencing.code.heuristics.MessageNames;
 import dev.fencing.code.heuristics.SqlShapes;
 import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.models.jdk.StringListModel;
+import dev.fencing.code.resolve.Names;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Parameter;
@@ -31,7 +32,8 @@ record Arguments(MethodState body, ExpressionEvaluator evaluator) {
     /** {@code first} is the first argument of a callback, if that is a known epoch or statement. */
     Value read(Expression argument, ParameterUse taking, Optional<Value> first) {
 
-        if (argument instanceof Expression.Lambda lambda) {
+        if (evaluator.closures().resolve(argument) instanceof Expression.Lambda lambda
+                && (argument instanceof Expression.Lambda || body.budget().allowsPass())) {
             ClosureEvaluator lent = evaluator.closures();
             Value given = first.orElse(null) instanceof Value.Prepared statement
                     ? lent.bind(lambda, statement)
@@ -81,7 +83,10 @@ record Arguments(MethodState body, ExpressionEvaluator evaluator) {
     /** Records the arguments of epoch parameters. */
     void passed(Callee callee, String name, List<Expression> arguments, List<Value> values) {
         for (int epoch : callee.epochs()) {
-            if (epoch < values.size()) {
+            if (epoch < values.size()
+                    && !(epoch < callee.parameterTypes().size()
+                            && Names.isToken(callee.parameterTypes().get(epoch))
+                            && !values.get(epoch).isNull())) {
                 Span at = evaluator
                         .bound(values.get(epoch), arguments.get(epoch).span())
                         .at();
@@ -92,12 +97,7 @@ record Arguments(MethodState body, ExpressionEvaluator evaluator) {
 
     /** A callee that receives both the epoch and a map or bean may store one in the other. */
     static void mayHoldClaim(Value value, Span at) {
-        SqlUse.Bound any = new SqlUse.Bound(new Source.Unknown(), at);
-        if (value instanceof Value.Named named) {
-            named.values().put(any);
-        } else if (value instanceof Value.Bean made) {
-            made.values().put(any);
-        }
+        Escapes.entries(value).ifPresent(entries -> entries.put(new SqlUse.Bound(new Source.Unknown(), at)));
     }
 
     static boolean isMessage(Optional<Parameter> parameter) {

@@ -44,7 +44,10 @@ record Assignments(MethodState body, ExpressionEvaluator evaluator) {
                     value,
                     assignment.value().span(),
                     field.map(each -> each.field().name()).orElse(""));
-            return value;
+            if (!(assignment.target() instanceof Expression.Element && ValueListModel.isRow(value))) {
+                new Escapes(body).share(value, assignment.span());
+            }
+            return stored;
         }
         Variable variable = assigned.get();
         evaluator.closures().remember(variable, assignment.value());
@@ -90,9 +93,8 @@ record Assignments(MethodState body, ExpressionEvaluator evaluator) {
         new Beans(body, evaluator)
                 .owner(target)
                 .ifPresent(object -> object.put(Trees.nameOf(target), evaluator.bound(value, target.span())));
-        if (target instanceof Expression.Name name) {
-            body.variables().find(name).ifPresent(variable -> variable.set(value));
-        } else if (target instanceof Expression.Element element) {
+        body.variables().find(target).ifPresent(variable -> variable.set(value));
+        if (target instanceof Expression.Element element) {
             Value array = evaluator.read(element.array());
             Optional<Integer> index = evaluator.read(element.index()).number().filter(at -> at < MAX_TRACKED_ELEMENTS);
             Value stored = ValueListModel.isRow(value)

@@ -8,6 +8,7 @@ import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.state.Receiver;
+import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Parameter;
@@ -89,7 +90,7 @@ record Beans(MethodState body, ExpressionEvaluator evaluator) {
             return Optional.empty();
         }
         if (body.isWithin(method.get()) || !body.mayInline()) {
-            fields.mayReplaceAll(evaluator.bound(Value.unknown(), call.span()));
+            fields.mayReplace(any -> true, evaluator.bound(Value.unknown(), call.span()));
             return Optional.of(Value.unknown());
         }
         // What the method does to mutable arguments is left to CallInliner, so that it happens once.
@@ -137,6 +138,9 @@ record Beans(MethodState body, ExpressionEvaluator evaluator) {
 
     /** {@code claim} is whether the constructor received an epoch, which any property may then hold. */
     private void others(NamedValues properties, Expression made, String type, boolean claim) {
+        if (!hasMutableLong(type)) {
+            properties.freeze();
+        }
         String written = evaluator.written(made.span());
         properties.others(name -> evaluator
                 .property(type, name, written)
@@ -241,9 +245,15 @@ record Beans(MethodState body, ExpressionEvaluator evaluator) {
     private boolean mayExposeEpoch(Callee callee) {
         return EpochFields.LONGS.contains(callee.result())
                 || LibraryTypes.PARAMETER_SOURCES.contains(callee.result())
-                || body.module().type(callee.owner()).stream()
-                        .flatMap(type -> body.module().hierarchy(type).stream())
-                        .flatMap(type -> type.type().fields().stream())
-                        .anyMatch(field -> !field.isFinal() && field.type().equalsIgnoreCase("long"));
+                || hasMutableLong(callee.owner());
+    }
+
+    private boolean hasMutableLong(String type) {
+        return body.module().type(type).stream()
+                .flatMap(each -> body.module().hierarchy(each).stream())
+                .filter(each -> !LibraryTypes.hasFinalFields(
+                        each.type().annotations().stream().map(Annotation::type)))
+                .flatMap(each -> each.type().fields().stream())
+                .anyMatch(field -> !field.isFinal() && field.type().equalsIgnoreCase("long"));
     }
 }

@@ -2,6 +2,7 @@ package dev.fencing.code.dataflow;
 
 import dev.fencing.code.heuristics.SqlShapes;
 import dev.fencing.code.models.jdk.ValueListModel;
+import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.state.Permissions;
@@ -11,7 +12,6 @@ import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.Sequences;
-import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
 import dev.fencing.rule.JavaPlace.Permission;
 import dev.fencing.text.Alternative;
@@ -97,6 +97,21 @@ record CallInliner(MethodState body, ExpressionEvaluator evaluator) {
             return ofReceiver;
         }
         if (method.isEmpty()) {
+            List<Member> implementations = !text && (mutates || values.stream().anyMatch(ValueListModel::isRow))
+                    ? body.module().implementations().of(callee)
+                    : List.of();
+            if (implementations.size() == 1) {
+                Callee only = body.module()
+                        .methods()
+                        .callee(
+                                implementations.get(0).in(),
+                                implementations.get(0).method());
+                return body.module()
+                        .methods()
+                        .declaration(only)
+                        .flatMap(Method::body)
+                        .flatMap(any -> evaluate(call, only, values));
+            }
             return text ? new Overrides(body, evaluator).read(callee, call.span()) : Optional.empty();
         }
         // A string that is built recursively has no finite description.
@@ -104,14 +119,6 @@ record CallInliner(MethodState body, ExpressionEvaluator evaluator) {
         if ((buildsString && body.isWithin(method.get())) || !body.mayInline()) {
             if (checkedHere) {
                 body.unfollowed().put(body.seen(call.span()), callee);
-            }
-            SqlUse.Bound unknown = evaluator.bound(Value.unknown(), call.span());
-            for (Value value : values) {
-                if (value instanceof Value.Prepared prepared) {
-                    prepared.uses().forEach(use -> use.positions().setAnywhere(1, unknown));
-                } else if (value instanceof Value.Named named) {
-                    named.values().mayReplaceAll(unknown);
-                }
             }
             return Optional.of(Value.unknown());
         }
@@ -123,9 +130,7 @@ record CallInliner(MethodState body, ExpressionEvaluator evaluator) {
         Invocation invocation = new Invocations(body, evaluator, Overrides.isOnThis(call))
                 .evaluate(in.get(), method.get(), given, instead);
         body.inlined().put(call, invocation.body());
-        Value result = method.get().isPrivate()
-                ? invocation.result()
-                : new Overrides(body, evaluator).join(call, callee, given, invocation.result());
+        Value result = new Overrides(body, evaluator).join(call, callee, given, invocation.result());
         if (result instanceof Value.DeclaredText) {
             return Optional.of(result);
         }

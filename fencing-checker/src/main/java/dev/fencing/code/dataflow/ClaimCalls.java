@@ -1,6 +1,7 @@
 package dev.fencing.code.dataflow;
 
 import dev.fencing.code.library.Effects;
+import dev.fencing.code.resolve.Names;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
@@ -29,6 +30,10 @@ record ClaimCalls(MethodState body, ExpressionEvaluator evaluator) {
 
     /** Evaluates a call on a value that is, or may be, a token. */
     Optional<Value> on(Value receiver, Expression.Call call) {
+        if (call.name().equals("epoch")
+                && Names.isToken(body.types().type(body.types().receiver(call)).name())) {
+            return Optional.of(Value.claim());
+        }
         if (receiver.isClaim() && KEEPING.contains(call.name())) {
             call.arguments().forEach(evaluator::read);
             return Optional.of(Value.claim());

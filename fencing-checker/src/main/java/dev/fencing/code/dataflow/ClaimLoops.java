@@ -35,7 +35,8 @@ record ClaimLoops(MethodState body) {
                 }));
         boolean claims = own.stream()
                         .map(syntax::declaredBy)
-                        .anyMatch(variable -> holdsClaim(body.types().of(variable))
+                        .anyMatch(variable -> holdsClaim(
+                                        Optional.of(body.types().type(variable).name()))
                                 || ((BodySyntax.position(elements, variable.declaration()) >= 0
                                                 || !at.contains(variable.span()))
                                         && isClaim(variable)))
@@ -51,7 +52,9 @@ record ClaimLoops(MethodState body) {
                                 .map(variable -> !own.contains(variable.declaration())
                                         && !at.contains(variable.span())
                                         && (isClaim(variable)
-                                                || holdsClaim(body.types().of(variable))))
+                                                || holdsClaim(Optional.of(body.types()
+                                                        .type(variable)
+                                                        .name()))))
                                 .or(() -> body.types()
                                         .field(name)
                                         .map(field -> EpochFields.of(body.module())

@@ -3,6 +3,7 @@ package dev.fencing.code.dataflow;
 import dev.fencing.code.cfg.ControlFlowGraph;
 import dev.fencing.code.resolve.Methods;
 import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.spi.Closures;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
@@ -18,7 +19,6 @@ import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Variable;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,7 +32,6 @@ final class ClosureEvaluator implements Closures {
     private final MethodState body;
     private final ExpressionEvaluator evaluator;
     private final BodyEvaluator code;
-    private final Set<Variable> reassigned = new HashSet<>();
     private final Map<Variable, Expression> closures = new HashMap<>();
 
     ClosureEvaluator(MethodState body, ExpressionEvaluator evaluator, BodyEvaluator code) {
@@ -43,19 +42,17 @@ final class ClosureEvaluator implements Closures {
 
     @Override
     public Value lambda(Expression.Lambda lambda, Optional<Value> first) {
-        return evaluate(lambda, first, ControlFlowGraph.repeating(lambda.body()));
+        return evaluate(lambda, first.stream().toList(), ControlFlowGraph.repeating(lambda.body()));
     }
 
     @Override
-    public Value once(Expression.Lambda lambda, Optional<Value> first) {
-        return evaluate(lambda, first, ControlFlowGraph.of(lambda.body()));
+    public Value once(Expression.Lambda lambda, List<Value> arguments) {
+        return evaluate(lambda, arguments, ControlFlowGraph.of(lambda.body()));
     }
 
     /** Notes that a variable holds a closure. */
     void remember(Variable variable, Expression value) {
-        if (closures.containsKey(variable)) {
-            reassigned.add(variable);
-        }
+
         if (value instanceof Expression.Lambda
                 || (value instanceof Expression.New created && created.body().isPresent())) {
             closures.put(variable, value);
@@ -79,14 +76,18 @@ final class ClosureEvaluator implements Closures {
         closures.put(variable, closure);
     }
 
-    private Value evaluate(Expression.Lambda lambda, Optional<Value> first, ControlFlowGraph graph) {
+    private Value evaluate(Expression.Lambda lambda, List<Value> arguments, ControlFlowGraph graph) {
         int firstUse = body.uses().size();
         Optional<Callee> implemented = new LambdaParameters(body.types()).implemented(lambda);
         body.variables().open();
         for (int i = 0; i < lambda.parameters().size(); i++) {
             Parameter parameter = lambda.parameters().get(i);
-            Value declared = passed(parameter, isEpoch(implemented, i));
-            code.declare(parameter, i == 0 ? first.orElse(declared) : declared).read();
+            code.declare(
+                            parameter,
+                            i < arguments.size() && !isEpoch(implemented, i)
+                                    ? arguments.get(i)
+                                    : passed(parameter, isEpoch(implemented, i) || isCheckedAtCalls(lambda, parameter)))
+                    .read();
         }
         new ClaimLoops(body).check(lambda.parameters(), lambda.body(), lambda.span());
         Value result = Lattice.joinAll(code.solve(graph, false), lambda.span());
@@ -101,7 +102,12 @@ final class ClosureEvaluator implements Closures {
 
         for (Field field : type.fields()) {
             Value value = field.initializer().map(evaluator::read).orElse(Value.other(field.name()));
-            code.declare(field, value);
+            // Its methods are evaluated once and in source order, but may run in any order.
+            code.declare(
+                    field,
+                    body.types().syntax().isReassigned(field)
+                            ? Lattice.join(value, Value.unknown(), field.span())
+                            : value);
         }
         type.initializers().forEach(block -> code.solve(ControlFlowGraph.of(block), false));
         for (Method method : type.methods()) {
@@ -155,8 +161,8 @@ final class ClosureEvaluator implements Closures {
 
     @Override
     public Value bind(Expression.Lambda lambda, Value.Prepared statement) {
-        Value result = once(lambda, Optional.of(statement));
-        statement.uses().forEach(use -> use.positions().complete());
+        Value result = once(lambda, List.of(statement));
+        statement.uses().forEach(use -> use.complete());
         return result;
     }
 
@@ -164,7 +170,7 @@ final class ClosureEvaluator implements Closures {
     public Expression resolve(Expression expression) {
         return body.variables()
                 .find(expression)
-                .filter(each -> !reassigned.contains(each))
+                .filter(each -> !body.types().syntax().isReassigned(expression))
                 .map(closures::get)
                 .orElse(expression);
     }
@@ -172,5 +178,50 @@ final class ClosureEvaluator implements Closures {
     @Override
     public Value reference(Expression.Reference reference, Optional<Value> first) {
         return new MethodReferences(body, evaluator).read(reference, first);
+    }
+
+    /**
+     * Evaluates a call of a lambda in a local variable. The SQL that it receives or returns is checked where that is
+     * written.
+     */
+    Optional<Value> invoke(Expression.Call call, List<Value> arguments) {
+        if (!(call.receiver().map(this::resolve).orElse(null) instanceof Expression.Lambda lambda)
+                || arguments.isEmpty()
+                || !isInvocation(call)
+                || !body.budget().allowsPass()) {
+            return Optional.empty();
+        }
+        Value result = once(
+                lambda,
+                arguments.stream()
+                        .map(each -> each instanceof Value.Text && each.cells().isEmpty() ? Value.unknown() : each)
+                        .toList());
+        return Optional.of(
+                result instanceof Value.Text text && text.cells().isEmpty()
+                        ? new Value.DeclaredText(text.text())
+                        : result);
+    }
+
+    /**
+     * Whether a parameter may be an epoch and belongs to a lambda that {@link #invoke} evaluates at each of its uses.
+     */
+    private boolean isCheckedAtCalls(Expression.Lambda lambda, Parameter parameter) {
+        BodySyntax syntax = body.types().syntax();
+        return syntax.initialized(lambda)
+                        .map(syntax::uses)
+                        .filter(uses -> !uses.isEmpty()
+                                && uses.stream()
+                                        .allMatch(use -> syntax.consumer(use).isEmpty()
+                                                && syntax.parent(use).orElse(null) instanceof Expression.Call call
+                                                && isInvocation(call)))
+                        .isPresent()
+                && body.types()
+                        .of(syntax.declaredBy(parameter))
+                        .filter(NUMBERS::contains)
+                        .isPresent();
+    }
+
+    private boolean isInvocation(Expression.Call call) {
+        return call.name().matches("apply.*|accept|test") && !body.callees().hasSource(call);
     }
 }

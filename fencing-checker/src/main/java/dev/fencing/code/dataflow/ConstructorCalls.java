@@ -50,6 +50,11 @@ record ConstructorCalls(MethodState body, ExpressionEvaluator evaluator) {
             }
         }
         passed.bind(constructor);
+        if (!free) {
+            new Escapes(body)
+                    .objects(made.arguments(), values)
+                    .forEach(value -> new Escapes(body).share(value, made.span()));
+        }
         constructor.ifPresent(known -> arguments.passed(known, made.type(), made.arguments(), values));
         made.body().ifPresent(type -> evaluator.closures().inner(type, Optional.empty()));
         if (Names.isToken(created)) {

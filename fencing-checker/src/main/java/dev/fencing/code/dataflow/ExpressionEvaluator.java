@@ -31,6 +31,7 @@ public final class ExpressionEvaluator implements Evaluator {
 
     static final Set<String> BUILDERS =
             Set.of("java.lang.StringBuilder", "java.lang.StringBuffer", "java.util.StringJoiner");
+    private static final Set<String> LOSSY = Set.of("byte", "short", "char", "float");
     private static final int MAX_QUOTE = 60;
 
     private final MethodState body;
@@ -106,7 +107,8 @@ public final class ExpressionEvaluator implements Evaluator {
         } else if (expression instanceof Expression.Element element) {
             return operators.element(element);
         } else if (expression instanceof Expression.Cast cast) {
-            return read(cast.value());
+            Value value = read(cast.value());
+            return value.isClaim() && LOSSY.contains(cast.type()) ? opaque(cast) : value;
         } else if (expression instanceof Expression.Operation operation) {
             return operators.operation(operation);
         } else if (expression instanceof Expression.TypePattern pattern) {

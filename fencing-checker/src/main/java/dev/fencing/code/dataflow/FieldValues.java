@@ -15,6 +15,7 @@ import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.Usages;
 import dev.fencing.code.value.Lattice;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Value.Fragment;
@@ -84,7 +85,9 @@ public final class FieldValues {
         List<String> arguments = field.arguments();
         boolean holdsStrings = field.type().equals("String[]")
                 || (!arguments.isEmpty() && arguments.get(arguments.size() - 1).equals("String"));
-        return holdsStrings ? initial(known).flatMap(container -> elements(container, atUse)) : Optional.empty();
+        return holdsStrings && !new Usages(module).changesContents(known)
+                ? initial(known).flatMap(container -> elements(container, atUse))
+                : Optional.empty();
     }
 
     /** Returns a list, array, map or supplier of strings, which are checked at its declaration. */

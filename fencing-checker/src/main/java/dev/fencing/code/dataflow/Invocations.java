@@ -61,7 +61,11 @@ record Invocations(MethodState caller, ExpressionEvaluator evaluator, Receiver r
             Optional<Value> next = assumed.map(each -> new Value.Plain(Lattice.join(
                     each.origin(""), result instanceof Value.Plain plain ? plain.origin() : new Source.Unknown())));
             if (next.equals(assumed)) {
-                adopt(body, call.isEmpty() && method.isPrivate(), arguments);
+                adopt(
+                        body,
+                        method.isPrivate()
+                                && in.file().path().equals(caller.file().path()),
+                        arguments);
                 return new Invocation(body, List.of(result));
             }
             active.put(context, next);

@@ -6,6 +6,7 @@ import dev.fencing.code.heuristics.SqlShapes;
 import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.Libraries;
 import dev.fencing.code.library.Operation;
+import dev.fencing.code.models.jdk.StringModel;
 import dev.fencing.code.models.jdk.ValueListModel;
 import dev.fencing.code.models.jdk.WrapperArguments;
 import dev.fencing.code.resolve.Names;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Evaluates the calls that no library model handles. */
 record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
@@ -65,7 +67,9 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
             int before = body.uses().size();
             Expression argument = call.arguments().get(i);
 
-            Optional<Value> first = receiver.filter(Value::isClaim).or(() -> bound(argument, texts));
+            Optional<Value> first = receiver.flatMap(each -> Sequences.element(each, call.span()))
+                    .filter(any -> Callbacks.flow(call.name()) != Callbacks.Flow.AGGREGATE)
+                    .or(() -> bound(argument, texts));
             boundByCallback |= first.filter(Value.Prepared.class::isInstance).isPresent();
             Value value = arguments.read(argument, how, first);
             if (value instanceof Value.Building built
@@ -113,8 +117,10 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
             body.delegations().put(known, values);
         });
         objects.checkGeneratedSetter(call, callee, values);
+        Optional<Value> applied = evaluator.closures().invoke(call, values);
         Optional<Value> inside = receiver.filter(Value.Bean.class::isInstance)
                 .flatMap(object -> objects.on(call, (Value.Bean) object, callee, values))
+                .or(() -> applied)
                 .or(() -> objects.builder(call))
                 .or(() -> new ValueListModel(body, evaluator).mapped(call, values))
                 .or(() -> callee.flatMap(known -> new CallInliner(body, evaluator).read(call, known, values)));
@@ -132,7 +138,9 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
             Optional.ofNullable(body.inlined().get(call))
                     .ifPresent(wrapper -> wrapper.uses().forEach(SqlUse.Trait.BOUND_ELSEWHERE::mark));
         }
-        afterCall(call, owner, values, texts);
+        if (applied.isEmpty()) {
+            afterCall(call, owner, values, texts);
+        }
         if (inside.filter(value -> !SqlShapes.isUnknown(value)).isPresent()) {
             inside.flatMap(Value.DeclaredText::textOf).ifPresent(whole -> checkAsPartOf(whole, parts));
             return inside.get();
@@ -144,9 +152,7 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
         }
         Value result = result(call, body.types().of(call), callee, values, inside);
         // Whatever is made of a list that holds the epoch may hold it too.
-        boolean mayHoldClaim = receiver.filter(Sequences::isList)
-                .filter(list -> !(Sequences.of(list).any() instanceof Source.Other))
-                .isPresent();
+        boolean mayHoldClaim = Stream.concat(receiver.stream(), values.stream()).anyMatch(Sequences::mayHoldClaim);
         return mayHoldClaim && result.origin("") instanceof Source.Other ? Value.unknown() : result;
     }
 
@@ -228,8 +234,8 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
     }
 
     /**
-     * Assumes that a method which transforms one statement, such as by prefixing its tables, returns that statement. A
-     * query could be turned into a write, so it requires source code that adds nothing.
+     * Assumes that a method which transforms one statement, such as by prefixing its tables, returns a similar one,
+     * which proves nothing. A query could be turned into a write, so it requires source code that adds nothing.
      */
     private Optional<Value> onlyStatement(Optional<Callee> callee, List<Value> values) {
         List<Value> statements = values.stream().filter(SqlShapes::isWhole).toList();
@@ -246,7 +252,13 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
                                         .templates()
                                         .isEmpty())
                         .isPresent();
-        return kept ? Optional.of(statements.get(0)) : Optional.empty();
+        // A method that may not write has already been reported for passing the statement on.
+        boolean mayWrite = body.place().method().isEmpty()
+                || body.isInlined()
+                || body.place().permission() instanceof Permission.FencedWrite;
+        return Optional.of(statements.get(0))
+                .filter(any -> kept)
+                .map(statement -> mayWrite ? StringModel.approximate(statement) : statement);
     }
 
     private boolean runs(Callee callee, int argument) {
@@ -285,15 +297,13 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
                         .isEmpty()) {
             texts.forEach(SqlUse.Trait.ESCAPES::mark);
         }
-        for (Value value : values) {
-            if (value instanceof Value.Text text) {
-                text.update(new Value.Text(text.text().then(new TextExpression.Incomplete())));
-            } else if (Sequences.isList(value)
-                    && texts.isEmpty()
-                    && !(Sequences.of(value).any() instanceof Source.Other)) {
-                value.update(Value.unknown());
-            }
-        }
+        // A wrapper that takes SQL, or a mapper method, is assumed to only bind its values.
+        boolean binds = !texts.isEmpty()
+                || body.callees().of(call).filter(Callee::isFencedWrite).isPresent();
+        new Escapes(body)
+                .objects(call.arguments(), values)
+                .filter(value -> !binds || !ValueListModel.isRow(value))
+                .forEach(value -> new Escapes(body).pass(value, call.span()));
     }
 
     /** Whether the callee at most returns the strings passed to it, so that they are checked later, when complete. */

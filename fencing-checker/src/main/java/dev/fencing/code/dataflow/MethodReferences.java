@@ -1,5 +1,6 @@
 package dev.fencing.code.dataflow;
 
+import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.jdbc.StatementModel;
 import dev.fencing.code.models.jdk.ValueListModel;
@@ -14,8 +15,10 @@ import dev.fencing.code.value.Sequences;
 import dev.fencing.code.value.Value;
 import dev.fencing.rule.Bindings.Source;
 import dev.fencing.text.TextExpression;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Evaluates a method reference as a call on each element. */
 record MethodReferences(MethodState body, ExpressionEvaluator evaluator) {
@@ -41,6 +44,10 @@ record MethodReferences(MethodState body, ExpressionEvaluator evaluator) {
                     text.text().then(TextExpression.hole(reference.span().start()))));
         } else if (Sequences.isList(target) && reference.name().startsWith("add")) {
             target.update(Sequences.concat(target, Value.unknown()));
+        } else if (Containers.mutates(reference.name())
+                || Containers.reorders(reference.name())
+                || reference.name().matches("bind|param")) {
+            new Escapes(body).pass(target, reference.span());
         }
         if (target instanceof Value.Text && target.cells().isEmpty()) {
             evaluator.consume(target, reference.target().span(), false);
@@ -71,30 +78,31 @@ record MethodReferences(MethodState body, ExpressionEvaluator evaluator) {
         boolean ofToken = target.isClaim() || owner.filter(Names::isToken).isPresent();
         return ofToken && reference.name().equals("epoch")
                 ? Value.claim()
-                : made(reference).orElseGet(Value::unknown);
+                : referenced.flatMap(callee -> result(reference, callee, first)).orElseGet(Value::unknown);
     }
 
-    /** Returns the bind values or epoch that the referenced method returns for one element. */
-    private Optional<Value> made(Expression.Reference reference) {
-        Expression element = new Expression.Name(reference.span(), "", Facts.NONE);
-        for (List<Expression> arguments : List.of(List.of(element), List.<Expression>of())) {
-            Expression.Call call = new Expression.Call(
-                    reference.span(), Optional.of(reference.target()), reference.name(), arguments, Facts.NONE);
-            Optional<Value> made = body.callees()
-                    .of(call)
-                    .flatMap(callee -> new CallInliner(body, evaluator)
-                            .read(
-                                    call,
-                                    callee,
-                                    arguments.stream()
-                                            .map(each -> Value.unknown())
-                                            .toList()))
-                    .filter(value -> ValueListModel.isRow(value) || value.isClaim());
-            if (made.isPresent()) {
-                return made;
-            }
-        }
-        return Optional.empty();
+    /** Evaluates the referenced method, and returns its result if that is an epoch or holds bind values. */
+    private Optional<Value> result(Expression.Reference reference, Callee callee, Optional<Value> first) {
+        Expression.Call shape = body.types().syntax().asCall(reference);
+        Expression.Call call = new Expression.Call(
+                shape.span(),
+                shape.receiver(),
+                shape.name(),
+                Collections.nCopies(callee.parameters(), shape.arguments().get(0)),
+                Facts.NONE);
+        List<Value> arguments = IntStream.range(0, callee.parameters())
+                .mapToObj(i -> first.filter(value -> i == 0
+                                && (value.isClaim()
+                                        || (ValueListModel.isRow(value)
+                                                && !body.types()
+                                                        .type(shape.arguments().get(0))
+                                                        .name()
+                                                        .equals(callee.owner()))))
+                        .orElseGet(Value::unknown))
+                .toList();
+        return new CallInliner(body, evaluator)
+                .read(call, callee, arguments)
+                .filter(value -> ValueListModel.isRow(value) || value.isClaim());
     }
 
     private static boolean runsFirst(Operation operation) {

@@ -5,6 +5,7 @@ import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Callee;
@@ -16,6 +17,7 @@ import dev.fencing.text.TextExpression;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Evaluates virtual calls, for all overrides or for one receiver type. */
 record Overrides(MethodState body, ExpressionEvaluator evaluator) {
@@ -62,10 +64,21 @@ record Overrides(MethodState body, ExpressionEvaluator evaluator) {
         return bound ? List.of() : body.module().implementations().of(callee);
     }
 
-    /** Adds what the overrides of a method return and do to their arguments. */
+    /** Adds what the overrides of a method, and the overloads that may be meant, return and do to their arguments. */
     Value join(Expression.Call call, Callee callee, List<Value> arguments, Value result) {
         List<Value> results = new ArrayList<>(List.of(result));
-        for (Member each : overriding(call, callee)) {
+        Stream<Member> overrides = body.module()
+                        .methods()
+                        .declaration(callee)
+                        .filter(Method::isPrivate)
+                        .isPresent()
+                ? Stream.empty()
+                : overriding(call, callee).stream();
+        Stream<Member> overloads = body.callees()
+                .rivals(call, callee)
+                .flatMap(each -> body.module().methods().signature(each).stream())
+                .filter(each -> !each.equals(body.types().member()));
+        for (Member each : Stream.concat(overrides, overloads).toList()) {
             body.memory().optionally(() -> results.add(evaluate(each, call, arguments)));
         }
         return Lattice.joinAll(results, call.span());

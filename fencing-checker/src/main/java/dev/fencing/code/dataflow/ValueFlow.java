@@ -111,6 +111,10 @@ final class ValueFlow implements Analysis<Store> {
     private void execute(Statement statement) {
         if (statement instanceof Statement.Local local) {
             local(local);
+        } else if (statement instanceof Statement.Run run
+                && run.span().start() < run.expression().span().start()
+                && body.file().text().startsWith("assert", run.span().start())) {
+            body.memory().optionally(() -> evaluator.read(run.expression()));
         } else if (statement instanceof Statement.Run run) {
             Value value = evaluator.read(run.expression());
             if (!(run.expression() instanceof Expression.Assignment) && !isBuilding(run.expression(), value)) {

@@ -81,19 +81,13 @@ final class ReachingUses implements Analysis<Set<Span>> {
     @Override
     public Map<Edge.Kind, Set<Span>> transfer(Node node, Set<Span> before) {
         Set<Span> after = new HashSet<>(before);
-        Optional<Span> code = Optional.empty();
-        if (node.instruction() instanceof Instruction.Branch branch) {
-            code = Optional.of(branch.condition().span());
-        } else if (node.instruction() instanceof Instruction.Select select) {
-            code = Optional.of(select.selector().span());
-        } else if (node.instruction() instanceof Instruction.EnterLoop enter) {
-            code = enter.loop().over().map(Expression::span);
-        } else if (node.instruction() instanceof Instruction.LoopHead head
+        Optional<Span> code = node.instruction().code().map(Statement::span);
+        if (node.instruction() instanceof Instruction.LoopHead head
                 && head.loop().over().isPresent()
                 && head.loop().before().contains(declaration)) {
             after = Set.of(declared);
         } else if (node.instruction() instanceof Instruction.Execute execute) {
-            code = Optional.of(execute.statement().span());
+
             if (execute.statement().equals(declaration)) {
                 after = Set.of(declared);
             } else if (execute.statement() instanceof Statement.Run run
@@ -113,14 +107,6 @@ final class ReachingUses implements Analysis<Set<Span>> {
                             .map(Expression::span)
                             .collect(Collectors.toSet()));
         }
-        return Map.of(
-                Edge.Kind.NORMAL,
-                after,
-                Edge.Kind.TRUE,
-                after,
-                Edge.Kind.FALSE,
-                after,
-                Edge.Kind.EXCEPTION,
-                join(before, after));
+        return Analysis.onEveryEdge(after, join(before, after));
     }
 }

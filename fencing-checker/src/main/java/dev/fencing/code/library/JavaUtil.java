@@ -29,6 +29,8 @@ final class JavaUtil {
                     UTIL + "StringJoiner",
                     UTIL + "stream.Stream")
             .method(new Returns("java.lang.Object[]"), "toArray")
+            .types(UTIL + "Arrays")
+            .method(new Operation.IgnoresSql(), "toString", "deepToString", "hashCode", "equals")
             .types(TEXT)
             .method(
                     new Returns(TEXT),

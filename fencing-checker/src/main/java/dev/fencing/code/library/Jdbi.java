@@ -32,6 +32,7 @@ final class Jdbi {
                     CORE + "statement.Script")
             .method(new Binds(new Values.OneFromZero()), "bind", "bindByType")
             .method(new Binds(new Values.ByName(0)), "bindMap", "bindBean", "bindMethods", "bindFields")
+            .method(new Operation.Batches(), "add")
             .method(new Executes(Outcome.COUNT), "execute")
             .method(new Executes(Outcome.ROWS), "executeAndReturnGeneratedKeys", "mapTo", "mapToMap", "map")
             .types(OLD + "DBI", OLD + "IDBI")

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Classifies and guesses library types, so that the analysis need not know which library they belong to. */
 public final class LibraryTypes {
@@ -104,5 +105,10 @@ public final class LibraryTypes {
         return supertypes.stream().anyMatch(MyBatisPlus::isRepository)
                 ? MyBatisPlus.writes(method)
                 : SpringData.removes(method) || SpringData.writes(method);
+    }
+
+    /** Whether one of the annotations of a class makes its fields final, as Lombok's {@code @Value} does. */
+    public static boolean hasFinalFields(Stream<String> annotations) {
+        return annotations.anyMatch(Set.of("Value", "lombok.Value")::contains);
     }
 }

@@ -1,6 +1,7 @@
 package dev.fencing.code.models;
 
 import dev.fencing.code.models.builders.QueryBuilderModel;
+import dev.fencing.code.models.jdbc.BatchWriterModel;
 import dev.fencing.code.models.jdbc.DeclaredStatementModel;
 import dev.fencing.code.models.jdbc.ScriptFileModel;
 import dev.fencing.code.models.jdbc.StatementModel;
@@ -32,6 +33,7 @@ public final class Models {
                 new ValueListModel(body, evaluator),
                 parameters,
                 new ScriptFileModel(body, evaluator),
+                new BatchWriterModel(body, evaluator),
                 new DeclaredStatementModel(body, evaluator),
                 new SqlBuilderModel(body, evaluator),
                 new DynamicSqlModel(body, evaluator),

@@ -2,6 +2,7 @@ package dev.fencing.code.resolve;
 
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.value.Callee;
@@ -25,7 +26,10 @@ public final class Implementations {
     /** Returns the overrides of a method, or none if a lambda may implement it too. */
     public List<Member> of(Callee open) {
         if (module.type(open.owner())
-                .filter(in -> !isFunction(in.type()) || !lambdas.computeIfAbsent(open.parameters(), this::hasLambda))
+                .filter(in ->
+                        module.methods().declaration(open).flatMap(Method::body).isPresent()
+                                || !isFunction(in.type())
+                                || !lambdas.computeIfAbsent(open.parameters(), this::hasLambda))
                 .isEmpty()) {
             return List.of();
         }

@@ -20,6 +20,7 @@ public final class BodySyntax {
     public static final String CONSTRUCTOR = "<init>";
 
     private final Scopes scopes;
+    private final IdentityHashMap<LocalVariable, Expression> reassigned = new IdentityHashMap<>();
     private final List<Expression> expressions = new ArrayList<>();
     private final List<Expression.Call> calls = new ArrayList<>();
     private final Map<String, TypeDeclaration> localTypes = new HashMap<>();
@@ -33,6 +34,7 @@ public final class BodySyntax {
         for (Object node : scopes.nodes) {
             if (node instanceof Expression each) {
                 expressions.add(each);
+                Trees.changedBy(each).flatMap(this::variable).ifPresent(found -> reassigned.put(found, each));
                 variable(each).ifPresent(found -> add(uses, found.declaration(), each));
                 if (each instanceof Expression.Call
                         || each instanceof Expression.New
@@ -88,6 +90,11 @@ public final class BodySyntax {
                         && position(Trees.changedBy(change).stream().toList(), target) == 0
                 ? Optional.of(change)
                 : Optional.empty();
+    }
+
+    /** Whether a declaration, or the variable that a name refers to, is assigned anywhere but in its initializer. */
+    public boolean isReassigned(Object node) {
+        return reassigned.containsKey(scopes.bindings.get(node));
     }
 
     /** Returns the node that directly contains another. */

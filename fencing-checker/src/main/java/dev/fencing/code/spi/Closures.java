@@ -3,6 +3,7 @@ package dev.fencing.code.spi;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.value.Value;
+import java.util.List;
 import java.util.Optional;
 
 /** Evaluates lambdas and local classes. {@code first} is the first argument, if it is known. */
@@ -14,7 +15,7 @@ public interface Closures {
     Value reference(Expression.Reference reference, Optional<Value> first);
 
     /** Evaluates a lambda that runs exactly once. */
-    Value once(Expression.Lambda lambda, Optional<Value> first);
+    Value once(Expression.Lambda lambda, List<Value> arguments);
 
     /** Evaluates a lambda that binds the parameters of a statement. */
     Value bind(Expression.Lambda lambda, Value.Prepared statement);

@@ -234,7 +234,7 @@ public final class MethodState {
 
     /** Records that a call executes SQL. */
     public void execute(Expression call, SqlUse use, Operation.Outcome outcome) {
-        use.positions().complete();
+        use.complete();
         executed.computeIfAbsent(call, key -> new ArrayList<>()).add(new Execution(use, outcome));
         if (outcome == Operation.Outcome.NOTHING) {
             use.discardCount(seen(call.span()));

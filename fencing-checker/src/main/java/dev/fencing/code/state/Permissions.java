@@ -200,7 +200,9 @@ public final class Permissions {
     public boolean isCheckedAtCallers(Method method) {
         return method.isPrivate()
                 && !method.name().equals("<init>")
-                && isOnlyCalled(method)
+                && (isOnlyCalled(method)
+                        || (module.methods().of(known, method.name()).size() == 1
+                                && !calls(method).isEmpty()))
                 && (rights(method).lent() || method.parameters().stream().anyMatch(Permissions::isLong));
     }
 

@@ -3,7 +3,6 @@ package dev.fencing.code.transaction;
 import dev.fencing.code.cfg.Analysis;
 import dev.fencing.code.cfg.ControlFlowGraph;
 import dev.fencing.code.cfg.Edge;
-import dev.fencing.code.cfg.Instruction;
 import dev.fencing.code.cfg.Node;
 import dev.fencing.code.cfg.Solver;
 import dev.fencing.code.library.Transactions;
@@ -93,15 +92,7 @@ final class HeldLocks implements Analysis<HeldLocks.State> {
     @Override
     public Map<Edge.Kind, State> transfer(Node node, State before) {
         List<Expression> evaluated = new ArrayList<>();
-        if (node.instruction() instanceof Instruction.Execute execute) {
-            Trees.forEachExpression(execute.statement(), evaluated::add);
-        } else if (node.instruction() instanceof Instruction.Branch branch) {
-            Trees.forEachExpression(branch.condition(), evaluated::add);
-        } else if (node.instruction() instanceof Instruction.Select select) {
-            Trees.forEachExpression(select.selector(), evaluated::add);
-        } else if (node.instruction() instanceof Instruction.EnterLoop enter) {
-            enter.loop().over().ifPresent(over -> Trees.forEachExpression(over, evaluated::add));
-        }
+        node.instruction().code().ifPresent(code -> Trees.forEachExpression(code, evaluated::add));
         evaluated.sort(Comparator.comparingInt(each -> each.span().end()));
         State state = before;
         for (Expression each : evaluated) {
@@ -109,8 +100,7 @@ final class HeldLocks implements Analysis<HeldLocks.State> {
         }
         // A failed statement may have rolled the transaction back.
         State failed = new State(before.inTransaction() && state.inTransaction(), true);
-        return Map.of(
-                Edge.Kind.NORMAL, state, Edge.Kind.TRUE, state, Edge.Kind.FALSE, state, Edge.Kind.EXCEPTION, failed);
+        return Analysis.onEveryEdge(state, failed);
     }
 
     private State after(Expression.Call call, State state) {
@@ -122,11 +112,7 @@ final class HeldLocks implements Analysis<HeldLocks.State> {
             violated |= state.released();
         }
         if (call.name().equals("setAutoCommit") && isOnConnection(call)) {
-            return new State(
-                    call.arguments().stream()
-                            .allMatch(each -> each instanceof Expression.Value value
-                                    && value.asWritten().equals("false")),
-                    true);
+            return new State(call.arguments().stream().allMatch(each -> Trees.isLiteral(each, "false")), true);
         }
         boolean mayEnd = Transactions.ends(call.name())
                 || call.arguments().stream()

@@ -92,9 +92,7 @@ public final class LockedValues {
     }
 
     private static Optional<Expression> incremented(Expression value) {
-        List<Expression> parts = value instanceof Expression.Concatenation sum
-                ? sum.parts()
-                : value instanceof Expression.Operation sum && sum.operator().equals("+") ? sum.operands() : List.of();
+        List<Expression> parts = value instanceof Expression.Concatenation sum ? sum.parts() : List.of();
         return parts.size() == 2
                         && parts.get(1) instanceof Expression.Value number
                         && number.asWritten().matches("[1-9]\\d*L?")

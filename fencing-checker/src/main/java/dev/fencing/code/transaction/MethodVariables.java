@@ -5,12 +5,9 @@ import dev.fencing.code.scope.LocalVariable;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Method;
-import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeDeclaration;
-import java.util.ArrayList;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -22,25 +19,22 @@ final class MethodVariables {
     private static final Set<String> NUMBERS = Set.of("long", "int", "Long", "Integer");
 
     private final BodySyntax scopes;
-    private final List<Span> loops = new ArrayList<>();
-    private final IdentityHashMap<Object, List<Expression>> changes = new IdentityHashMap<>();
 
     MethodVariables(TypeDeclaration type, Method method) {
         scopes = new BodySyntax(
                 Stream.concat(type.fields().stream(), Stream.of(method)).toList());
-        Trees.forEachStatement(method, each -> {
-            if (each instanceof Statement.Loop) {
-                loops.add(each.span());
-            }
-        });
-        for (Expression each : scopes.expressions()) {
-            Optional<Expression> target = each instanceof Expression.Call call && mayAddElement(call)
-                    ? call.receiver()
-                    : Trees.changedBy(each);
-            target.flatMap(scopes::variable)
-                    .ifPresent(variable -> changes.computeIfAbsent(variable.declaration(), key -> new ArrayList<>())
-                            .add(each));
-        }
+    }
+
+    private List<Expression> changes(LocalVariable variable) {
+        return scopes.uses(variable.declaration()).stream()
+                .flatMap(use -> scopes
+                        .change(use)
+                        .or(() -> scopes.parent(use)
+                                .filter(parent -> parent instanceof Expression.Call call
+                                        && mayAddElement(call)
+                                        && scopes.consumer(use).isEmpty()))
+                        .stream())
+                .toList();
     }
 
     private static boolean mayAddElement(Expression.Call call) {
@@ -88,7 +82,7 @@ final class MethodVariables {
     }
 
     private Optional<Expression> onlyValue(LocalVariable variable) {
-        List<Expression> changed = changes.getOrDefault(variable.declaration(), List.of());
+        List<Expression> changed = changes(variable);
         if (changed.isEmpty()) {
             // A loop variable is traced to the rows that it iterates over.
             return scopes.container(variable.declaration()).orElse(null) instanceof Statement.Loop loop
@@ -96,15 +90,15 @@ final class MethodVariables {
                     : variable.initialValue();
         }
         boolean blank = variable.initialValue()
-                .map(each -> each instanceof Expression.Value value
-                        && value.asWritten().equals("null"))
+                .map(each -> Trees.isLiteral(each, "null"))
                 .orElse(true);
         // Declared outside a loop, it may keep the value of an earlier iteration.
         return blank
                         && changed.size() == 1
                         && changed.get(0) instanceof Expression.Assignment assignment
                         && assignment.operator().equals("=")
-                        && loops.stream()
+                        && scopes.nodes(Statement.Loop.class)
+                                .map(Statement::span)
                                 .noneMatch(loop -> loop.contains(assignment.span()) && !loop.contains(variable.span()))
                 ? Optional.of(assignment.value())
                 : Optional.empty();
@@ -117,8 +111,8 @@ final class MethodVariables {
                 && !call.name().matches("next.*|.*And.*|toArray");
         return (accessor ? ((Expression.Call) value).receiver() : Optional.of(value))
                 .flatMap(scopes::variable)
-                .filter(variable ->
-                        !(variable.declaration() instanceof Field) && !changes.containsKey(variable.declaration()))
+                .filter(variable -> !(variable.declaration() instanceof Field)
+                        && changes(variable).isEmpty())
                 .filter(variable -> accessor || NUMBERS.contains(variable.type().name()))
                 .isPresent();
     }
@@ -134,7 +128,8 @@ final class MethodVariables {
                     .isPresent()) {
                 current = step(current).orElseThrow();
             } else {
-                return scopes.variable(current).filter(variable -> !changes.containsKey(variable.declaration()));
+                return scopes.variable(current)
+                        .filter(variable -> changes(variable).isEmpty());
             }
         }
     }

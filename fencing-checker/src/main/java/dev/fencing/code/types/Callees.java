@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Resolves the method that a call names, and what the library tables say about it. */
 public final class Callees {
@@ -62,18 +63,33 @@ public final class Callees {
                 .findFirst();
     }
 
+    /**
+     * Returns the other overloads that fit a call as well as its callee does, because the type of an argument is
+     * unknown.
+     */
+    public Stream<Callee> rivals(Expression.Call call, Callee callee) {
+        return candidates(call, callee.owner(), callee.name()).stream()
+                .filter(each -> each.owner().equals(callee.owner())
+                        && each.parameters() == callee.parameters()
+                        && !each.equals(callee));
+    }
+
     private Optional<Callee> best(Expression.Call call, String owner, String name) {
+        return Methods.first(candidates(call, owner, name));
+    }
+
+    private List<Callee> candidates(Expression.Call call, String owner, String name) {
         List<String> hierarchy = module.withSupertypes(owner);
         if (types.syntax().isReference(call)) {
-            return Methods.first(IntStream.rangeClosed(0, MAX_REFERENCED_PARAMETERS)
+            return IntStream.rangeClosed(0, MAX_REFERENCED_PARAMETERS)
                     .boxed()
                     .flatMap(count -> module.methods().named(hierarchy, name, count).stream())
-                    .toList());
+                    .toList();
         }
         List<Callee> all =
                 module.methods().named(hierarchy, name, call.arguments().size());
         if (all.size() < 2) {
-            return Methods.first(all);
+            return all;
         }
         List<String> arguments =
                 call.arguments().stream().map(this::argumentType).toList();
@@ -84,18 +100,23 @@ public final class Callees {
         int best =
                 candidates.stream().mapToInt(each -> fit(each, arguments)).max().orElse(0);
         // An override inherits @FencedWrite, even if the parameter types of the original are generic.
-        return Methods.first(candidates.stream()
+        return candidates.stream()
                 .filter(each -> each.parameterTypes().isEmpty()
                         || fit(each, arguments) == best
                         || (each.isFencedWrite() && !candidates.get(0).owner().equals(each.owner())))
-                .toList());
+                .toList();
     }
 
     private String argumentType(Expression argument) {
+        if (argument instanceof Expression.Cast cast) {
+            return module.qualified(cast.type(), types.member().in());
+        } else if (Trees.isLiteral(argument, "true") || Trees.isLiteral(argument, "false")) {
+            return "boolean";
+        }
         return argument instanceof Expression.Value literal
                         && Character.isDigit(literal.asWritten().charAt(0))
                 ? "int"
-                : types.of(argument).orElse("");
+                : argument.facts().type().orElseGet(() -> types.type(argument).name());
     }
 
     /** Ranks an overload: an exact parameter type counts more than a supertype or a numeric conversion. */

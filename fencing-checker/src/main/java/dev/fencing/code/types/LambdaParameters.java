@@ -5,6 +5,7 @@ import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.Libraries;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.resolve.TypeScope;
 import dev.fencing.code.scope.BodySyntax;
@@ -34,7 +35,9 @@ public record LambdaParameters(BodyTypes types) {
                                 types.callees().parameter(method, index),
                                 types.generics.bindings(target, method.in()))))
                 // The type arguments of a function list its parameters first.
-                .orElseGet(() -> target.argument(target.name().endsWith("BinaryOperator") ? 0 : index));
+                .orElseGet(() -> Names.simple(target.name()).matches(index == 0 ? "Long\\w+" : "ObjLong\\w+")
+                        ? StaticType.of("long")
+                        : target.argument(target.name().endsWith("BinaryOperator") ? 0 : index));
         return declared.isAny()
                 ? types.syntax()
                         .consumer(closure)
@@ -109,9 +112,10 @@ public record LambdaParameters(BodyTypes types) {
         if (receiver.equals(StaticType.FOREIGN)) {
             return receiver;
         }
-        return !(closure instanceof Expression.Lambda)
+        return !(closure instanceof Expression.Lambda lambda)
                 ? receiver.element()
-                : index < receiver.arguments().size()
+                : lambda.parameters().size() <= receiver.arguments().size()
+                                || (index == 0 && Callbacks.flow(call.name()) != Callbacks.Flow.AGGREGATE)
                         ? receiver.argument(index)
                         : receiver.element().guess();
     }

@@ -151,7 +151,22 @@ record LibraryResults(BodyTypes types) {
             case "values" -> StaticType.listOf(container.element());
             case "entrySet" ->
                 StaticType.listOf(StaticType.of("java.util.Map.Entry").with(container.arguments()));
-            default -> Callbacks.flow(call.name()) == Callbacks.Flow.MEASURE ? StaticType.FOREIGN : container.guess();
+            default ->
+                switch (Callbacks.flow(call.name())) {
+                    case MEASURE -> StaticType.FOREIGN;
+                    case KEEP, FILTER, PEEK -> container.guess();
+                    // A token is trusted as an epoch, so an assumption is not enough for it.
+                    default ->
+                        container
+                                .with(container.arguments().stream()
+                                        .map(each -> !Names.isToken(each.name())
+                                                        || call.arguments().stream()
+                                                                .allMatch(Expression.Value.class::isInstance)
+                                                ? each
+                                                : each.guess())
+                                        .toList())
+                                .guess();
+                };
         };
     }
 

@@ -1,19 +1,27 @@
 package dev.fencing.code.types;
 
+import dev.fencing.code.library.Containers;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Methods;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.value.Callee;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Finds the uses of a method or field. A use that cannot be resolved counts if its name matches. */
@@ -75,6 +83,61 @@ public record Usages(ProgramIndex module) {
         return accesses(field)
                 .flatMap(use -> change(use).map(at -> new Mention(use.member(), at)).stream())
                 .toList();
+    }
+
+    /** Returns the initializer of the variable or field that a use names, and the values that are assigned to it. */
+    public Stream<Mention> definitions(Mention use) {
+        BodySyntax syntax = types(use).syntax();
+        Stream<Mention> local = syntax.variable(use.at()).stream()
+                .flatMap(variable -> Stream.concat(
+                        variable.initialValue().stream(),
+                        syntax.uses(variable.declaration()).stream().flatMap(each -> syntax.change(each).stream())))
+                .map(value -> new Mention(use.member(), value));
+        Stream<Mention> fields = types(use).ownField(use.at()).stream()
+                .flatMap(field -> Stream.concat(
+                        field
+                                .field()
+                                .initializer()
+                                .map(value -> new Mention(
+                                        BodyTypes.in(module, field.in(), Optional.empty())
+                                                .member(),
+                                        value))
+                                .stream(),
+                        writes(field).stream()));
+        return Stream.concat(local, fields);
+    }
+
+    /**
+     * Returns all expressions in some code and, transitively, in the code that {@code next} returns for each of them.
+     */
+    public static List<Expression> slice(Stream<Mention> start, Function<Mention, Stream<Mention>> next) {
+        Set<Expression> visited = Collections.newSetFromMap(new IdentityHashMap<>());
+        List<Expression> all = new ArrayList<>();
+        for (Deque<Mention> pending = new ArrayDeque<>(start.toList()); !pending.isEmpty(); ) {
+            Mention code = pending.pop();
+            if (visited.add(code.at())) {
+                Trees.forEachExpression(code.at(), each -> {
+                    all.add(each);
+                    next.apply(new Mention(code.member(), each)).forEach(pending::add);
+                });
+            }
+        }
+        return all;
+    }
+
+    /** Whether the collection or array in a field is changed through that field. */
+    public boolean changesContents(KnownField field) {
+        return module.shared(
+                Boolean.class,
+                "changed " + field.qualifiedName(),
+                () -> accesses(field).anyMatch(use -> {
+                    BodySyntax syntax = types(use).syntax();
+                    return syntax.parent(use.at())
+                            .filter(parent -> parent instanceof Expression.Call call
+                                    ? syntax.consumer(use.at()).isEmpty() && Containers.mutates(call.name())
+                                    : syntax.change(parent).isPresent())
+                            .isPresent();
+                }));
     }
 
     /** Returns the field whose initializer or assigned value contains a use. */

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The entries of a map, parameter source or bean. An entry covers every value that was ever put under its name. */
@@ -34,6 +35,8 @@ public final class NamedValues {
     private final List<NamedValues> aliases = new ArrayList<>();
 
     private boolean open;
+    private boolean immutable;
+    private boolean shared;
 
     public NamedValues() {
         this(new Memory());
@@ -150,6 +153,7 @@ public final class NamedValues {
 
     public Optional<Bound> get(String name) {
         return Optional.ofNullable(values.get(name))
+                .map(value -> shared ? value.unproved() : value)
                 .map(value -> isDefinite(name)
                         ? value
                         : other(name).map(earlier -> earlier.or(value)).orElse(value));
@@ -164,10 +168,22 @@ public final class NamedValues {
         return values.values().stream().anyMatch(each -> each.source() instanceof Source.Claim);
     }
 
-    /** Notes that any entry may have been replaced by a value. */
-    public void mayReplaceAll(Bound value) {
+    /** Notes that entries may have been replaced by a value. */
+    public void mayReplace(Predicate<String> names, Bound value) {
         Stream.concat(Stream.of(this), aliases.stream())
-                .forEach(each -> each.values.replaceAll((name, old) -> old.or(value)));
+                .filter(each -> !each.immutable)
+                .forEach(each -> each.values.replaceAll((name, old) -> names.test(name) ? old.or(value) : old));
+    }
+
+    /** Notes that code which is not evaluated may replace entries at any time. */
+    public void share() {
+        Stream.concat(Stream.of(this), aliases.stream()).forEach(each -> each.shared = !each.immutable);
+    }
+
+    /** Notes that the map rejects every change. */
+    public NamedValues freeze() {
+        immutable = true;
+        return this;
     }
 
     /** Whether entries come from an object whose contents are not tracked. */

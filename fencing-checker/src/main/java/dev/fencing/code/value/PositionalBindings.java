@@ -80,7 +80,7 @@ public final class PositionalBindings {
     }
 
     /** Takes the consecutive values as they are when the statement is executed or batched. */
-    public void complete() {
+    void complete() {
         counted.filter(sequence -> sequence.value() instanceof Value.Sequence)
                 .ifPresent(sequence -> setFrom(firstCounted, sequence.value(), sequence.declared()));
     }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.stream.IntStream;
@@ -65,7 +66,8 @@ public final class Sequences {
                 List.of());
     }
 
-    private static boolean isBatch(Row row) {
+    /** Whether each element holds the values of one execution. */
+    public static boolean isBatch(Row row) {
         return row.elements().stream()
                 .allMatch(each -> isList(each) || each instanceof Value.Named || each instanceof Value.Bean);
     }
@@ -98,5 +100,18 @@ public final class Sequences {
         return IntStream.range(0, Math.min(one.size(), other.size()))
                 .mapToObj(i -> join.apply(one.get(i), other.get(i)))
                 .toList();
+    }
+
+    public static boolean mayHoldClaim(Value value) {
+        return isList(value) && !(of(value).any() instanceof Source.Other);
+    }
+
+    /** Returns what a callback receives from a container of the epoch, or from the rows of a batch. */
+    public static Optional<Value> element(Value container, Span at) {
+        return container instanceof Row rows
+                        && isBatch(rows)
+                        && !rows.elements().isEmpty()
+                ? Optional.of(Lattice.joinAll(rows.elements(), at).current())
+                : Optional.of(container).filter(Value::isClaim);
     }
 }

@@ -12,12 +12,17 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** One use of a SQL string, with the bindings that are recorded during evaluation. */
 public final class SqlUse {
 
     /** A value that is bound, and the statement that binds it. */
     public record Bound(Bindings.Source source, Span at) {
+
+        Bound unproved() {
+            return or(new Bound(new Bindings.Source.Unknown(), at));
+        }
 
         /** Joins two bindings. Of two that are equally wrong, the later one in the source is reported. */
         public Bound or(Bound next) {
@@ -50,6 +55,7 @@ public final class SqlUse {
         RETURNED,
         /** It was rendered from the calls of a query builder. */
         BUILT,
+
         /** It may have values that are not checked. */
         INCOMPLETE;
 
@@ -73,6 +79,8 @@ public final class SqlUse {
     private List<TableName> among = List.of();
     private List<TableName> beside = List.of();
     private boolean amongAll;
+
+    private final Rebinding rebinding = new Rebinding();
 
     /** Creates a use at a call or expression. {@code run} is whether it is known to be executed. */
     public SqlUse(TextExpression text, Span at, boolean run, Optional<Library> library) {
@@ -117,7 +125,31 @@ public final class SqlUse {
         named.put(name, value);
     }
 
+    public Rebinding rebinding() {
+        return rebinding;
+    }
+
+    /** Notes that a value is bound under a name that is not constant. */
+    public void mayRebind(Predicate<String> names, Bound value) {
+        named.mayReplace(names, value);
+    }
+
+    /** Takes the bindings as they are when the statement is executed or batched. */
+    public void complete() {
+        positional.complete();
+        rebinding.execute();
+    }
+
     public void bindAll(NamedValues values) {
+        if (values.hasOthers()) {
+            rebinding.open();
+            named.mayReplace(
+                    name -> !values.isDefinite(name)
+                            && values.other(name)
+                                    .filter(other -> !(other.source() instanceof Bindings.Source.Claim))
+                                    .isPresent(),
+                    new Bound(new Bindings.Source.Unknown(), at));
+        }
         named.putAll(values);
     }
 
@@ -204,6 +236,10 @@ public final class SqlUse {
 
     /** Returns the binding of a parameter; see {@link Bindings#boundTo}. */
     public Optional<Bound> bound(String written, int ordinal, int parameters) {
+        return find(written, ordinal, parameters).map(found -> rebinding.isUnproved() ? found.unproved() : found);
+    }
+
+    private Optional<Bound> find(String written, int ordinal, int parameters) {
         // An expression may call an accessor instead of naming a property: :#{#token.epoch()}
         String name = written.replace("(", "").replace(")", "");
         if (!name.isEmpty()) {

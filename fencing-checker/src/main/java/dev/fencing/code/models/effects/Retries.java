@@ -1,26 +1,24 @@
 package dev.fencing.code.models.effects;
 
+import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.results.Exceptions;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.state.Problem;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.Usages;
 import dev.fencing.rule.Rule;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Models Spring Retry, Resilience4j, MicroProfile Fault Tolerance and Failsafe, as annotations and as objects. */
 public final class Retries {
@@ -55,7 +53,7 @@ public final class Retries {
                                 .anyMatch(each -> isCallback(each)
                                         && !body.claimLoops().contains(each.span())
                                         && !thrownIn.apply(each.span()).isEmpty())) {
-                    policy(body, method, call)
+                    policy(body, call)
                             .filter(settings -> retries(settings, thrownIn.apply(call.span())))
                             .ifPresent(settings -> problems.add(
                                     problem(call.span(), "Exclude FencedOutException from the retry policy.")));
@@ -78,40 +76,26 @@ public final class Retries {
     }
 
     /** Returns the settings of the retry policy that a call uses, if it is created in this file. */
-    private static Optional<List<Map.Entry<String, Expression>>> policy(
-            MethodState body, Method method, Expression.Call call) {
-        Map<String, Expression> definitions = new HashMap<>();
+    private static Optional<List<Map.Entry<String, Expression>>> policy(MethodState body, Expression.Call call) {
         List<Map.Entry<String, Expression>> settings = new ArrayList<>();
-        body.place()
-                .in()
-                .type()
-                .fields()
-                .forEach(field -> field.initializer().ifPresent(value -> definitions.put(field.name(), value)));
-        Trees.forEachExpression(body.file(), each -> {
-            if (each instanceof Expression.Assignment assignment) {
-                definitions.put(Trees.nameOf(assignment.target()), assignment.value());
-            } else if (each instanceof Expression.Call setter && setter.name().equals("setRetryPolicy")) {
-                settings.add(Map.entry(setter.name(), setter));
-            }
-        });
-        Trees.find(method, Statement.Local.class)
-                .forEach(local -> local.initializer().ifPresent(value -> definitions.put(local.name(), value)));
-        Deque<Expression> pending = new ArrayDeque<>(call.receiver().stream().toList());
-        call.arguments().stream().filter(each -> !isCallback(each)).forEach(pending::add);
+        body.module()
+                .mentions()
+                .find("setRetryPolicy", body.file())
+                .forEach(use -> settings.add(Map.entry("setRetryPolicy", use.at())));
+        Stream<Mention> operands = Stream.concat(call.receiver().stream(), call.arguments().stream())
+                .filter(each -> !isCallback(each))
+                .map(each -> new Mention(body.types().member(), each));
         boolean created = false;
-        while (!pending.isEmpty()) {
-            for (Expression each : Trees.expressionsIn(pending.pop())) {
-                Optional.ofNullable(definitions.remove(Trees.nameOf(each))).ifPresent(pending::add);
-                if (each instanceof Expression.Call step) {
-                    created |= !step.name().equals("of")
-                            && step.receiver()
-                                    .map(Trees::nameOf)
-                                    .filter(TYPES::contains)
-                                    .isPresent();
-                    step.arguments().forEach(argument -> settings.add(Map.entry(step.name(), argument)));
-                }
-                created |= each instanceof Expression.New object && TYPES.contains(Names.simple(object.type()));
+        for (Expression each : Usages.slice(operands, new Usages(body.module())::definitions)) {
+            if (each instanceof Expression.Call step) {
+                created |= !step.name().equals("of")
+                        && step.receiver()
+                                .map(Trees::nameOf)
+                                .filter(TYPES::contains)
+                                .isPresent();
+                step.arguments().forEach(argument -> settings.add(Map.entry(step.name(), argument)));
             }
+            created |= each instanceof Expression.New object && TYPES.contains(Names.simple(object.type()));
         }
         return created ? Optional.of(settings) : Optional.empty();
     }

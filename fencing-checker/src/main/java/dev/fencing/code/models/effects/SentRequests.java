@@ -2,6 +2,7 @@ package dev.fencing.code.models.effects;
 
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,9 +22,7 @@ public final class SentRequests {
 
     /** {@code "GET"}, {@code HttpMethod.HEAD} */
     private static boolean reads(Expression httpMethod) {
-        String name = httpMethod instanceof Expression.Text text
-                ? text.text().text()
-                : httpMethod instanceof Expression.Select select ? select.name() : "";
+        String name = httpMethod instanceof Expression.Text text ? text.text().text() : Trees.nameOf(httpMethod);
         return name.equals("GET") || name.equals("HEAD");
     }
 }

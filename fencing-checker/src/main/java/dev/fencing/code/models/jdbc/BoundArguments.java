@@ -5,6 +5,7 @@ import dev.fencing.code.library.Operation;
 import dev.fencing.code.library.Operation.Values;
 import dev.fencing.code.models.jdk.NamedParameterModel;
 import dev.fencing.code.models.jdk.ValueListModel;
+import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.spi.Evaluator;
@@ -15,12 +16,14 @@ import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.Indexes;
 import dev.fencing.code.value.NamedValues;
 import dev.fencing.code.value.PositionalBindings;
+import dev.fencing.code.value.Sequences;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Binds the arguments of a library call to the parameters of its statement. */
 record BoundArguments(MethodState body, Evaluator evaluator, NamedParameterModel given) {
@@ -35,7 +38,17 @@ record BoundArguments(MethodState body, Evaluator evaluator, NamedParameterModel
                 // In batchUpdate(sql, items, size, setter), only the setter binds.
                 boolean each = batch && arguments.size() == inOrder.from() + 3;
 
-                if (!binder(argument, use) && !(rows && i == inOrder.from() && isMapper(argument)) && !each) {
+                if (each && argument instanceof Expression.Lambda setter) {
+                    Optional<Value> item =
+                            Sequences.element(evaluator.read(arguments.get(inOrder.from())), call.span());
+                    evaluator
+                            .closures()
+                            .once(
+                                    setter,
+                                    Stream.concat(Stream.of(new Value.Prepared(use)), item.stream())
+                                            .toList());
+                    use.complete();
+                } else if (!binder(argument, use) && !(rows && i == inOrder.from() && isMapper(argument)) && !each) {
                     bindNext(use, argument, batch);
                 }
             }
@@ -61,7 +74,7 @@ record BoundArguments(MethodState body, Evaluator evaluator, NamedParameterModel
     /** Binds the join of all rows of a batch. */
     private void bindRows(SqlUse use, Value rows, Span at) {
         if (rows instanceof Value.Row all) {
-            for (Value each : all.elements()) {
+            for (Value each : all.elements().stream().map(Value::current).toList()) {
                 if (each instanceof Value.Row row) {
                     for (int i = 0; i < row.elements().size(); i++) {
                         use.positions()
@@ -109,7 +122,7 @@ record BoundArguments(MethodState body, Evaluator evaluator, NamedParameterModel
 
     /** Removes casts and wrappers of bind values. */
     private Expression inside(Expression argument) {
-        if (argument instanceof Expression.Cast cast) {
+        if (argument instanceof Expression.Cast cast && !cast.type().matches("[a-z]+")) {
             return inside(cast.value());
         }
         boolean hands = argument instanceof Expression.New made
@@ -132,10 +145,16 @@ record BoundArguments(MethodState body, Evaluator evaluator, NamedParameterModel
         }
         if (argument instanceof Expression.New made && made.body().isPresent()) {
             evaluator.closures().inner(made.body().get(), Optional.of(new Value.Prepared(use)));
-            use.positions().complete();
+            use.complete();
             return true;
         }
-        return bindsInMethod(argument, use) || argument instanceof Expression.Reference;
+        if (bindsInMethod(argument, use)) {
+            return true;
+        }
+        if (argument instanceof Expression.Reference) {
+            evaluator.read(argument);
+        }
+        return argument instanceof Expression.Reference;
     }
 
     private boolean isMapper(Expression argument) {
@@ -158,8 +177,26 @@ record BoundArguments(MethodState body, Evaluator evaluator, NamedParameterModel
             Value place = evaluator.read(arguments.get(0));
             Value value = evaluator.read(arguments.get(1));
             SqlUse.Bound bound = evaluator.bound(call.name().endsWith("Null") ? Value.nothing() : value, whole(call));
-            if (place instanceof Value.Text) {
-                NamedParameterModel.name(place).ifPresent(name -> use.bind(name, bound));
+            if (value.isClaim()) {
+                use.rebinding()
+                        .bindEpoch(
+                                place.number()
+                                        .map(String::valueOf)
+                                        .or(() -> NamedParameterModel.name(place))
+                                        .orElse(call.span().toString()),
+                                body.memory());
+            }
+            if (place instanceof Value.Text
+                    || body.types()
+                            .of(arguments.get(0))
+                            .filter(Names::isTextType)
+                            .isPresent()) {
+                NamedParameterModel.name(place)
+                        .ifPresentOrElse(
+                                name -> use.bind(name, bound),
+                                () -> use.mayRebind(
+                                        NamedParameterModel.mayEqual(evaluator.text(place, call.span())),
+                                        evaluator.bound(Value.unknown(), call.span())));
             } else {
                 bindAt(arguments.get(0), place, values instanceof Values.One ? 0 : 1, use.positions(), bound);
             }
@@ -170,6 +207,7 @@ record BoundArguments(MethodState body, Evaluator evaluator, NamedParameterModel
             if (map) {
                 return false;
             }
+            use.rebinding().append(body.memory());
             arguments.forEach(argument -> bindNext(use, argument, false));
             return true;
         }
@@ -246,7 +284,7 @@ record BoundArguments(MethodState body, Evaluator evaluator, NamedParameterModel
                 new ArrayList<>(Collections.nCopies(setters.get(0).parameters().size(), Value.unknown()));
         arguments.set(0, new Value.Prepared(use));
         evaluator.invoke(type.orElseThrow(), setters.get(0), arguments, argument.span());
-        use.positions().complete();
+        use.complete();
         return true;
     }
 }

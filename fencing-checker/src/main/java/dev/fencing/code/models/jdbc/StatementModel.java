@@ -98,6 +98,10 @@ public final class StatementModel implements LibraryModel {
     @Override
     public Optional<Value> onNew(Expression.New made, String type, List<Operation> operations) {
         Expression.Call call = LibraryModel.asCall(made);
+        if (operations.contains(new Operation.WritesTypeArgument())) {
+            generated.typeArgument(made);
+            return Optional.of(evaluator.skip(call));
+        }
         if (body.module().type(type).isEmpty() && writes(call, operations)) {
             return Optional.of(evaluator.opaque(made));
         }
@@ -177,11 +181,7 @@ public final class StatementModel implements LibraryModel {
                 }
                 return true;
             }
-            if (operation instanceof Operation.WritesTypeArgument) {
-                others(call, -1);
-                generated.typeArgument(call.span());
-                return true;
-            }
+
             if (operation instanceof Operation.WritesOwn) {
                 others(call, -1);
                 generated.own(body.types().type(body.types().receiver(call)), call.span(), call.name());
@@ -276,7 +276,7 @@ public final class StatementModel implements LibraryModel {
                 && evaluator.read(name) instanceof Value.Building;
     }
 
-    private SqlUse use(Expression.Call call, Expression text, String owner, Operation.Language language) {
+    SqlUse use(Expression.Call call, Expression text, String owner, Operation.Language language) {
         Value value = evaluator.read(text);
         if (value instanceof Value.Building building) {
             return building.statements().stream().map(evaluator::use).toList().get(0);
@@ -373,7 +373,8 @@ public final class StatementModel implements LibraryModel {
                 return outcome(call, use);
             }
             if (operation instanceof Operation.Batches) {
-                use.positions().complete();
+                use.rebinding().batch();
+                use.complete();
             }
             if (operation instanceof Operation.FetchesResult) {
                 use.mark(SqlUse.Trait.COUNT_QUERIED);

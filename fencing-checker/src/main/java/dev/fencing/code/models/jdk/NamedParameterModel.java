@@ -13,11 +13,13 @@ import dev.fencing.code.value.NamedValues;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
 import dev.fencing.rule.Bindings.Source;
+import dev.fencing.sql.SqlText;
 import dev.fencing.text.Expansion;
 import dev.fencing.text.TextExpression;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Models maps, parameter sources and records of bind values. */
 public record NamedParameterModel(MethodState body, Evaluator evaluator) implements LibraryModel {
@@ -31,7 +33,8 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
 
     private static final Set<String> PUTTING = Set.of("addValue", "put", "putIfAbsent", "replace");
 
-    private static final Set<String> COMPUTING = Set.of("merge", "compute", "computeIfPresent", "replaceAll");
+    private static final Set<String> COMPUTING =
+            Set.of("merge", "compute", "computeIfPresent", "replaceAll", "entrySet");
 
     /** A value with its SQL type before it. */
     private static final String TYPED = "org.springframework.jdbc.core.SqlParameterValue";
@@ -62,10 +65,11 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
         }
         NamedValues values = new NamedValues(body.memory());
         if (value instanceof Value.Row rows) {
-            rows.elements().stream()
+            return rows.elements().stream()
                     .filter(row -> !(row instanceof Value.Row))
-                    .forEach(row -> values.putAll(named(object, row)));
-            return values;
+                    .map(row -> named(object, row))
+                    .reduce(NamedValues::or)
+                    .orElse(values);
         }
         Span at = evaluator.bound(value, object.span()).at();
         String written = evaluator.written(object.span());
@@ -110,12 +114,14 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
             return named;
         }
         List<Value> values = arguments.stream().map(evaluator::read).toList();
-        if (COMPUTING.contains(call.name()) && !values.isEmpty()) {
+        if (COMPUTING.contains(call.name())) {
             SqlUse.Bound unknown = evaluator.bound(Value.unknown(), call.span());
-            name(values.get(0))
+            values.stream()
+                    .findFirst()
+                    .flatMap(NamedParameterModel::name)
                     .ifPresentOrElse(
                             name -> named.values().put(name, unknown),
-                            () -> named.values().mayReplaceAll(unknown));
+                            () -> named.values().mayReplace(any -> true, unknown));
         }
         named.values().open();
         return evaluator.opaque(call);
@@ -174,7 +180,8 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
 
     private void put(NamedValues values, Expression key, Expression value) {
         Value what = evaluator.read(value);
-        Optional<String> name = name(key);
+        Value keyValue = evaluator.read(key);
+        Optional<String> name = name(key, keyValue);
         if (name.filter(MessageNames::isKey).isPresent()) {
             evaluator.markMessage(what, value.span());
         } else {
@@ -185,7 +192,11 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
         if (what instanceof Value.Text text) {
             name.ifPresent(each -> values.keep(each, text.text()));
         }
-        name.ifPresentOrElse(each -> values.put(each, bound), () -> values.put(bound));
+        name.ifPresentOrElse(each -> values.put(each, bound), () -> {
+            values.mayReplace(
+                    mayEqual(evaluator.text(keyValue, key.span())), evaluator.bound(Value.unknown(), key.span()));
+            values.put(bound);
+        });
     }
 
     /** Evaluates the factory methods of maps and lists. */
@@ -197,7 +208,7 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
             for (int i = 0; i + 1 < arguments.size(); i += 2) {
                 put(values, arguments.get(i), arguments.get(i + 1));
             }
-            return Optional.of(new Value.Named(values));
+            return Optional.of(new Value.Named(values.freeze()));
         }
         if (owner.equals("java.util.Map")
                 && (call.name().equals("entry") || call.name().equals("ofEntries"))) {
@@ -207,7 +218,7 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
             } else {
                 arguments.forEach(entry -> take(values, entry));
             }
-            return Optional.of(new Value.Named(values));
+            return Optional.of(new Value.Named(values.freeze()));
         }
         return new ValueListModel(body, evaluator).call(call, owner);
     }
@@ -215,14 +226,13 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
     private void take(NamedValues values, Expression other) {
         NamedValues added = named(other, evaluator.read(other));
         if (added.hasOthers()) {
-            values.mayReplaceAll(evaluator.bound(Value.unknown(), other.span()));
+            values.mayReplace(any -> true, evaluator.bound(Value.unknown(), other.span()));
         }
         values.putAll(added);
     }
 
     /** Returns a constant key, which is a string or a builder's column. */
-    private Optional<String> name(Expression key) {
-        Value read = evaluator.read(key);
+    private Optional<String> name(Expression key, Value read) {
         return name(read)
                 .or(() -> new BuilderNames(body, evaluator)
                         .column(key)
@@ -267,5 +277,16 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
         boolean inOrder =
                 value instanceof Value.Row row && row.elements().stream().noneMatch(ValueListModel::isRow);
         return inOrder ? value : new Value.Named(named(argument, value));
+    }
+
+    /** Returns a test for the names that a computed key may have, going by its known prefix. */
+    public static Predicate<String> mayEqual(TextExpression key) {
+        Expansion.Values values = Expansion.all(key);
+        return name -> !values.complete()
+                || values.alternatives().stream()
+                        .map(each -> each.atUse().text())
+                        .anyMatch(text -> text.indexOf(SqlText.HOLE) < 0
+                                ? name.equals(text)
+                                : name.startsWith(text.substring(0, text.indexOf(SqlText.HOLE))));
     }
 }

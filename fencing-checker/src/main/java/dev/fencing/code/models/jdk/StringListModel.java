@@ -1,5 +1,6 @@
 package dev.fencing.code.models.jdk;
 
+import dev.fencing.code.library.Containers;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.spi.Evaluator;
 import dev.fencing.code.spi.LibraryModel;
@@ -85,7 +86,12 @@ public final class StringListModel implements LibraryModel {
         if (joining.isPresent()) {
             return Optional.of(joined(listed, joining.get().arguments(), call));
         }
-        open(listed, call);
+        boolean removes = Containers.mutates(call.name()) && !call.name().startsWith("add");
+        grow(
+                listed,
+                TextExpression.hole(call.span().start())
+                        .then(removes ? new TextExpression.Incomplete() : new TextExpression.Nothing()),
+                call);
         return Optional.empty();
     }
 

@@ -31,8 +31,7 @@ public record StringModel(MethodState body, Evaluator evaluator, StringListModel
             "toLowerCase",
             "toUpperCase",
             "translateEscapes",
-            "indent",
-            "subSequence");
+            "indent");
     private static final Set<String> NO_TEXT = Set.of(
             "equals",
             "equalsIgnoreCase",
@@ -56,6 +55,11 @@ public record StringModel(MethodState body, Evaluator evaluator, StringListModel
             "trimToSize",
             "codePointAt");
 
+    private static final Set<String> EXACT = Set.of(
+            "java.lang.Long.valueOf",
+            "java.lang.Math.toIntExact",
+            "java.math.BigDecimal.valueOf",
+            "java.math.BigInteger.valueOf");
     private static final Set<String> REPLACING = Set.of("replace", "replaceAll", "replaceFirst", "split");
 
     private static final Set<String> COMPARING = Set.of(
@@ -125,8 +129,13 @@ public record StringModel(MethodState body, Evaluator evaluator, StringListModel
                                 text,
                                 front ? added.then(text.text()) : text.text().then(TextExpression.hole(source)));
                     }
-                    case "setLength" -> changed(text, shortened(text.text(), arguments));
-                    case "deleteCharAt" -> changed(text, new TextExpression.Shortened(text.text(), 1));
+                    case "setLength" ->
+                        changed(
+                                text,
+                                arguments.size() == 1 && Trees.isLiteral(arguments.get(0), "0")
+                                        ? new TextExpression.Nothing()
+                                        : shortened(text.text(), call, "\\d{1,4}"));
+                    case "deleteCharAt" -> changed(text, shortened(text.text(), call, "1"));
                     case "formatted" -> new Value.Text(Formats.format(text.text(), parts(arguments, 0), source));
                     case "replace", "replaceAll", "replaceFirst" -> replaced(call, text);
                     default -> {
@@ -142,18 +151,19 @@ public record StringModel(MethodState body, Evaluator evaluator, StringListModel
         return before.update(new Value.Text(after));
     }
 
-    /** {@code setLength(sql.length() - 2)} */
-    private TextExpression shortened(TextExpression text, List<Expression> arguments) {
-        if (arguments.size() == 1
-                && arguments.get(0) instanceof Expression.Operation minus
-                && minus.operator().equals("-")
-                && minus.operands().size() == 2
-                && minus.operands().get(1) instanceof Expression.Value number
-                && number.asWritten().matches("\\d{1,4}")) {
-            return new TextExpression.Shortened(text, Integer.parseInt(number.asWritten()));
-        }
-        boolean emptied = arguments.size() == 1 && Trees.isLiteral(arguments.get(0), "0");
-        return emptied ? new TextExpression.Nothing() : approximate(text);
+    /** Evaluates a cut at {@code sql.length() - n}, where {@code n} matches a pattern. */
+    private TextExpression shortened(TextExpression text, Expression.Call call, String count) {
+        return call.arguments().size() == 1
+                        && call.arguments().get(0) instanceof Expression.Operation minus
+                        && minus.operator().equals("-")
+                        && minus.operands().size() == 2
+                        && minus.operands().get(0) instanceof Expression.Call length
+                        && length.name().equals("length")
+                        && Trees.nameOf(Trees.root(length)).equals(Trees.nameOf(Trees.root(call)))
+                        && minus.operands().get(1) instanceof Expression.Value number
+                        && number.asWritten().matches(count)
+                ? new TextExpression.Shortened(text, Integer.parseInt(number.asWritten()))
+                : approximate(text);
     }
 
     private Value replaced(Expression.Call call, Value.Text text) {
@@ -165,7 +175,12 @@ public record StringModel(MethodState body, Evaluator evaluator, StringListModel
         boolean known = target.size() == 1 && !target.get(0).atUse().hasHoles();
         String what = known ? target.get(0).atUse().text() : "";
         boolean plain = call.name().equals("replace") || !what.matches(".*[\\\\^$.|?*+()\\[{].*");
-        if (known && plain) {
+        if (known
+                && plain
+                && !(call.name().equals("replaceFirst")
+                        && Expansion.of(text.text()).stream()
+                                .map(each -> each.atUse().text())
+                                .anyMatch(each -> each.indexOf(what) != each.lastIndexOf(what)))) {
             return new Value.Text(
                     Formats.replace(text.text(), what, replacement, call.span().start()));
         }
@@ -220,11 +235,11 @@ public record StringModel(MethodState body, Evaluator evaluator, StringListModel
             return Optional.of(new Value.Text(Formats.message(pattern, parts(arguments, 1), source)));
         }
         boolean same = (type.equals("java.util.Objects") && call.name().startsWith("requireNonNull"))
-                || (type.equals("java.lang.Long") && call.name().equals("valueOf"));
+                || (arguments.size() == 1 && EXACT.contains(type + "." + call.name()));
         if (same && !arguments.isEmpty()) {
             Value given = evaluator.read(arguments.get(0));
             return Optional.of(
-                    call.name().startsWith("requireNonNullElse") && given.isClaim()
+                    call.name().startsWith("requireNonNullElse") && arguments.size() == 2
                             ? evaluator.orElse(given, arguments.get(1))
                             : given);
         }
@@ -292,5 +307,12 @@ public record StringModel(MethodState body, Evaluator evaluator, StringListModel
     /** Keeps a string for finding violations after an edit that is not modelled. It no longer proves anything. */
     private static TextExpression approximate(TextExpression text) {
         return text.then(new TextExpression.Incomplete());
+    }
+
+    /** The same for a value. */
+    public static Value approximate(Value value) {
+        return value instanceof Value.DeclaredText declared
+                ? new Value.DeclaredText(approximate(declared.text()), declared.ofSubclasses())
+                : value instanceof Value.Text text ? new Value.Text(approximate(text.text())) : value;
     }
 }

@@ -1,9 +1,11 @@
 package dev.fencing.code.models.jdk;
 
+import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.spi.Evaluator;
 import dev.fencing.code.spi.LibraryModel;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.value.Lattice;
 import dev.fencing.code.value.Sequences;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Variable;
@@ -16,6 +18,7 @@ import java.util.regex.Pattern;
 public record ValueListModel(MethodState body, Evaluator evaluator) implements LibraryModel {
 
     private static final Set<String> CONVERSIONS = Set.of("toList", "toArray", "collect", "stream", "iterator");
+    private static final Set<String> SELECTIONS = Set.of("filter", "limit", "skip", "sorted", "distinct", "subList");
     private static final Set<String> ONE = Set.of("get", "getFirst", "getLast", "next");
     private static final Set<String> MAPPING = Set.of("map", "mapToObj", "mapToLong");
     private static final Set<String> LISTS =
@@ -77,7 +80,23 @@ public record ValueListModel(MethodState body, Evaluator evaluator) implements L
             }
             return Optional.of(Value.unknown());
         }
-        return MAKING.contains(method) ? Optional.of(evaluator.row(call.arguments())) : added(call, owner);
+        if (method.equals("java.util.stream.Stream.concat")) {
+            return call.arguments().stream().map(evaluator::read).reduce(Sequences::concat);
+        }
+        if (!MAKING.contains(method)) {
+            return added(call, owner);
+        }
+        Value.Row row = (Value.Row) evaluator.row(call.arguments());
+        if (call.name().equals("asList")
+                && row.elements().size() == 1
+                && !row.elements().get(0).cells().isEmpty()
+                && body.types().type(call.arguments().get(0)).name().endsWith("[]")) {
+            return Optional.of(row.elements().get(0));
+        }
+        return Optional.of(
+                owner.endsWith("Set") && row.elements().stream().anyMatch(Value::isClaim)
+                        ? Sequences.shuffled(row)
+                        : row);
     }
 
     /** Appends an element: {@code arguments.add(sku)}. */
@@ -92,7 +111,9 @@ public record ValueListModel(MethodState body, Evaluator evaluator) implements L
         Expression argument = call.arguments().get(0);
         Value value = evaluator.read(argument);
         evaluator.consume(value, argument.span(), false);
-        Value element = isRow(value) ? value : new Value.Plain(value.origin(evaluator.written(argument.span())));
+        Value element = isRow(value)
+                ? evaluator.kept(value, list.get())
+                : new Value.Plain(value.origin(evaluator.written(argument.span())));
         Value before = list.get().value();
         list.get().set(before.update(Sequences.concat(before, new Value.Row(List.of(element)))));
         return Optional.of(evaluator.opaque(call));
@@ -105,7 +126,11 @@ public record ValueListModel(MethodState body, Evaluator evaluator) implements L
 
     /** Evaluates {@code stream.map(sku -> new Object[] {…})}. */
     public Optional<Value> mapped(Expression.Call call, List<Value> values) {
-        boolean maps = MAPPING.contains(call.name());
+        boolean maps = MAPPING.contains(call.name())
+                || (Callbacks.flow(call.name()) == Callbacks.Flow.MAP
+                        && !body.callees().hasSource(call)
+                        && values.stream().allMatch(Value::isClaim)
+                        && call.arguments().stream().allMatch(Expression.Lambda.class::isInstance));
         if (!maps || values.size() != 1) {
             return Optional.empty();
         }
@@ -130,7 +155,19 @@ public record ValueListModel(MethodState body, Evaluator evaluator) implements L
             Value added = new Value.Plain(evaluator.read(argument).origin(evaluator.written(argument.span())));
             return Optional.of(row.update(Sequences.concat(row, new Value.Row(List.of(added)))));
         }
-        if (!CONVERSIONS.contains(call.name())) {
+        if (call.name().equals("get")
+                && call.arguments().size() == 1
+                && !row.elements().isEmpty()) {
+            Optional<Integer> index = evaluator
+                    .read(call.arguments().get(0))
+                    .number()
+                    .filter(at -> at < row.elements().size() && !Sequences.isBatch(row));
+            return Optional.of(index.map(row.elements()::get)
+                    .orElseGet(() -> Sequences.isBatch(row)
+                            ? Lattice.joinAll(row.elements(), call.span())
+                            : new Value.Plain(Sequences.of(row).any())));
+        }
+        if (!CONVERSIONS.contains(call.name()) && !(SELECTIONS.contains(call.name()) && Sequences.isBatch(row))) {
             return Optional.empty();
         }
         call.arguments().forEach(evaluator::read);

@@ -8,6 +8,7 @@ import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.table.MappedClass;
 import dev.fencing.table.TableName;
 import java.util.ArrayList;
@@ -85,10 +86,8 @@ final class EntityTables {
         for (Known each : line) {
             for (Annotation annotation : each.type().annotations()) {
                 if (EntityMapping.isInheritance(type(each, annotation))) {
-                    String strategy = annotation
-                            .value("strategy")
-                            .map(EntityTables::constant)
-                            .orElse("");
+                    String strategy =
+                            annotation.value("strategy").map(Trees::nameOf).orElse("");
                     return switch (strategy) {
                         case "JOINED" -> Inheritance.JOINED;
                         case "TABLE_PER_CLASS" -> Inheritance.TABLE_PER_CLASS;
@@ -98,12 +97,6 @@ final class EntityTables {
             }
         }
         return mapped ? Inheritance.JOINED : Inheritance.SINGLE_TABLE;
-    }
-
-    private static String constant(Expression value) {
-        return value instanceof Expression.Select select
-                ? select.name()
-                : value instanceof Expression.Name name ? name.name() : "";
     }
 
     private boolean isTopmost(Known entity, List<Known> line) {
@@ -151,8 +144,7 @@ final class EntityTables {
 
     /** {@code @SecondaryTables({@SecondaryTable(name = "a"), @SecondaryTable(name = "b")})} */
     private static List<Annotation> contained(Expression value) {
-        List<Expression> all = value instanceof Expression.Array array ? array.elements() : List.of(value);
-        return all.stream()
+        return Trees.elements(value).stream()
                 .filter(Expression.Annotated.class::isInstance)
                 .map(each -> ((Expression.Annotated) each).annotation())
                 .toList();
@@ -171,9 +163,6 @@ final class EntityTables {
 
     /** The text that an annotation says for an element. */
     Optional<String> text(Annotation annotation, String element, Known in) {
-        return annotation
-                .value(element)
-                .flatMap(value -> module.strings(value, in).stream().findFirst())
-                .filter(found -> !found.isBlank());
+        return module.strings(annotation, element, in).stream().findFirst().filter(found -> !found.isBlank());
     }
 }

@@ -206,7 +206,7 @@ public record WrapperModel(MethodState body, Evaluator evaluator, QueryBuilderMo
     private Fragment condition(List<Expression> arguments, Span at) {
         if (arguments.get(0) instanceof Expression.Lambda lambda) {
             Wrapper inner = new Wrapper(at, body.memory(), LIBRARY);
-            evaluator.closures().once(lambda, Optional.of(new Value.Wrapped(inner, List.of())));
+            evaluator.closures().once(lambda, List.of(new Value.Wrapped(inner, List.of())));
             return inner.condition().orElseGet(() -> Fragment.unknown(at));
         }
         return builders.written(arguments).orElseGet(() -> Fragment.unknown(at));

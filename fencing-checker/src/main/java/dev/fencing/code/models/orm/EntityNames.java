@@ -13,15 +13,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Where a query says {@code #{#entityName}}, Spring Data puts the name of the entity that its repository is for. */
-public final class EntityNames {
+public record EntityNames(ProgramIndex module) {
 
     private static final Pattern PLACE = Pattern.compile("#\\{\\s*+#entityName\\s*+}");
-
-    private final ProgramIndex module;
-
-    public EntityNames(ProgramIndex module) {
-        this.module = module;
-    }
 
     /** The texts that a query comes to: one for each entity that the repository may be for. */
     public List<Alternative> filledIn(Alternative query, EnclosingMember place) {

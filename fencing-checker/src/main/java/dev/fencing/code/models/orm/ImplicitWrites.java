@@ -8,45 +8,30 @@ import dev.fencing.code.models.mapping.StoredRecords;
 import dev.fencing.code.resolve.Generics;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.StaticType;
-import dev.fencing.code.resolve.TypeScope;
 import dev.fencing.code.spi.Evaluator;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.state.Problem;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
-import dev.fencing.code.tree.Statement;
-import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.BodyTypes;
+import dev.fencing.code.types.LambdaParameters;
 import dev.fencing.code.types.Repositories;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
 import dev.fencing.rule.Rule;
-import dev.fencing.sql.SqlText;
 import dev.fencing.table.TableName;
 import dev.fencing.text.Expansion;
 import dev.fencing.text.TextExpression;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Records writes whose SQL a library generates from an entity or a table name. */
-public final class ImplicitWrites {
+public record ImplicitWrites(MethodState body, Evaluator evaluator) {
 
     /** Stands for a generated statement, because no predicate can fence it. */
     private static final String PLACEHOLDER = "TRUNCATE TABLE ";
-
-    private static final Pattern TYPE_ARGUMENT = Pattern.compile("new\\s+[\\w.]+\\s*<\\s*([\\w.]+)");
-
-    private final MethodState body;
-    private final Evaluator evaluator;
-
-    public ImplicitWrites(MethodState body, Evaluator evaluator) {
-        this.body = body;
-        this.evaluator = evaluator;
-    }
 
     /** What is passed is written: each entity or record among the arguments, or else what the library names. */
     public void arguments(Expression.Call call, Operation.WritesEntity writes) {
@@ -225,8 +210,7 @@ public final class ImplicitWrites {
     }
 
     private static TextExpression literal(String text, Span at) {
-        return new TextExpression.Literal(
-                SqlText.builder().appendAt(text, at.start()).build());
+        return TextExpression.literal(text, at.start());
     }
 
     /** The entity that an expression gives, or that its elements are. */
@@ -251,26 +235,15 @@ public final class ImplicitWrites {
      * Records a writer for the entity in {@code new Writer<Entity>()}. A diamond takes it from the variable or return
      * type.
      */
-    public void typeArgument(Span created) {
-        List<String> candidates = new ArrayList<>();
-        Matcher explicit = TYPE_ARGUMENT.matcher(body.file().written(created));
-        if (explicit.lookingAt()) {
-            candidates.add(explicit.group(1));
+    public void typeArgument(Expression.New created) {
+        BodyTypes types = body.types();
+        Expression whole = created;
+        while (types.syntax().parent(whole).isPresent()) {
+            whole = types.syntax().parent(whole).orElseThrow();
         }
-        body.place().method().ifPresent(method -> {
-            Trees.forEachStatement(method, each -> {
-                if (each instanceof Statement.Local local && local.span().contains(created)) {
-                    candidates.addAll(local.arguments());
-                }
-            });
-            candidates.addAll(method.resultArguments());
-        });
-        rows(
-                candidates.stream()
-                        .findFirst()
-                        .map(new TypeScope(body.module(), body.types().member())::resolve)
-                        .orElse(StaticType.ANY),
-                created,
-                "write");
+        StaticType type = types.type(created).arguments().isEmpty()
+                ? new LambdaParameters(types).target(whole)
+                : types.type(created);
+        rows(type.argument(0), created.span(), "write");
     }
 }

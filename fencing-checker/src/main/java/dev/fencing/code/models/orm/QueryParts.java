@@ -7,10 +7,8 @@ import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.spi.Evaluator;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
 import dev.fencing.code.types.Repositories;
 import dev.fencing.code.value.Value;
-import dev.fencing.sql.SqlText;
 import dev.fencing.text.Expansion;
 import dev.fencing.text.TextExpression;
 import java.util.Locale;
@@ -20,15 +18,7 @@ import java.util.Optional;
  * Queries of which the code says only a part, {@code stocks.update("quantity = 0 where sku = ?1", sku)}: the entity is
  * the one that the receiver is for.
  */
-public final class QueryParts {
-
-    private final MethodState body;
-    private final Evaluator evaluator;
-
-    public QueryParts(MethodState body, Evaluator evaluator) {
-        this.body = body;
-        this.evaluator = evaluator;
-    }
+public record QueryParts(MethodState body, Evaluator evaluator) {
 
     /** The whole query that a call runs whose first argument is the part. */
     public Optional<TextExpression> whole(Expression.Call call, Verb verb) {
@@ -37,7 +27,9 @@ public final class QueryParts {
             return Optional.empty();
         }
         return entity(call)
-                .map(entity -> literal(beginning(verb, entity.name(), text), part.span())
+                .map(entity -> TextExpression.literal(
+                                beginning(verb, entity.name(), text),
+                                part.span().start())
                         .then(text.text()));
     }
 
@@ -50,11 +42,6 @@ public final class QueryParts {
                         .filter(type -> !type.isVariable())
                         .orElse(receiver)
                         .name());
-    }
-
-    private static TextExpression literal(String text, Span at) {
-        return new TextExpression.Literal(
-                SqlText.builder().appendAt(text, at.start()).build());
     }
 
     private static String beginning(Verb verb, String entity, Value.Text part) {

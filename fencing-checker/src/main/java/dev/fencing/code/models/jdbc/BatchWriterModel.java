@@ -1,0 +1,81 @@
+package dev.fencing.code.models.jdbc;
+
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.library.SpringBatch;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.spi.Evaluator;
+import dev.fencing.code.spi.LibraryModel;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.code.value.Value;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Models the {@code JdbcBatchItemWriter} of Spring Batch, which takes its SQL and its bindings in any order. */
+public final class BatchWriterModel implements LibraryModel {
+    private record Writer(List<SqlUse> statements, List<Expression.Call> settings) {}
+
+    private final MethodState body;
+    private final Evaluator evaluator;
+    private final Map<Span, Writer> writers = new HashMap<>();
+
+    public BatchWriterModel(MethodState body, Evaluator evaluator) {
+        this.body = body;
+        this.evaluator = evaluator;
+    }
+
+    @Override
+    public Optional<Value> onCall(Expression.Call call, Optional<String> owner, List<Operation> operations) {
+        if (call.arguments().size() != 1
+                || owner.filter(SpringBatch::isJdbcWriter).isEmpty()) {
+            return Optional.empty();
+        }
+        // A writer is identified by its creation. One in a variable that is reassigned has no known bindings.
+        BodySyntax syntax = body.types().syntax();
+        Expression origin = syntax.chain(call)
+                .takeWhile(each -> !syntax.isReassigned(each))
+                .reduce(call, (nearer, further) -> further);
+        Writer writer = writers.computeIfAbsent(origin.span(), key -> new Writer(new ArrayList<>(), new ArrayList<>()));
+        if (operations.stream().anyMatch(Operation.Prepares.class::isInstance)) {
+            SqlUse use = evaluator
+                    .model(StatementModel.class)
+                    .use(call, call.arguments().get(0), owner.orElseThrow(), Operation.Language.SQL);
+            writer.statements().add(use);
+            writer.settings().forEach(setting -> apply(setting, use));
+        } else {
+            evaluator.read(call.arguments().get(0));
+            writer.settings().add(call);
+            writer.statements().forEach(use -> apply(call, use));
+        }
+        return Optional.of(evaluator.opaque(call));
+    }
+
+    private void apply(Expression.Call setting, SqlUse use) {
+        Expression argument = evaluator.closures().resolve(setting.arguments().get(0));
+        switch (Names.property(setting.name())) {
+            case "itemPreparedStatementSetter", "itemSqlParameterSourceProvider" -> {
+                if (!(argument instanceof Expression.Lambda lambda)) {
+                    use.rebinding().share();
+                } else if (evaluator.closures().once(lambda, List.of(Value.other("the item"), new Value.Prepared(use)))
+                        instanceof Value.Named source) {
+                    use.bindAll(source.values());
+                }
+                use.complete();
+            }
+            case "assertUpdates" -> {
+                // By default the writer throws if an item changes no row.
+                if (!Trees.isLiteral(argument, "true")) {
+                    use.discardCount(body.seen(setting.span()));
+                }
+            }
+            default -> {}
+        }
+    }
+}
