@@ -36,7 +36,7 @@ public final class MappedRelations {
         this.checker = new FenceChecker(declarations, today);
     }
 
-    /** What is wrong with the relations of a class. */
+    /** Checks the associations of a class. */
     public CheckResult check(MappedClass type) {
         return type.relations().stream()
                 .flatMap(each -> fenced(type, each).map(table -> cascade(each, table)).stream())
@@ -68,7 +68,7 @@ public final class MappedRelations {
                 .orElse(List.of());
     }
 
-    /** Judged as a statement that carries no epoch, whatever it is, so that a comment can allow it as any other. */
+    /** Checks a cascade as an unfenced statement, so that an allowance comment applies to it. */
     private CheckResult cascade(MappedRelation relation, FencedTable table) {
         SqlText text = SqlText.builder()
                 .append(relation.comments())

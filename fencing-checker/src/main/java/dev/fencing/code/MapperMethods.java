@@ -2,6 +2,7 @@ package dev.fencing.code;
 
 import dev.fencing.code.checks.StatementParameters;
 import dev.fencing.code.entity.Roles;
+import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.state.Permissions;
@@ -39,7 +40,7 @@ public final class MapperMethods {
     }
 
     private static JavaPlace place(ProgramIndex module, Known known, Method method) {
-        Permissions.Rights rights = Permissions.of(module, known).rights(method);
+        Permissions.Rights rights = Permissions.of(module).rights(new Member(known, method));
         Set<Integer> epochs = module.methods().callee(known, method).epochs();
         SqlUse use = new SqlUse(new TextExpression.Nothing(), method.span(), true, Optional.empty());
         StatementParameters.bind(use, module, known, epochs, method);

@@ -572,4 +572,21 @@ class SharedObjects {
             if (jdbc.update(DELETE, "a", x.epoch()) == 0) throw new IllegalStateException();
         });
     }
+
+    static class Progress {
+        final long epoch;
+        long done;
+
+        Progress(long epoch) {
+            this.epoch = epoch;
+        }
+    }
+
+    // expect: none
+    @FencedWrite("inventory")
+    Object finalField(String sku, @FencingEpoch long epoch) {
+        Progress progress = new Progress(epoch);
+        loosen(progress);
+        return jdbc.update(DELETE, sku, progress.epoch);
+    }
 }

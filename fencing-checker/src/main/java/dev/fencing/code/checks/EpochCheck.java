@@ -49,8 +49,8 @@ final class EpochCheck {
     /** In a private helper, unknown origins are resolved or reported when its callers are checked. */
     static boolean reportsUnknown(MethodState body) {
         return body.place()
-                .method()
-                .filter(Permissions.of(body.module(), body.place().in())::isCheckedAtCallers)
+                .member()
+                .filter(Permissions.of(body.module())::isCheckedAtCallers)
                 .isEmpty();
     }
 }

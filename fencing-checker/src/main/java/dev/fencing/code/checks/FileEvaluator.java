@@ -71,10 +71,7 @@ public final class FileEvaluator {
     private final List<MethodState> bodies = new ArrayList<>();
     private final List<Allowance> allowances = new ArrayList<>();
 
-    /**
-     * {@code answering} is the methods of which mapper files hold the text, and whose result says whether it was fenced
-     * out.
-     */
+    /** {@code answering} holds the mapper methods whose update count must be tested. */
     public FileEvaluator(
             ProgramIndex module,
             SourceFile file,
@@ -120,7 +117,7 @@ public final class FileEvaluator {
             }
             // Finding the users of a field scans the module, and only matters if it can hold a write.
             Rights rights = field.initializer().filter(Demand::mayWrite).isPresent()
-                    ? Permissions.of(module, known).rights(field)
+                    ? Permissions.of(module).rights(Member.of(new KnownField(known, field)))
                     : Permissions.NONE;
             List<Allowance> ofField = with(here, field.annotations(), known);
             EnclosingMember place = place(known, Optional.empty(), rights, ofField);
@@ -140,7 +137,7 @@ public final class FileEvaluator {
             if (!demanded.test(method.span())) {
                 continue;
             }
-            Rights rights = Permissions.of(module, known).rights(method);
+            Rights rights = Permissions.of(module).rights(new Member(known, method));
             List<Allowance> ofMethod = with(here, method.annotations(), known);
             EnclosingMember place = place(known, Optional.of(method), rights, ofMethod);
             ofProvider(known, method.annotations(), ofMethod);
@@ -155,7 +152,7 @@ public final class FileEvaluator {
                 SqlProviders.of(module)
                         .usersOf(known, method)
                         .forEach(user -> evaluator.body().uses().forEach(use -> provided(use, user)));
-                if (Permissions.of(module, known).handles(method)) {
+                if (Permissions.of(module).handles(new Member(known, method))) {
                     new EffectCheck(evaluator.body()).check();
                 }
             });
@@ -234,7 +231,7 @@ public final class FileEvaluator {
             given.addAll(StringTemplates.ofPrivate(module, itself).executed());
             given.addAll(StringTemplates.ofPrivate(module, itself).joined());
         }
-        boolean helper = method.filter(Method::isPrivate).isPresent() && rights.lent();
+        boolean helper = method.filter(Method::isPrivate).isPresent() && rights.inherited();
         return new EnclosingMember(in, method, rights.permission(), rights.claims(), epochs, given, helper, here);
     }
 

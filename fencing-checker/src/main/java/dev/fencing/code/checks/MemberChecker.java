@@ -133,7 +133,7 @@ public final class MemberChecker {
                 counted.add(use);
             }
         }
-        body.handed().forEach(call -> checkTemplates(body, call));
+        body.evaluatedCalls().forEach(call -> checkTemplates(body, call));
         claimMethods.check(body, inFile);
         body.problems().addAll(unlockedReads.check(body));
         EpochCheck.check(body, summaries);

@@ -83,10 +83,7 @@ record OrmRules(OrmAnalysis orm, FencedEntities entities, Roles roles) {
     }
 
     private Optional<Fault> forbidden(Member member, FencedTable table) {
-        if (Permissions.of(orm.graph().module(), member.in())
-                                .rights(member.method())
-                                .permission()
-                        instanceof Permission.FencedWrite permitted
+        if (Permissions.of(orm.graph().module()).rights(member).permission() instanceof Permission.FencedWrite permitted
                 && !permitted.tables().isEmpty()
                 && permitted.tables().stream().noneMatch(table.name()::matches)) {
             return Optional.of(new Fault(

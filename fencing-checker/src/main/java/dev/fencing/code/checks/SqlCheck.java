@@ -141,8 +141,8 @@ record SqlCheck(
             return found;
         }
         // SQL that a method only returns is executed by its callers.
-        return place.method()
-                .map(Permissions.of(module, place.in())::ofCallers)
+        return place.member()
+                .map(Permissions.of(module)::ofCallers)
                 .filter(Permissions.Rights::isSome)
                 .map(callers -> check(body, callers, use, text, notation, bindings))
                 .orElse(found);
@@ -247,6 +247,6 @@ record SqlCheck(
         }
         return body.place().method().isEmpty()
                 ? "Execute it in a @FencedWrite method of this module, and bind the claim's epoch there."
-                : "Bind the claim's epoch in this method, by name or at a constant index.";
+                : "Bind the claim's epoch in this method, by name or at a constant index, after any other code has bound its values.";
     }
 }

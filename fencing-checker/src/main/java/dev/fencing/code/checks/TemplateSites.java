@@ -1,6 +1,7 @@
 package dev.fencing.code.checks;
 
 import dev.fencing.code.dataflow.StringTemplates;
+import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.state.MethodState;
@@ -29,11 +30,12 @@ record TemplateSites(ProgramIndex module, FenceChecker checker) {
 
     /** Whether SQL in a method is checked at the method's call sites instead. */
     boolean isLeftToCallers(Known in, Method method, TextExpression text, boolean run) {
-        Permissions permissions = Permissions.of(module, in);
+        Permissions permissions = Permissions.of(module);
         return method.isPrivate()
                 && StringTemplates.takesString(method)
-                && permissions.isOnlyCalled(method)
-                && !isEach(text, permissions.rights(method).permission(), run, TemplateSites::isUnfenced);
+                && permissions.isOnlyCalled(new Member(in, method))
+                && !isEach(
+                        text, permissions.rights(new Member(in, method)).permission(), run, TemplateSites::isUnfenced);
     }
 
     /** Returns the templates of a callee that are checked at a call site, filled with its arguments. */

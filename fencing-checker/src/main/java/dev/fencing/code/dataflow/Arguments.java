@@ -21,11 +21,11 @@ import java.util.Optional;
 record Arguments(MethodState body, ExpressionEvaluator evaluator) {
 
     /**
-     * How a parameter takes what it is given.
+     * How a callee uses a string parameter.
      *
      * @param run whether its text is run
-     * @param named whether it is called as a statement, so that a verb put before it begins one
-     * @param message whether people read it, by what it is called
+     * @param named whether its name suggests SQL
+     * @param message whether its name suggests a message
      */
     record ParameterUse(boolean run, boolean named, boolean message) {}
 
@@ -34,10 +34,10 @@ record Arguments(MethodState body, ExpressionEvaluator evaluator) {
 
         if (evaluator.closures().resolve(argument) instanceof Expression.Lambda lambda
                 && (argument instanceof Expression.Lambda || body.budget().allowsPass())) {
-            ClosureEvaluator lent = evaluator.closures();
+            ClosureEvaluator closures = evaluator.closures();
             Value given = first.orElse(null) instanceof Value.Prepared statement
-                    ? lent.bind(lambda, statement)
-                    : lent.lambda(lambda, first);
+                    ? closures.bind(lambda, statement)
+                    : closures.lambda(lambda, first);
             boolean kept = Sequences.isList(given)
                     || given instanceof Value.Named
                     || given instanceof Value.Bean

@@ -138,9 +138,12 @@ record Beans(MethodState body, ExpressionEvaluator evaluator) {
 
     /** {@code claim} is whether the constructor received an epoch, which any property may then hold. */
     private void others(NamedValues properties, Expression made, String type, boolean claim) {
-        if (!hasMutableLong(type)) {
-            properties.freeze();
-        }
+        properties.freeze(name -> !hasMutableLong(type)
+                || body.module()
+                        .field(type, name)
+                        .filter(field -> field.field().isFinal())
+                        .isPresent()
+                || EpochFields.of(body.module()).holdsEpoch(type, name));
         String written = evaluator.written(made.span());
         properties.others(name -> evaluator
                 .property(type, name, written)

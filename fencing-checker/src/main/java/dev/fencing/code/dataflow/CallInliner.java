@@ -76,7 +76,7 @@ record CallInliner(MethodState body, ExpressionEvaluator evaluator) {
                 .declaration(callee)
                 .filter(each -> each.body().isPresent());
         boolean checkedHere = method.isPresent()
-                && Permissions.of(body.module(), in.orElseThrow()).isCheckedAtCallers(method.get());
+                && Permissions.of(body.module()).isCheckedAtCallers(new Member(in.orElseThrow(), method.get()));
         boolean mutates = (Overrides.isOnThis(call) && body.receiver().fields().isPresent())
                 || values.stream()
                         .anyMatch(value -> value instanceof Value.Prepared

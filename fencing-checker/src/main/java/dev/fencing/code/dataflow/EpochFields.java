@@ -1,5 +1,6 @@
 package dev.fencing.code.dataflow;
 
+import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -34,12 +36,11 @@ public final class EpochFields {
     static final Set<String> LONGS = Set.of("long", "java.lang.Long");
     private static final Set<String> CLAIMS =
             Set.of(FencingRuntime.CLAIM, FencingRuntime.EXECUTION, FencingRuntime.TRANSACTION);
-    private static final int MAX_DEPTH = 8;
 
     private final ProgramIndex module;
-    private final Map<String, Boolean> answers = new HashMap<>();
-    private final Map<String, Set<String>> fieldsByType = new HashMap<>();
-    private int depth;
+    private final Map<String, Supplier<Set<String>>> equations = new HashMap<>();
+    private final Fixpoint<String, String> answers =
+            new Fixpoint<>(key -> equations.getOrDefault(key, Set::of).get());
 
     private EpochFields(ProgramIndex module) {
         this.module = module;
@@ -51,7 +52,7 @@ public final class EpochFields {
 
     /** Whether instances of a type are a claim or hold one. */
     public boolean holdsClaim(String type) {
-        return Names.isToken(type) || CLAIMS.contains(type) || memoize(answers, type, false, () -> hasClaimField(type));
+        return Names.isToken(type) || CLAIMS.contains(type) || holds(type, () -> hasClaimField(type));
     }
 
     /** Whether a type declares a field for an epoch or token, as a claimed job does. */
@@ -72,10 +73,8 @@ public final class EpochFields {
         if (getter.parameters() > 0 || !LONGS.contains(getter.result())) {
             return false;
         }
-        return memoize(
-                answers,
+        return holds(
                 getter.owner() + "#" + getter.name(),
-                false,
                 () -> module.type(getter.owner())
                         .map(in -> returnsEpoch(in, getter.name()))
                         .orElseGet(() -> holdsEpoch(getter.owner(), Names.property(getter.name()))));
@@ -115,10 +114,8 @@ public final class EpochFields {
     /** Whether a claim can be read from a type, also through a nested record or the getter of an interface. */
     public boolean leadsToClaim(String type) {
         return holdsClaim(type)
-                || memoize(
-                        answers,
+                || holds(
                         type + "#",
-                        false,
                         () -> module.type(type).filter(this::leadsToClaim).isPresent());
     }
 
@@ -136,18 +133,19 @@ public final class EpochFields {
     }
 
     boolean holdsEpoch(KnownField field) {
-        return memoize(fieldsByType, field.in().type().qualifiedName(), Set.of(), () -> fields(field.in()))
+        return solve(field.in().type().qualifiedName() + "#*", () -> fields(field.in()))
                 .contains(field.field().name());
     }
 
-    /** A cyclic question, or one beyond the depth limit, gets the fallback. */
-    private <T> T memoize(Map<String, T> cache, String key, T fallback, Supplier<T> compute) {
-        if (depth < MAX_DEPTH && cache.putIfAbsent(key, fallback) == null) {
-            depth++;
-            cache.put(key, compute.get());
-            depth--;
-        }
-        return cache.getOrDefault(key, fallback);
+    /** Fields, getters and types can depend on each other in cycles. A cycle alone proves nothing. */
+    private Set<String> solve(String question, Supplier<Set<String>> equation) {
+        equations.putIfAbsent(question, equation);
+        return answers.get(question);
+    }
+
+    private boolean holds(String question, BooleanSupplier equation) {
+        return !solve(question, () -> equation.getAsBoolean() ? Set.of(question) : Set.of())
+                .isEmpty();
     }
 
     private Set<String> fields(Known in) {

@@ -1,5 +1,6 @@
 package dev.fencing.code.dataflow;
 
+import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
@@ -48,7 +49,7 @@ public record Invocation(MethodState body, List<Value> results) {
                 source = new Source.Claim();
             } else if (place.helper()
                     || (Permissions.isLong(parameter)
-                            && Permissions.of(module, place.in()).isCheckedAtCallers(method))) {
+                            && Permissions.of(module).isCheckedAtCallers(new Member(place.in(), method)))) {
                 source = new Source.Unknown();
             }
             values.add(new Value.Plain(source, Optional.empty(), Optional.of(values.size())));

@@ -1,6 +1,7 @@
 package dev.fencing.code.dataflow;
 
 import dev.fencing.code.heuristics.SqlShapes;
+import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.state.EnclosingMember;
@@ -29,7 +30,7 @@ record Invocations(MethodState caller, ExpressionEvaluator evaluator, Receiver r
     /** Evaluates a method. If it is in another file, what it does is reported at {@code call}. */
     Invocation evaluate(ProgramIndex.Known in, Method method, List<Value> arguments, Optional<Span> call) {
         EnclosingMember place = caller.place();
-        Permissions.Rights own = Permissions.of(caller.module(), in).rights(method);
+        Permissions.Rights own = Permissions.of(caller.module()).rights(new Member(in, method));
         EnclosingMember callee = new EnclosingMember(
                 in,
                 Optional.of(method),

@@ -132,7 +132,7 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
         if (followed) {
             body.uses().removeAll(texts);
         }
-        callee.ifPresent(known -> handed(call, known, followed ? List.of() : values, inside));
+        callee.ifPresent(known -> recordCall(call, known, followed ? List.of() : values, inside));
         if (boundByCallback) {
             texts.forEach(SqlUse.Trait.ESCAPES::mark);
             Optional.ofNullable(body.inlined().get(call))
@@ -227,10 +227,10 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
                 : evaluator.opaque(call);
     }
 
-    private void handed(Expression.Call call, Callee callee, List<Value> values, Optional<Value> given) {
+    private void recordCall(Expression.Call call, Callee callee, List<Value> values, Optional<Value> given) {
         List<Span> spans = call.arguments().stream().map(Expression::span).toList();
         boolean inPlace = given.filter(Value.Text.class::isInstance).isPresent();
-        body.handed().add(new MethodState.EvaluatedCall(callee, call.span(), values, spans, inPlace));
+        body.evaluatedCalls().add(new MethodState.EvaluatedCall(callee, call.span(), values, spans, inPlace));
     }
 
     /**
@@ -298,7 +298,7 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
             texts.forEach(SqlUse.Trait.ESCAPES::mark);
         }
         // A wrapper that takes SQL, or a mapper method, is assumed to only bind its values.
-        boolean binds = !texts.isEmpty()
+        boolean binds = texts.stream().anyMatch(use -> use.isRun() || SqlShapes.isWhole(new Value.Text(use.text())))
                 || body.callees().of(call).filter(Callee::isFencedWrite).isPresent();
         new Escapes(body)
                 .objects(call.arguments(), values)

@@ -50,9 +50,9 @@ public final class Roles {
     }
 
     public boolean isJob(Member member) {
-        Permissions permissions = Permissions.of(module, member.in());
-        return permissions.rights(member.method()).permission() instanceof Permission.FencedWrite
-                || permissions.handles(member.method())
+        Permissions permissions = Permissions.of(module);
+        return permissions.rights(member).permission() instanceof Permission.FencedWrite
+                || permissions.handles(member)
                 || takesEpoch(member)
                 || isScheduled(member)
                 || CLAIMS.stream().anyMatch(type -> takes(member, type));

@@ -1,6 +1,7 @@
 package dev.fencing.code.resolve;
 
 import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Field;
@@ -28,10 +29,15 @@ public record Member(Known in, Method method, Optional<Field> field) {
                 .forEach(block -> all.add(initializer(in, block.span(), List.of(block), Optional.empty())));
         for (Field field : in.type().fields()) {
             if (field.initializer().isPresent()) {
-                all.add(initializer(in, field.span(), List.of(asStatement(field)), Optional.of(field)));
+                all.add(of(new KnownField(in, field)));
             }
         }
         return all;
+    }
+
+    public static Member of(KnownField known) {
+        return initializer(
+                known.in(), known.field().span(), List.of(asStatement(known.field())), Optional.of(known.field()));
     }
 
     /** Returns all initializers of a type as one member. */
@@ -79,6 +85,7 @@ public record Member(Known in, Method method, Optional<Field> field) {
                 && in.file().path().equals(that.in.file().path())
                 && method.span().equals(that.method.span())
                 && method.name().equals(that.method.name())
+                && field.map(Field::name).equals(that.field.map(Field::name))
                 && (!isCompiled() || method.parameters().equals(that.method.parameters()));
     }
 

@@ -49,9 +49,14 @@ public record TypeScope(ProgramIndex module, Known in, List<TypeParameter> varia
 
     /** Returns the arguments of the first mention of a generic type in a piece of source code. */
     public List<String> argumentsIn(Span code, String name) {
-        String source = in.file().written(code);
-        int start = source.indexOf(Names.simple(name) + "<");
-        return start < 0 ? List.of() : split(source, source.indexOf('<', start));
+        String source = in.file().text();
+        String simple = Names.simple(name);
+        for (int i = code.start(); i < Math.min(code.end(), source.length()); i++) {
+            if (source.charAt(i) == '<' && source.startsWith(simple, i - simple.length())) {
+                return split(source, i);
+            }
+        }
+        return List.of();
     }
 
     private StaticType resolve(String written, List<String> open) {

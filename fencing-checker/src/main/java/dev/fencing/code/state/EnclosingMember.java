@@ -1,5 +1,6 @@
 package dev.fencing.code.state;
 
+import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.tree.Method;
 import dev.fencing.rule.JavaPlace.Permission;
@@ -39,5 +40,9 @@ public record EnclosingMember(
 
     public String className() {
         return in.type().qualifiedName();
+    }
+
+    public Optional<Member> member() {
+        return method.map(each -> new Member(in, each));
     }
 }

@@ -68,7 +68,7 @@ public final class MethodState {
     private final Set<Span> claimLoops = new HashSet<>();
     private final List<Statement> code = new ArrayList<>();
     private final List<Passed> passed = new ArrayList<>();
-    private final List<EvaluatedCall> handed = new ArrayList<>();
+    private final List<EvaluatedCall> evaluatedCalls = new ArrayList<>();
     private final Map<Callee, List<Value>> delegations = new HashMap<>();
     private final List<Problem> problems = new ArrayList<>();
     private final List<Assigned> assigned = new ArrayList<>();
@@ -249,8 +249,8 @@ public final class MethodState {
         return passed;
     }
 
-    public List<EvaluatedCall> handed() {
-        return handed;
+    public List<EvaluatedCall> evaluatedCalls() {
+        return evaluatedCalls;
     }
 
     /** Returns the arguments of {@code super(...)} or {@code this(...)}. */

@@ -1,34 +1,33 @@
 package dev.fencing.code.state;
 
+import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.models.mapping.SqlProviders;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex.Mention;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
-import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.types.Usages;
 import dev.fencing.code.value.Callee;
 import dev.fencing.rule.JavaPlace.Permission;
 import dev.fencing.table.TableName;
-import java.util.ArrayDeque;
-import java.util.Collections;
-import java.util.Deque;
-import java.util.IdentityHashMap;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Determines what the members of a class may write. A private member inherits what all of its users may do. */
 public final class Permissions {
 
-    /** The permissions of a member. {@code lent} is set if they are inherited from its callers. */
-    public record Rights(Permission permission, boolean claims, boolean lent) {
+    /** The permissions of a member. {@code inherited} is set if they come from its callers. */
+    public record Rights(Permission permission, boolean claims, boolean inherited) {
         public boolean isSome() {
             return claims || permission instanceof Permission.FencedWrite;
         }
@@ -50,40 +49,29 @@ public final class Permissions {
 
     public static final Rights NONE = new Rights(new Permission.None(), false, false);
 
+    /** {@code returnsSql} makes any method inherit from its callers, not only a private one. */
+    private record Key(Member member, boolean returnsSql) {}
+
     private final ProgramIndex module;
-    private final ProgramIndex.Known known;
-    private final IdentityHashMap<Method, Optional<Rights>> rights = new IdentityHashMap<>();
-    private final IdentityHashMap<Method, Optional<Rights>> ofCallers = new IdentityHashMap<>();
-    private final IdentityHashMap<Method, Boolean> onlyCalled = new IdentityHashMap<>();
-    private final IdentityHashMap<Field, Optional<Rights>> ofFields = new IdentityHashMap<>();
+    private final Usages usages;
+    private final Map<Member, List<Mention>> calls = new HashMap<>();
+    private final Fixpoint<Key, Rights> inherited = new Fixpoint<>(this::inherit);
+    private final Fixpoint<Member, Boolean> handlers = new Fixpoint<>(this::findHandler);
 
-    private Permissions(ProgramIndex module, ProgramIndex.Known known) {
+    private Permissions(ProgramIndex module) {
         this.module = module;
-        this.known = known;
+        this.usages = new Usages(module);
     }
 
-    public static Permissions of(ProgramIndex module, ProgramIndex.Known type) {
-        return module.shared(Permissions.class, type.type().qualifiedName(), () -> new Permissions(module, type));
+    public static Permissions of(ProgramIndex module) {
+        return module.shared(Permissions.class, "", () -> new Permissions(module));
     }
 
-    public Rights rights(Method method) {
-        Optional<Rights> done = rights.get(method);
-        if (done != null) {
-            return done.orElse(NONE);
-        }
-        rights.put(method, Optional.empty());
-        Rights found =
-                own(method).or(() -> provided(method)).or(() -> lent(method)).orElse(NONE);
-        rights.put(method, Optional.of(found));
-        return found;
-    }
-
-    private Optional<Rights> own(Method method) {
-        return Optional.of(rights(
-                        module.methods().callee(known, method),
-                        module.methods().declared(known, method),
-                        known.type().qualifiedName()))
-                .filter(Rights::isSome);
+    /** Returns the permissions of a method, or those common to the users of a field. */
+    public Rights rights(Member member) {
+        return inherited.get(new Key(member, false)).stream()
+                .reduce(Permissions::common)
+                .orElse(NONE);
     }
 
     /** Returns the permissions from the annotations of a method and of the method that it overrides. */
@@ -97,85 +85,62 @@ public final class Permissions {
     }
 
     /** Whether a method is a job's handler, or a private one that such a handler calls. */
-    public boolean handles(Method method) {
-        Deque<Method> rest = new ArrayDeque<>(List.of(method));
-        Set<Method> seen = Collections.newSetFromMap(new IdentityHashMap<>());
-        while (!rest.isEmpty()) {
-            Method next = rest.pop();
-            if (module.names(known.file()).has(next.annotations(), "FencedHandler")) {
-                return true;
-            }
-            if (seen.add(next) && next.isPrivate()) {
-                calls(next).forEach(call -> rest.push(call.member().method()));
-            }
-        }
-        return false;
+    public boolean handles(Member method) {
+        return handlers.get(method).contains(true);
     }
 
-    /** Returns the permissions common to the mapper methods that use a SQL provider. */
-    private Optional<Rights> provided(Method method) {
-        return SqlProviders.of(module).usersOf(known, method).stream()
-                .map(user -> Permissions.of(module, user.in()).rights(user.method()))
-                .reduce(Permissions::common);
-    }
-
-    private List<Mention> calls(Method method) {
-        return new Usages(module).calls(new Member(known, method));
-    }
-
-    /** Returns the permissions common to the callers of a private method. */
-    private Optional<Rights> lent(Method method) {
-        if (!method.isPrivate()) {
-            return Optional.empty();
-        }
-        return common(calls(method).stream())
-                .map(found -> new Rights(
-                        found.permission(), found.claims(), found.permission() instanceof Permission.FencedWrite));
+    private Set<Boolean> findHandler(Member member) {
+        return Set.of(module.names(member.in().file()).has(member.method().annotations(), "FencedHandler")
+                || (member.method().isPrivate()
+                        && calls(member).stream().map(Mention::member).anyMatch(this::handles)));
     }
 
     /** Returns the permissions common to the callers of a method, which execute the SQL that it returns. */
-    public Rights ofCallers(Method method) {
-        Rights own = rights(method);
-        if (method.isPrivate() || own.isSome() || method.name().equals(BodySyntax.CONSTRUCTOR)) {
-            return own;
-        }
-        Optional<Rights> done = ofCallers.get(method);
-        if (done != null) {
-            return done.orElse(NONE);
-        }
-        ofCallers.put(method, Optional.empty());
-        Rights found = calls(method).stream()
-                .map(use -> new Usages(module).storedIn(use).isPresent()
-                        ? NONE
-                        : Permissions.of(module, use.member().in())
-                                .ofCallers(use.member().method()))
+    public Rights ofCallers(Member method) {
+        return inherited.get(new Key(method, true)).stream()
                 .reduce(Permissions::common)
                 .orElse(NONE);
-        ofCallers.put(method, Optional.of(found));
-        return found;
     }
 
-    /** Returns the permissions common to the users of a private field or constant. */
-    public Rights rights(Field field) {
-        Optional<Rights> done = ofFields.get(field);
-        if (done != null) {
-            return done.orElse(NONE);
+    private Set<Rights> inherit(Key key) {
+        Member member = key.member();
+        Method method = member.method();
+        Rights own = member.field().isPresent()
+                ? NONE
+                : rights(
+                        module.methods().callee(member.in(), method),
+                        module.methods().declared(member.in(), method),
+                        member.className());
+        List<Key> users = own.isSome() ? List.of() : users(key).toList();
+        return users.isEmpty()
+                ? Set.of(own)
+                : users.stream()
+                        .flatMap(user -> inherited.get(user).stream())
+                        .map(each -> new Rights(
+                                each.permission(),
+                                each.claims(),
+                                method.isPrivate() && each.permission() instanceof Permission.FencedWrite))
+                        .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    private Stream<Key> users(Key key) {
+        Member member = key.member();
+        List<Member> mappers = SqlProviders.of(module).usersOf(member.in(), member.method());
+        if (!mappers.isEmpty()) {
+            return mappers.stream().map(each -> new Key(each, false));
+        } else if (member.field().isPresent()) {
+            return member.field().filter(field -> field.isPrivate() || field.isFinal()).stream()
+                    .flatMap(field -> usages.reads(new KnownField(member.in(), field)))
+                    .map(use -> new Key(usages.user(use), false));
         }
-        ofFields.put(field, Optional.empty());
-        Rights found = field.isPrivate() || field.isFinal()
-                ? common(new Usages(module).reads(new KnownField(known, field))).orElse(NONE)
-                : NONE;
-        ofFields.put(field, Optional.of(found));
-        return found;
+        boolean isPrivate = member.method().isPrivate();
+        return isPrivate || key.returnsSql()
+                ? calls(member).stream().map(use -> new Key(usages.user(use), !isPrivate))
+                : Stream.empty();
     }
 
-    private Optional<Rights> common(Stream<Mention> uses) {
-        return uses.map(use -> new Usages(module)
-                        .storedIn(use)
-                        .map(field -> Permissions.of(module, field.in()).rights(field.field()))
-                        .orElseGet(() -> Permissions.of(module, use.member().in())
-                                .rights(use.member().method())))
-                .reduce(Permissions::common);
+    private List<Mention> calls(Member method) {
+        return calls.computeIfAbsent(method, usages::calls);
     }
 
     private static Rights common(Rights one, Rights other) {
@@ -193,25 +158,24 @@ public final class Permissions {
                     && !(left.tables().isEmpty() && right.tables().isEmpty());
             permission = nothing ? permission : new Permission.FencedWrite(tables, left.className());
         }
-        return new Rights(permission, one.claims() && other.claims(), false);
+        return new Rights(
+                permission,
+                one.claims() && other.claims(),
+                one.inherited() && other.inherited() && permission instanceof Permission.FencedWrite);
     }
 
     /** Whether every call of a method is visible, so that its bindings can be checked with each caller's arguments. */
-    public boolean isCheckedAtCallers(Method method) {
+    public boolean isCheckedAtCallers(Member member) {
+        Method method = member.method();
         return method.isPrivate()
-                && !method.name().equals("<init>")
-                && (isOnlyCalled(method)
-                        || (module.methods().of(known, method.name()).size() == 1
-                                && !calls(method).isEmpty()))
-                && (rights(method).lent() || method.parameters().stream().anyMatch(Permissions::isLong));
+                && !calls(member).isEmpty()
+                && (module.methods().of(member.in(), method.name()).size() == 1 || isOnlyCalled(member))
+                && (rights(member).inherited() || method.parameters().stream().anyMatch(Permissions::isLong));
     }
 
-    /** Whether a method is called in its file, and never used as a method reference. */
-    public boolean isOnlyCalled(Method method) {
-        return onlyCalled.computeIfAbsent(
-                method,
-                key -> !calls(method).isEmpty()
-                        && calls(method).stream().allMatch(use -> use.at() instanceof Expression.Call));
+    /** Whether a method is called, and never used as a method reference. */
+    public boolean isOnlyCalled(Member method) {
+        return !calls(method).isEmpty() && calls(method).stream().allMatch(use -> use.at() instanceof Expression.Call);
     }
 
     public static boolean isLong(Parameter parameter) {

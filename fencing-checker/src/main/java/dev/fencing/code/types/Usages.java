@@ -140,16 +140,17 @@ public record Usages(ProgramIndex module) {
                 }));
     }
 
-    /** Returns the field whose initializer or assigned value contains a use. */
-    public Optional<KnownField> storedIn(Mention use) {
-        return use.member()
-                .field()
-                .map(field -> new KnownField(use.member().in(), field))
-                .or(() -> types(use)
-                        .syntax()
-                        .store(use.at())
-                        .flatMap(store -> types(use).ownField(store.target()))
-                        .filter(field -> field.in().isSame(use.member().in())));
+    /**
+     * Returns the member that receives a use: the field to which it is assigned, or else the member that contains it.
+     */
+    public Member user(Mention use) {
+        return types(use)
+                .syntax()
+                .store(use.at())
+                .flatMap(store -> types(use).ownField(store.target()))
+                .filter(field -> field.in().isSame(use.member().in()))
+                .map(Member::of)
+                .orElse(use.member());
     }
 
     private Optional<Expression> change(Mention use) {

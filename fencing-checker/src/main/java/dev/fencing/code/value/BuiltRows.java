@@ -7,10 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The rows of an insert that code puts together: values for columns named beforehand, or one assignment after the
- * other. A column that a row leaves out gets its default.
- */
+/** Collects the rows of a built insert. A column that a row omits gets its default. */
 public final class BuiltRows {
 
     private final Span at;
@@ -47,7 +44,7 @@ public final class BuiltRows {
         row.set(place, value);
     }
 
-    /** A column of which nothing is known is none of those before. */
+    /** Returns the index of a column. An unknown column always gets a new one. */
     private int place(Fragment column) {
         Optional<String> name = Expansion.only(column.text());
         for (int i = 0; i < columns.size() && name.isPresent(); i++) {

@@ -33,7 +33,7 @@ public final class BuiltStatement {
     private Optional<SqlUse> batched = Optional.empty();
 
     /**
-     * A statement that begins.
+     * Starts a statement.
      *
      * @param language what the names in it are: entities or tables
      */
@@ -80,7 +80,7 @@ public final class BuiltStatement {
     }
 
     /**
-     * The statement as it is where it is run, as text with its values bound to it; the same one until it is changed.
+     * Returns the SQL and its bindings; the same instance until the builder changes.
      *
      * @param first takes it when it is made
      */

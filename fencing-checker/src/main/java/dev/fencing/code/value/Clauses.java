@@ -105,7 +105,7 @@ public record Clauses(Span at, Map<Clause, TextExpression> texts, Map<String, Pa
                 : with(Clause.ROW, closed(before, Clause.ROW).then(glue("), (", at)));
     }
 
-    /** Something is done of which nothing is known: which rows are written then is open. */
+    /** Accounts for an unknown operation, which may select any rows. */
     public Clauses unknown() {
         TextExpression hole = TextExpression.hole(at.start()).then(glue(Clause.WHERE.word(), at));
         TextExpression open = glue("(", at);

@@ -35,7 +35,7 @@ public final class NamedValues {
     private final List<NamedValues> aliases = new ArrayList<>();
 
     private boolean open;
-    private boolean immutable;
+    private Predicate<String> constant = name -> false;
     private boolean shared;
 
     public NamedValues() {
@@ -153,7 +153,7 @@ public final class NamedValues {
 
     public Optional<Bound> get(String name) {
         return Optional.ofNullable(values.get(name))
-                .map(value -> shared ? value.unproved() : value)
+                .map(value -> shared && !constant.test(name) ? value.unproved() : value)
                 .map(value -> isDefinite(name)
                         ? value
                         : other(name).map(earlier -> earlier.or(value)).orElse(value));
@@ -171,18 +171,18 @@ public final class NamedValues {
     /** Notes that entries may have been replaced by a value. */
     public void mayReplace(Predicate<String> names, Bound value) {
         Stream.concat(Stream.of(this), aliases.stream())
-                .filter(each -> !each.immutable)
-                .forEach(each -> each.values.replaceAll((name, old) -> names.test(name) ? old.or(value) : old));
+                .forEach(each -> each.values.replaceAll(
+                        (name, old) -> names.test(name) && !each.constant.test(name) ? old.or(value) : old));
     }
 
     /** Notes that code which is not evaluated may replace entries at any time. */
     public void share() {
-        Stream.concat(Stream.of(this), aliases.stream()).forEach(each -> each.shared = !each.immutable);
+        Stream.concat(Stream.of(this), aliases.stream()).forEach(each -> each.shared = true);
     }
 
-    /** Notes that the map rejects every change. */
-    public NamedValues freeze() {
-        immutable = true;
+    /** Notes that no other code can replace these entries. */
+    public NamedValues freeze(Predicate<String> names) {
+        constant = names;
         return this;
     }
 

@@ -87,7 +87,7 @@ public final class StatementParts {
         narrowed = true;
     }
 
-    /** Does something of which nothing is known: which rows are written then is open. */
+    /** Accounts for an unknown operation, which may select any rows. */
     public void widen() {
         restrict(List.of(Fragment.unknown(at)), "OR", true);
     }

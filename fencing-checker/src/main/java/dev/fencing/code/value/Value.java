@@ -29,7 +29,7 @@ public sealed interface Value {
     }
 
     /**
-     * Text that a constant object or list keeps. A write in it is judged where it is written, and not once more.
+     * A string whose SQL is checked at its declaration rather than at its use.
      *
      * @param ofSubclasses whether it is any of those that the subclasses of a class give
      */

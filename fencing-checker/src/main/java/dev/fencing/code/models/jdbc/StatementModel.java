@@ -149,7 +149,7 @@ public final class StatementModel implements LibraryModel {
         }
         if (operations.stream().anyMatch(Operation.WrapsValues.class::isInstance)
                 && !call.arguments().isEmpty()) {
-            return Optional.of(given.handed(call.arguments().get(0)));
+            return Optional.of(given.unwrap(call.arguments().get(0)));
         }
         if (operations.stream().anyMatch(Operation.Lists.class::isInstance)) {
             return Optional.of(evaluator.row(call.arguments()));

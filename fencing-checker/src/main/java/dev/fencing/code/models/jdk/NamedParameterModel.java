@@ -208,7 +208,7 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
             for (int i = 0; i + 1 < arguments.size(); i += 2) {
                 put(values, arguments.get(i), arguments.get(i + 1));
             }
-            return Optional.of(new Value.Named(values.freeze()));
+            return Optional.of(new Value.Named(values.freeze(any -> true)));
         }
         if (owner.equals("java.util.Map")
                 && (call.name().equals("entry") || call.name().equals("ofEntries"))) {
@@ -218,7 +218,7 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
             } else {
                 arguments.forEach(entry -> take(values, entry));
             }
-            return Optional.of(new Value.Named(values.freeze()));
+            return Optional.of(new Value.Named(values.freeze(any -> true)));
         }
         return new ValueListModel(body, evaluator).call(call, owner);
     }
@@ -251,7 +251,7 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
         }
         if (Libraries.ALL.operations(type, "<init>").stream().anyMatch(Operation.WrapsValues.class::isInstance)
                 && !arguments.isEmpty()) {
-            return Optional.of(handed(arguments.get(0)));
+            return Optional.of(unwrap(arguments.get(0)));
         }
         if (type.equals(TYPED) && arguments.size() >= 2) {
             return Optional.of(evaluator.read(arguments.get(arguments.size() - 1)));
@@ -272,7 +272,7 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
     }
 
     /** Evaluates the argument of a wrapper such as {@code new BeanPropertySqlParameterSource(change)}. */
-    public Value handed(Expression argument) {
+    public Value unwrap(Expression argument) {
         Value value = evaluator.read(argument);
         boolean inOrder =
                 value instanceof Value.Row row && row.elements().stream().noneMatch(ValueListModel::isRow);

@@ -37,7 +37,7 @@ public record ValueListModel(MethodState body, Evaluator evaluator) implements L
     @Override
     public Optional<Value> onValue(Expression.Call call, Value receiver, Optional<String> owner) {
         return mutate(call, receiver)
-                .or(() -> receiver instanceof Value.Row row ? onRow(call, row) : handedOn(call, receiver, owner));
+                .or(() -> receiver instanceof Value.Row row ? onRow(call, row) : converted(call, receiver, owner));
     }
 
     /** Whether a class holds values in order. */
@@ -180,7 +180,7 @@ public record ValueListModel(MethodState body, Evaluator evaluator) implements L
     }
 
     /** Converting a list of unknown contents keeps their origin. */
-    Optional<Value> handedOn(Expression.Call call, Value receiver, Optional<String> owner) {
+    Optional<Value> converted(Expression.Call call, Value receiver, Optional<String> owner) {
         boolean same = CONVERSIONS.contains(call.name())
                 && call.arguments().isEmpty()
                 && (receiver instanceof Value.Plain || receiver instanceof Value.Sequence)

@@ -24,12 +24,12 @@ import java.util.stream.Stream;
 public final class Entities {
 
     /**
-     * A class whose objects are rows.
+     * A class that is mapped to tables.
      *
-     * @param name as queries call it
+     * @param name its name in queries
      * @param rows the tables that hold its attributes; more than one where the mapping leaves it open
      * @param collections the tables that its collections are kept in
-     * @param tracked whether the provider writes by itself what changes in an object
+     * @param tracked whether dirty checking applies to it
      */
     public record Entity(Known in, String name, List<TableName> rows, List<TableName> collections, boolean tracked) {
         public Entity {
@@ -37,7 +37,7 @@ public final class Entities {
             collections = List.copyOf(collections);
         }
 
-        /** Those that a change of an object may write. */
+        /** Returns the tables that a change to an instance may write. */
         public List<TableName> tables() {
             return Stream.concat(rows.stream(), collections.stream()).distinct().toList();
         }
@@ -87,10 +87,8 @@ public final class Entities {
     }
 
     /**
-     * The entities that an object may be of if it is only known to be of this type.
-     *
-     * <p>What a type outside the sources extends is not always known. An {@code InternalTask} is then taken to be a
-     * {@code Task}, as such names say.
+     * Returns the entities that extend a type. A missing supertype is matched by name: {@code InternalTask} is a
+     * {@code Task}.
      */
     public List<Entity> below(String qualifiedType) {
         List<Entity> known = below.getOrDefault(qualifiedType, List.of());
@@ -107,7 +105,7 @@ public final class Entities {
         return likely;
     }
 
-    /** The tables of entities that extend one, beside its own: what is done to an object of it may write them, too. */
+    /** Returns the additional tables of an entity's subclasses. */
     public List<TableName> ofSubclasses(Entity entity) {
         List<TableName> own = entity.tables();
         return below.getOrDefault(entity.in().type().qualifiedName(), List.of()).stream()
@@ -117,7 +115,7 @@ public final class Entities {
                 .toList();
     }
 
-    /** The entity that the rows of a repository are; a class that is mapped by nothing but its name is one, too. */
+    /** Returns the entity for the type argument of a repository, which needs no mapping annotation. */
     public Optional<Entity> ofRows(String type) {
         return of(type).or(() -> module.type(type)
                 .or(() -> module.signature(type).filter(each -> each.type().kind() != TypeDeclaration.Kind.INTERFACE))
@@ -130,10 +128,7 @@ public final class Entities {
                         false)));
     }
 
-    /**
-     * The path of the attribute that a column is mapped to; what the usual strategies make of its name, if no class
-     * says.
-     */
+    /** Returns the path of the attribute for a column; by default, its name in camel case. */
     public String attribute(Entity entity, String column) {
         for (String each : module.withSupertypes(entity.in().type().qualifiedName())) {
             Optional<Known> known = module.mappedType(each);
@@ -147,7 +142,7 @@ public final class Entities {
         return camelCase(column);
     }
 
-    /** The column that an attribute is mapped to; what the usual strategies make of its name, if no class says. */
+    /** Returns the column of an attribute; by default, its name in snake case. */
     public String column(String type, String attribute) {
         return module.field(type, attribute)
                 .flatMap(field -> column(field.in(), field.field().annotations()))
@@ -181,7 +176,7 @@ public final class Entities {
         return Optional.empty();
     }
 
-    /** The class whose attributes a field holds as its own. */
+    /** Returns the type of a field if it is embeddable. */
     private Optional<Known> embedded(Known in, Field field) {
         return module.mappedType(module.names(in.file())
                         .qualified(field.type(), in.type().qualifiedName()))

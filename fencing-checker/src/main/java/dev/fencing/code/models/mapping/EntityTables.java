@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** The tables that an entity is kept in, by its own mapping and by those of the entities that it extends. */
+/** Determines the tables of an entity from its mapping and that of its superclasses. */
 final class EntityTables {
 
     /** How entities that extend each other share tables. */
@@ -27,7 +27,7 @@ final class EntityTables {
         SINGLE_TABLE,
         /** A row is spread over the tables of the entity and of all that it extends. */
         JOINED,
-        /** A row stands in the entity's own table alone. */
+        /** Each class has its own table with all columns. */
         TABLE_PER_CLASS
     }
 
@@ -37,7 +37,7 @@ final class EntityTables {
         this.module = module;
     }
 
-    /** Those that hold the attributes of an object. */
+    /** Returns the primary and secondary tables. */
     List<TableName> ofRows(Known entity) {
         List<Known> line = line(entity);
         Inheritance inheritance = inheritance(line);
@@ -58,7 +58,7 @@ final class EntityTables {
         return List.copyOf(tables);
     }
 
-    /** Those that its collections are kept in. */
+    /** Returns the collection and join tables. */
     List<TableName> ofCollections(Known entity) {
         Set<TableName> tables = new LinkedHashSet<>();
         for (Known each : line(entity)) {
@@ -72,7 +72,7 @@ final class EntityTables {
         return List.copyOf(tables);
     }
 
-    /** The entity and all that it extends, as far as they are among the sources. */
+    /** Returns the entity and its mapped superclasses. */
     private List<Known> line(Known entity) {
         return module.withSupertypes(entity.type().qualifiedName()).stream()
                 .flatMap(type -> module.mappedType(type).stream())
@@ -80,7 +80,7 @@ final class EntityTables {
     }
 
     private Inheritance inheritance(List<Known> line) {
-        // What a mapping file says of it is not read: then each table may be written.
+        // The strategy in a mapping file is not read, so every table may be written.
         boolean mapped = line.stream()
                 .anyMatch(each -> module.mapped(each.type().qualifiedName()).isPresent());
         for (Known each : line) {
@@ -113,7 +113,7 @@ final class EntityTables {
         return known.type().annotations().stream().anyMatch(each -> kind.test(type(known, each)));
     }
 
-    /** What queries call an entity. */
+    /** Returns the name of an entity in queries. */
     String name(Known known) {
         Optional<MappedClass> mapped = module.mapped(known.type().qualifiedName());
         if (mapped.isPresent()) {
@@ -150,7 +150,7 @@ final class EntityTables {
                 .toList();
     }
 
-    /** The table of an entity that names none, by each of the usual strategies. */
+    /** Returns the default table names under the usual naming strategies. */
     static List<TableName> byDefault(String name) {
         TableName plain = TableName.of(name);
         TableName snake = TableName.of(Names.snakeCase(name));
@@ -161,7 +161,7 @@ final class EntityTables {
         return module.names(in.file()).qualified(annotation.type(), "");
     }
 
-    /** The text that an annotation says for an element. */
+    /** Returns the value of an annotation element, unless it is blank. */
     Optional<String> text(Annotation annotation, String element, Known in) {
         return module.strings(annotation, element, in).stream().findFirst().filter(found -> !found.isBlank());
     }

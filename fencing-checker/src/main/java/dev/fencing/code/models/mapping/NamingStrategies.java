@@ -13,11 +13,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * The tables that entities are kept in where the project names tables by a strategy of its own.
- *
- * <p>What the strategy does with a name is not worked out. Its texts say enough: each is an ending that it may leave
- * off ({@code StockEntity} is kept in {@code stock}), or something that it may put before or behind a name
- * ({@code app_stock}).
+ * Approximates a project's own naming strategy: it may remove or add each of its string literals as a prefix or suffix.
  */
 public final class NamingStrategies {
 
@@ -49,7 +45,7 @@ public final class NamingStrategies {
         }
     }
 
-    /** Each table, and what the project's strategies may make of its name. */
+    /** Returns the tables under every name that a strategy may give them. */
     List<TableName> appliedTo(List<TableName> tables) {
         Set<TableName> all = new LinkedHashSet<>(tables);
         for (TableName table : tables) {

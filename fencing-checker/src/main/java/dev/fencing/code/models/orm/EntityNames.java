@@ -12,12 +12,12 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Where a query says {@code #{#entityName}}, Spring Data puts the name of the entity that its repository is for. */
+/** Expands {@code #{#entityName}} in the queries of Spring Data. */
 public record EntityNames(ProgramIndex module) {
 
     private static final Pattern PLACE = Pattern.compile("#\\{\\s*+#entityName\\s*+}");
 
-    /** The texts that a query comes to: one for each entity that the repository may be for. */
+    /** Returns the query for each possible entity of the repository. */
     public List<Alternative> filledIn(Alternative query, EnclosingMember place) {
         if (!query.atUse().text().contains("#entityName")) {
             return List.of(query);

@@ -28,13 +28,10 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * Statements that name entities and attributes where SQL names tables and columns (JPQL, HQL). The check is the same,
- * with each entity of a fenced table as a table of its own.
- */
+/** Checks JPQL and HQL like SQL, treating each entity of a fenced table as a table. */
 public final class EntityQueries {
 
-    /** Hibernate counts up the version of what it updates so. */
+    /** The keyword of HQL that increments the version. */
     private static final Pattern VERSIONED =
             Pattern.compile("(?<=\\bupdate\\s{1,20})versioned\\s++", Pattern.CASE_INSENSITIVE);
 
@@ -61,10 +58,7 @@ public final class EntityQueries {
         this.deleted = deleted;
     }
 
-    /**
-     * What is deleted is gone from each table that a row is spread over, from those of the entities that extend it, and
-     * from its collections. What is changed is changed where it stands.
-     */
+    /** A delete also writes the tables of subclasses and collections, whereas an update does not. */
     public static EntityQueries of(Entities entities, Declarations declared, LocalDate today) {
         return new EntityQueries(
                 written(entities, Entity::rows, declared, today),
@@ -122,7 +116,7 @@ public final class EntityQueries {
         return deleted.declarations();
     }
 
-    /** What is wrong with a statement; the tables in what is found are those that the entities are mapped to. */
+    /** Checks a query. The findings name the tables of its entities. */
     public CheckResult check(SqlSource source, JavaPlace place) {
         Written written = KEEPS_ROWS.matcher(source.text().text()).lookingAt() ? changed : deleted;
         JavaPlace inEntities = new JavaPlace(
@@ -141,8 +135,7 @@ public final class EntityQueries {
     }
 
     /**
-     * What is wrong with a text of which nobody knows whether it names tables or entities: it is right if it is right
-     * in either.
+     * Checks a string that may be SQL or an entity query, and accepts it if it is correct as either.
      *
      * @param asSql what was found in it as SQL
      */
@@ -157,7 +150,7 @@ public final class EntityQueries {
         return isQuery && (!isSql || asQuery.findings().isEmpty()) ? asQuery : asSql;
     }
 
-    /** The statement as SQL would say it: an attribute of an embedded object is a column like any other. */
+    /** Rewrites a query so that an embedded attribute looks like a column. */
     private static SqlText plain(SqlText query, Written written) {
         SqlText plain = query.replace(VERSIONED, "");
         for (String epoch : Set.copyOf(written.epochs().values())) {
@@ -195,7 +188,7 @@ public final class EntityQueries {
                 .orElse(finding);
     }
 
-    /** The attribute that holds the epoch of an entity, which a statement names. */
+    /** Returns the epoch attribute of an entity. */
     public Optional<String> epoch(String entity) {
         return Optional.ofNullable(deleted.epochs().get(TableName.of(entity)));
     }

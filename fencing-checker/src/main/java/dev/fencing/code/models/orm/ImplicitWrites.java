@@ -33,7 +33,7 @@ public record ImplicitWrites(MethodState body, Evaluator evaluator) {
     /** Stands for a generated statement, because no predicate can fence it. */
     private static final String PLACEHOLDER = "TRUNCATE TABLE ";
 
-    /** What is passed is written: each entity or record among the arguments, or else what the library names. */
+    /** Records a write of each entity or record among the arguments. */
     public void arguments(Expression.Call call, Operation.WritesEntity writes) {
         Expression passed = call.arguments().get(writes.entity());
         List<StaticType> variables =
@@ -57,7 +57,7 @@ public record ImplicitWrites(MethodState body, Evaluator evaluator) {
         }
     }
 
-    /** Spring Data takes a class for an entity that nothing says it is. */
+    /** Spring Data also stores classes that have no mapping annotation. */
     private Optional<Entity> unmapped(Expression passed) {
         Entities entities = Entities.of(body.module());
         return types(passed)
@@ -66,7 +66,7 @@ public record ImplicitWrites(MethodState body, Evaluator evaluator) {
                 .findFirst();
     }
 
-    /** Notes that an argument is written, if it is known to be a row. */
+    /** Records a write of an argument, and returns whether its table is known. */
     private boolean isKnown(Expression.Call call, Expression passed) {
         Optional<Entity> entity = entity(passed);
         Optional<String> record = types(passed)
@@ -83,7 +83,7 @@ public record ImplicitWrites(MethodState body, Evaluator evaluator) {
         return entity.isPresent() || record.isPresent();
     }
 
-    /** An object is written of which only types above are known. */
+    /** Records a write of an object of which only supertypes are known. */
     private void open(Span at, String method, Set<String> types) {
         TextExpression table = TextExpression.hole(at.start());
         if (types.contains(Names.OBJECT)) {
@@ -103,7 +103,7 @@ public record ImplicitWrites(MethodState body, Evaluator evaluator) {
         }
     }
 
-    /** A row of a result set is written, of a table that the query names if it is there to be seen. */
+    /** Records a write through an updatable result set. */
     public void row(Expression.Call call) {
         Optional<TextExpression> query = call.receiver()
                 .filter(Expression.Name.class::isInstance)
@@ -126,7 +126,7 @@ public record ImplicitWrites(MethodState body, Evaluator evaluator) {
                         query));
     }
 
-    /** What a type is for is written: the rows of a repository, or those that are objects of the type itself. */
+    /** Records a write by a repository, an active record or a data access object. */
     public void own(StaticType type, Span at, String method) {
         Optional<StaticType> rows = new Repositories(body.module()).entity(type);
         Optional<Entity> entity = Entities.of(body.module()).of(type.name());
@@ -139,7 +139,7 @@ public record ImplicitWrites(MethodState body, Evaluator evaluator) {
         }
     }
 
-    /** Rows of a repository are written. */
+    /** Records a write of an entity type, which may be a variable. */
     private void rows(StaticType rows, Span at, String method) {
         if (!rows.isVariable()) {
             Entities.of(body.module()).ofRows(rows.name()).ifPresent(entity -> {
@@ -159,7 +159,7 @@ public record ImplicitWrites(MethodState body, Evaluator evaluator) {
         add(body, literal(StoredRecords.table(record, body.module()), at), at, method);
     }
 
-    /** An object may be of an entity that extends the one that is named, with rows in more tables. */
+    /** The object may belong to a subclass that has more tables. */
     private void subclasses(Entity entity, Span at, String method) {
         List<TableName> more = Entities.of(body.module()).ofSubclasses(entity);
         if (!more.isEmpty()) {
@@ -174,7 +174,7 @@ public record ImplicitWrites(MethodState body, Evaluator evaluator) {
         }
     }
 
-    /** The table of this name is written. */
+    /** Records a write of the table that an argument names. */
     public void table(Expression.Call call, Expression table) {
         Value named = evaluator.read(table);
         Optional<TextExpression> name = named instanceof Value.Text text
@@ -191,7 +191,7 @@ public record ImplicitWrites(MethodState body, Evaluator evaluator) {
         }
     }
 
-    /** A table is written by a statement that carries no epoch, whatever it is. */
+    /** Records a generated statement, which has no epoch predicate. */
     public static SqlUse add(MethodState body, TextExpression table, Span at, String method) {
         SqlUse use =
                 new SqlUse(literal(PLACEHOLDER, at).then(table), at, true, Optional.empty(), Operation.Language.SQL);
@@ -213,7 +213,7 @@ public record ImplicitWrites(MethodState body, Evaluator evaluator) {
         return TextExpression.literal(text, at.start());
     }
 
-    /** The entity that an expression gives, or that its elements are. */
+    /** Returns the entity type of an expression or of its elements. */
     private Optional<Entity> entity(Expression expression) {
         Entities entities = Entities.of(body.module());
         return types(expression).flatMap(type -> entities.of(type).stream()).findFirst();

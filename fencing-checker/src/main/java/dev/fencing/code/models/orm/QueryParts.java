@@ -14,13 +14,10 @@ import dev.fencing.text.TextExpression;
 import java.util.Locale;
 import java.util.Optional;
 
-/**
- * Queries of which the code says only a part, {@code stocks.update("quantity = 0 where sku = ?1", sku)}: the entity is
- * the one that the receiver is for.
- */
+/** Completes partial queries such as {@code stocks.update("quantity = 0 where sku = ?1", sku)}. */
 public record QueryParts(MethodState body, Evaluator evaluator) {
 
-    /** The whole query that a call runs whose first argument is the part. */
+    /** Returns the complete query for the first argument of a call. */
     public Optional<TextExpression> whole(Expression.Call call, Verb verb) {
         Expression part = call.arguments().get(0);
         if (!(evaluator.read(part) instanceof Value.Text text)) {
@@ -33,7 +30,7 @@ public record QueryParts(MethodState body, Evaluator evaluator) {
                         .then(text.text()));
     }
 
-    /** The entity whose rows a call is for, by what it is made on. */
+    /** Returns the entity of a call's receiver. */
     public Optional<Entity> entity(Expression.Call call) {
         StaticType receiver = body.types().type(body.types().receiver(call));
         return Entities.of(body.module())

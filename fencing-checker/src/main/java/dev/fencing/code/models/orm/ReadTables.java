@@ -13,15 +13,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** The table that a result set writes its rows back to: the only one that its query reads. */
+/** Finds the table of an updatable result set. */
 final class ReadTables {
 
-    /** What may follow the table and its other name in a query of one table. */
+    /** The tokens that may follow the table and its alias. */
     private static final Set<String> ENDS = Set.of("WHERE", "ORDER", "FOR", "LIMIT", "FETCH", "OFFSET", ";");
 
     private ReadTables() {}
 
-    /** The table of a query that reads one alone; empty if that cannot be told. */
+    /** Returns the table of a query that provably reads only one. */
     static Optional<TableName> only(TextExpression query) {
         List<Alternative> all = Expansion.of(query);
         if (all.size() != 1 || all.get(0).atUse().hasHoles()) {
