@@ -126,7 +126,11 @@ final class ExpressionTrees {
             return new Expression.Assignment(
                     span, expression(assignment.getVariable()), "=", expression(assignment.getExpression()));
         } else if (tree instanceof CompoundAssignmentTree assignment) {
-            String operator = assignment.getKind() == Tree.Kind.PLUS_ASSIGNMENT ? "+=" : "?=";
+            String operator = switch (assignment.getKind()) {
+                case PLUS_ASSIGNMENT -> "+=";
+                case OR_ASSIGNMENT -> "|=";
+                default -> "?=";
+            };
             return new Expression.Assignment(
                     span, expression(assignment.getVariable()), operator, expression(assignment.getExpression()));
         } else if (tree instanceof ArrayAccessTree element) {

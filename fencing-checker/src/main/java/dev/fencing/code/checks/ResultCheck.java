@@ -2,6 +2,7 @@ package dev.fencing.code.checks;
 
 import dev.fencing.code.models.effects.Retries;
 import dev.fencing.code.results.ResultAnalysis;
+import dev.fencing.code.results.ResultAnalysis.Kind;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.state.Problem;
 import dev.fencing.code.summary.BodyCalls;
@@ -13,8 +14,6 @@ import java.util.stream.Stream;
 
 /** Reports {@code FencedResultIgnored} and {@code FencedOutSwallowed}. */
 final class ResultCheck {
-
-    private static final String STOP = "Stop the job when no row was written.";
 
     private ResultCheck() {}
 
@@ -36,28 +35,17 @@ final class ResultCheck {
         boolean executesSql = body.calls().keySet().stream()
                 .anyMatch(call -> call.span().equals(defect.at())
                         && !body.executedBy(call).isEmpty());
-        return switch (defect.kind()) {
-            case IGNORED -> Problem.resultIgnored(defect.at(), executesSql ? "" : defect.name());
-            case RETRIED ->
-                swallowed(
-                        defect,
-                        "This write can run again after it changed no row, although the worker may have"
-                                + " lost its claim.",
-                        STOP);
-            case CONTINUED ->
-                swallowed(
-                        defect,
-                        "The worker continues after this write changed no row, although it may have lost its claim.",
-                        STOP);
-            case CAUGHT ->
-                swallowed(
-                        defect,
-                        "The worker catches the exception of a rejected write and continues without its claim.",
-                        "Rethrow " + defect.name() + ", or return from the method.");
-        };
-    }
-
-    private static Problem swallowed(ResultAnalysis.Defect defect, String message, String fix) {
+        if (defect.kind() == Kind.IGNORED) {
+            return Problem.resultIgnored(defect.at(), executesSql ? "" : defect.name());
+        }
+        String message = defect.kind() == Kind.RETRIED
+                ? "This write can run again after it changed no row, although the worker may have lost its claim."
+                : "The worker continues after this write changed no row, although it may have lost its claim.";
+        String fix = "Stop the job when no row was written.";
+        if (defect.kind() == Kind.CAUGHT) {
+            message = "The worker catches the exception of a rejected write and continues without its claim.";
+            fix = "Rethrow " + defect.name() + ", or return from the method.";
+        }
         return new Problem(Rule.FencedOutSwallowed, defect.at(), message, fix);
     }
 }

@@ -18,6 +18,8 @@ public final class Callbacks {
         KEEP,
         /** Returns a value computed from all contents and arguments. */
         AGGREGATE,
+        /** Returns a number in which a zero among the contents does not show. */
+        SUM,
         /** Returns what the callback returns. */
         MAP,
         /** Passes the contents to the callback and returns them. */
@@ -71,7 +73,8 @@ public final class Callbacks {
         subscribeOn publishOn retry retryWhen doOnError doFinally onErrorMap onErrorResume onErrorReturn
         defaultIfEmpty switchIfEmpty single cache as transactional await indefinitely atMost onItem
                 parallel sequential sorted distinct checkpoint log doOnSubscribe doOnCancel doOnTerminate contextWrite""");
-        define(Flow.AGGREGATE, "sum reduce min max toString format formatted name");
+        define(Flow.SUM, "sum");
+        define(Flow.AGGREGATE, "reduce min max toString format formatted name");
         define(Flow.MAP, """
         submit schedule supplyAsync thenApply thenApplyAsync thenCompose thenComposeAsync map mapToInt mapToLong
         mapToObj flatMap flatMapMany flatMapSequential concatMap transformToUni chain compose execute withHandle

@@ -37,7 +37,7 @@ final class CallTransfer {
                 contents = contents.combine(
                         argument(created, i, created.arguments().get(i), Fact.UNRELATED));
             }
-            rejection.escape(contents);
+            path.use(contents);
             return invoke(created, contents.with(""));
         }
         List<Expression.Call> chain = Trees.chain(expression);
@@ -58,6 +58,10 @@ final class CallTransfer {
             path.advance(returned.isPresent() ? Phase.UNTESTED : Phase.NOTICED);
             return returned.orElse(Fact.UNRELATED);
         }
+        if (path.phase.isUntested() && calls.hasEffect(call)) {
+            path.set(RejectionFlow.EFFECT, Fact.UNRELATED);
+            path.advance(call.span().equals(rejection.origin) ? Phase.REPEATED : Phase.UNTESTED);
+        }
         if (path.phase != Phase.NOTICED || path.ended || calls.logs(call)) {
             return result;
         }
@@ -75,16 +79,15 @@ final class CallTransfer {
 
     private Fact call(Expression.Call call, Fact receiver) {
         Flow flow = receiver.equals(Fact.COMPLETION) ? Flow.UNKNOWN : calls.flow(call);
+        boolean matches = receiver.isCount() && call.name().matches("(any|all|none)Match");
+        boolean passesElements = matches || (receiver.isResult() && flow != Flow.KEEP && flow != Flow.UNKNOWN);
+        Fact element = passesElements ? receiver : Fact.UNRELATED;
         boolean untouched = path.phase == Phase.BEFORE;
         Fact arguments = Fact.UNRELATED;
         Fact summarized = Fact.UNRELATED;
         Fact last = Fact.UNRELATED;
         for (int i = 0; i < call.arguments().size(); i++) {
-            last = argument(
-                    call,
-                    i,
-                    call.arguments().get(i),
-                    flow == Flow.KEEP || flow == Flow.UNKNOWN || !receiver.isResult() ? Fact.UNRELATED : receiver);
+            last = argument(call, i, call.arguments().get(i), element);
             Optional<ParameterSummary> summary = last.isResult() ? calls.parameter(call, i, last) : Optional.empty();
             if (summary.isPresent()) {
                 summarized = summarized.combine(apply(call, summary.get()));
@@ -92,9 +95,14 @@ final class CallTransfer {
                 arguments = arguments.combine(last);
             }
         }
-        if (Callbacks.asserts(call.name()) && arguments.equals(Fact.FALSE)) {
-            return apply(
-                    call, new ParameterSummary(true, false, RejectionSummary.throwing(Set.of("RuntimeException"))));
+        if (Callbacks.asserts(call.name()) && arguments.truth().isPresent()) {
+            return arguments.equals(Fact.FALSE) ? fail(call, "RuntimeException") : Fact.UNRELATED;
+        }
+        if (matches && last.truth().isPresent()) {
+            // One element decides allMatch only by failing, and the other two only by matching.
+            return last.equals(Fact.FALSE) == call.name().equals("allMatch")
+                    ? last.with(call.name().equals("anyMatch"))
+                    : Fact.ANY_APPLIED;
         }
         if (Callbacks.createsFailure(call.name()) && !calls.logs(call)) {
             return Fact.FAILURE;
@@ -102,7 +110,7 @@ final class CallTransfer {
         boolean fails =
                 arguments.equals(Fact.COMPLETION) || (last.equals(Fact.FAILURE) && receiver.equals(Fact.OPAQUE));
         if (receiver.equals(Fact.COMPLETION) || (receiver.isResult() && fails)) {
-            rejection.used = true;
+            path.use(receiver);
             rejection.retried |= AsyncOperators.retriesAnyFailure(call);
             rejection.continues |= rejection.retried;
             return Fact.COMPLETION;
@@ -117,8 +125,7 @@ final class CallTransfer {
             return Fact.FALSE;
         }
         if (receiver.isResult() && call.name().equals("orThrow")) {
-            return apply(
-                    call, new ParameterSummary(true, false, RejectionSummary.throwing(Set.of(Exceptions.FENCED_OUT))));
+            return fail(call, Exceptions.FENCED_OUT);
         }
         String target = call.receiver()
                 .map(each -> call.name().equals("append") ? Trees.root(each) : each)
@@ -138,6 +145,7 @@ final class CallTransfer {
         }
         return switch (flow) {
             case KEEP -> receiver.combine(arguments);
+            case SUM -> receiver.combine(arguments).summed();
             case AGGREGATE -> receiver.combine(arguments).with("");
             case MAP -> receiver.equals(Fact.OPAQUE) ? receiver : arguments;
             case PEEK -> receiver;
@@ -147,8 +155,8 @@ final class CallTransfer {
             case FILTER -> filter(call, receiver, arguments, untouched);
             case STORE -> store(target, arguments);
             case UNKNOWN -> {
-                rejection.escape(receiver);
-                rejection.escape(arguments);
+                path.use(receiver);
+                path.use(arguments);
                 yield summarized.combine(receiver.combine(arguments).with(""));
             }
         };
@@ -158,7 +166,7 @@ final class CallTransfer {
         if (!predicate.isResult()) {
             return receiver;
         }
-        rejection.escape(predicate);
+        path.use(predicate);
         rejection.collected = true;
         // The stream tests the result and then writes the next element regardless.
         rejection.continues |= writesInPredicate
@@ -169,15 +177,19 @@ final class CallTransfer {
 
     private Fact store(String container, Fact value) {
         if (!path.variables.containsKey(container)) {
-            rejection.escape(value);
+            path.use(value);
         } else if (value.isResult()) {
             path.set(container, path.get(container).combine(value));
         }
         return value.with("");
     }
 
+    private Fact fail(Expression call, String exception) {
+        return apply(call, new ParameterSummary(true, false, RejectionSummary.throwing(Set.of(exception))));
+    }
+
     private Fact apply(Expression call, ParameterSummary summary) {
-        rejection.used |= summary.uses();
+        path.use(summary.uses() ? Fact.OPAQUE : Fact.UNRELATED);
         path.ended |= !summary.returns();
         summary.effect().thrown().forEach(type -> rejection.thrown.add(new Rejection.Thrown(call.span(), type)));
         if (summary.effect().hides()) {
@@ -204,7 +216,7 @@ final class CallTransfer {
         } else {
             // A function that is not written out here may test the element.
             if (Set.of(Flow.MAP, Flow.PEEK, Flow.CONSUME, Flow.FILTER).contains(calls.flow(call)) && index == 0) {
-                rejection.escape(element);
+                path.use(element);
             }
             return evaluator.evaluate(argument);
         }
@@ -212,10 +224,10 @@ final class CallTransfer {
     }
 
     private Fact reference(Expression.Reference reference, Fact element) {
-        rejection.escape(evaluator.evaluate(reference.target()));
+        path.use(evaluator.evaluate(reference.target()));
         Fact result = Fact.UNRELATED;
         if (element.isResult() && !calls.logs(reference)) {
-            result = calls.flow(reference) == Flow.KEEP
+            result = Set.of(Flow.KEEP, Flow.SUM).contains(calls.flow(reference))
                     ? element
                     : apply(reference, calls.parameter(reference, 0, element).orElse(ParameterSummary.UNKNOWN));
         }

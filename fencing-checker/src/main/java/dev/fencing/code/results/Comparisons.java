@@ -1,8 +1,5 @@
 package dev.fencing.code.results;
 
-import dev.fencing.code.cfg.Instruction;
-import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Statement;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -31,6 +28,15 @@ final class Comparisons {
         if (left.isCount() && sameForEveryCount) {
             return Fact.UNRELATED;
         }
+        if (left.equals(Fact.SUM)
+                && bound.filter(n -> n == 0 || (n == 1 && operator.matches("<|>=")))
+                        .isPresent()) {
+            return Fact.ANY_APPLIED;
+        }
+        // A count that must equal a computed number falls short of it.
+        if (left.summed().equals(Fact.SUM) && right.equals(Fact.UNRELATED) && operator.matches("[!=]=")) {
+            return left.with(holds(-1, operator));
+        }
         if (left.constant().equals(Fact.POSITIVE)) {
             return right.constant().equals("0") ? left.with(holds(1, operator)) : Fact.UNRELATED;
         }
@@ -54,27 +60,6 @@ final class Comparisons {
             return value.with(Exceptions.catches(name, value.constant().substring(Fact.EXCEPTION.length())));
         }
         return value.constant().equals(Fact.OUTCOME) ? value.with(name.equals("FencedOut")) : value.with("");
-    }
-
-    /** Recognises {@code if (rows > 1) throw}, which lets both an applied and a rejected write pass. */
-    static boolean onlyRejectsManyRows(Instruction.Branch branch) {
-        if (!(branch.owner() instanceof Statement.If test)
-                || test.otherwise().isPresent()
-                || !(test.condition() instanceof Expression.Operation comparison)
-                || comparison.operands().size() != 2) {
-            return false;
-        }
-        Statement last = test.then() instanceof Statement.Block block
-                        && !block.statements().isEmpty()
-                ? block.statements().get(block.statements().size() - 1)
-                : test.then();
-        boolean mirrored = comparison.operands().get(0) instanceof Expression.Value;
-        String operator = mirrored ? MIRRORED.getOrDefault(comparison.operator(), "") : comparison.operator();
-        int bound = comparison.operands().get(mirrored ? 0 : 1) instanceof Expression.Value literal
-                ? number(literal.asWritten()).orElse(0)
-                : 0;
-        return last instanceof Statement.Throw
-                && ((operator.equals(">") && bound > 0) || (operator.equals(">=") && bound > 1));
     }
 
     private static Optional<Integer> number(String constant) {

@@ -23,21 +23,46 @@ final class Decisions {
 
     /** Returns the edges that the path takes. */
     static List<Kind> take(Node node, Fact condition, PathState path) {
+        Rejection rejection = path.rejection;
+        boolean holds = condition.truth().orElse(true);
+        Kind taken = holds ? Kind.TRUE : Kind.FALSE;
         if (condition.dependence() == Dependence.NONE) {
+            if (path.phase.isUntested() && condition.truth().isPresent()) {
+                return List.of(taken);
+            }
+            unrelated(node, condition, path);
             return List.of(Kind.TRUE, Kind.FALSE);
         }
-        Rejection rejection = path.rejection;
-        rejection.escape(condition);
-        boolean holds = condition.truth().orElse(true);
-        Set<Node> rejected = node.reachableBy(holds ? Kind.TRUE : Kind.FALSE);
+
+        Set<Node> rejected = node.reachableBy(taken);
         Set<Node> applied = node.reachableBy(holds ? Kind.FALSE : Kind.TRUE);
+        // A test that fails only an applied write, such as "if (rows > 0) throw", lets the rejection pass.
+        if (condition.truth().isPresent()
+                && fails(node, applied)
+                && !fails(node, rejected)
+                && !path.variables.containsKey(RejectionFlow.CAUGHT)) {
+            return List.of(taken);
+        }
+        path.use(condition);
+        node.successor(taken).ifPresent(rejection.targets::add);
         Set<Node> common = new HashSet<>(rejected);
         common.retainAll(applied);
         rejected.removeAll(common);
         applied.removeAll(common);
-        rejection.reaction.addAll(rejected);
+        // What follows a loop over elements is no reaction to a break, because it also runs after the last element.
+        int end = applied.stream()
+                .filter(each -> each.instruction() instanceof Instruction.LoopEnd last
+                        && last.loop().span().contains(rejection.origin)
+                        && visitsElements(last.loop()))
+                .mapToInt(Node::index)
+                .min()
+                .orElse(Integer.MAX_VALUE);
+        rejected.stream()
+                .filter(each -> each.index() < end || each.isInFinally())
+                .forEach(rejection.reaction::add);
         if (condition.truth().isEmpty()) {
             rejection.reaction.addAll(applied);
+            node.successor(Kind.FALSE).ifPresent(rejection.targets::add);
             path.advance(Phase.HANDLED);
             return List.of(Kind.TRUE, Kind.FALSE);
         }
@@ -45,16 +70,53 @@ final class Decisions {
         // Two loops expect a count of 0: one that writes until nothing is left, and one that searches for a row.
         Optional<Statement.Loop> ifApplied = repeatedLoop(applied, rejection);
         Optional<Statement.Loop> ifRejected = repeatedLoop(rejected, rejection);
-        boolean appliedIsInner = ifApplied
-                .filter(loop -> ifRejected
-                        .map(other -> other.span().contains(loop.span()))
-                        .orElse(true))
-                .isPresent();
-        boolean expected = appliedIsInner
-                ? !visitsElements(ifApplied.orElseThrow())
-                : ifRejected.filter(Decisions::visitsElements).isPresent();
-        path.advance(expected && path.phase == Phase.UNTESTED ? Phase.HANDLED : Phase.NOTICED);
-        return List.of(holds ? Kind.TRUE : Kind.FALSE);
+        boolean expected = ifApplied
+                .filter(loop ->
+                        ifRejected.stream().allMatch(outer -> outer.span().contains(loop.span())))
+                .map(loop -> !visitsElements(loop))
+                .orElse(ifRejected.filter(Decisions::visitsElements).isPresent());
+        path.advance(expected && path.phase == Phase.EXCUSED ? Phase.HANDLED : Phase.NOTICED);
+        return List.of(taken);
+    }
+
+    /** A path may skip the test if the condition concerns a write: a null check, another count, a repeated guard. */
+    private static void unrelated(Node node, Fact condition, PathState path) {
+        Rejection rejection = path.rejection;
+        if (!(node.instruction() instanceof Instruction.Branch branch)) {
+            return;
+        }
+        Expression test = branch.condition();
+        List<String> names = Trees.find(test, Expression.class)
+                .map(each -> Trees.nameOf(each) + Trees.methodOf(each))
+                .toList();
+        if (test.span().end() <= rejection.origin.start() && !path.mentionsResult(test)) {
+            rejection.guards.add(names);
+        } else if (path.phase.isUntested() || condition.equals(Fact.ANY_APPLIED)) {
+            List<Set<Node>> sides = List.of(node.reachableBy(Kind.TRUE), node.reachableBy(Kind.FALSE));
+            List<Optional<Statement.Loop>> loops = sides.stream()
+                    .map(side -> repeatedLoop(side, rejection))
+                    .distinct()
+                    .toList();
+            boolean drains = loops.size() > 1
+                    && !loops.stream().flatMap(Optional::stream).allMatch(Decisions::visitsElements);
+            if (drains && condition.equals(Fact.ANY_APPLIED)) {
+                path.use(Fact.SUM);
+            } else if (sides.stream().noneMatch(side -> fails(node, side))
+                    && (rejection.guards.contains(names)
+                            || path.mentionsResult(test)
+                            || rejection.related.test(test.span())
+                            || names.stream().anyMatch(name -> Callbacks.flow(name) == Callbacks.Flow.MEASURE))) {
+                path.advance(Phase.EXCUSED);
+            }
+        }
+    }
+
+    /** Whether one side of a branch always throws before the end of its statement. */
+    private static boolean fails(Node node, Set<Node> side) {
+        Node last = side.stream().max(Comparator.comparingInt(Node::index)).orElse(node);
+        return node.instruction() instanceof Instruction.Branch branch
+                && last.instruction() instanceof Instruction.Execute end
+                && branch.owner().span().contains(end.statement().span());
     }
 
     /** Later code can tell from a variable that the statement which changes it was skipped. */
@@ -66,11 +128,7 @@ final class Decisions {
         Optional<Expression> target = Optional.empty();
         if (run.expression() instanceof Expression.Assignment assignment) {
             target = Optional.of(assignment.target());
-        } else if (run.expression() instanceof Expression.Operation operation
-                && node.successor(Kind.NORMAL)
-                        .filter(next -> next.instruction() instanceof Instruction.LoopEnd end
-                                && end.loop().after().contains(operation))
-                        .isEmpty()) {
+        } else if (run.expression() instanceof Expression.Operation operation && !isLoopUpdate(node, run)) {
             target = operation.operands().stream().findFirst();
         } else if (run.expression() instanceof Expression.Call call
                 && path.rejection.calls.flow(call) == Callbacks.Flow.STORE) {
@@ -78,6 +136,11 @@ final class Decisions {
         }
         target.map(PathState::nameOf)
                 .ifPresent(name -> path.set(name, path.get(name).atLeast(Dependence.CONTROL)));
+    }
+
+    static boolean isLoopUpdate(Node node, Statement statement) {
+        return node.successor(Kind.NORMAL).orElse(node).instruction() instanceof Instruction.LoopEnd end
+                && !end.loop().body().span().contains(statement.span());
     }
 
     private static Optional<Statement.Loop> repeatedLoop(Set<Node> nodes, Rejection rejection) {

@@ -35,6 +35,20 @@ public record Fact(Dependence dependence, String constant) {
     /** A failed future or publisher. It becomes a {@link #COMPLETION} where the result selects it. */
     static final Fact FAILURE = UNRELATED.with(COMPLETION.constant());
 
+    /** A total that includes the counts of other writes, and so is only known to be less than expected. */
+    static final Fact SUM = new Fact(Dependence.DATA, "<sum>");
+
+    /** Whether any of several writes was applied, which says nothing about the rejected one. */
+    static final Fact ANY_APPLIED = UNRELATED.with("<any>");
+
+    Fact summed() {
+        return equals(ZERO_ROWS) || equals(SUM) ? SUM : with("");
+    }
+
+    boolean carriesResult() {
+        return isResult() || equals(ANY_APPLIED);
+    }
+
     boolean isResult() {
         return dependence == Dependence.DATA;
     }
@@ -63,6 +77,9 @@ public record Fact(Dependence dependence, String constant) {
     }
 
     Fact join(Fact other) {
+        if (!equals(other) && summed().equals(SUM) && other.summed().equals(SUM)) {
+            return SUM;
+        }
         return atLeast(other.dependence).with(constant.equals(other.constant) ? constant : "");
     }
 

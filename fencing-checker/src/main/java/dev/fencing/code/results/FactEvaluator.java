@@ -6,12 +6,14 @@ import dev.fencing.code.results.Fact.Dependence;
 import dev.fencing.code.results.Rejection.Phase;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeDeclaration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -52,12 +54,13 @@ final class FactEvaluator {
         } else if (expression instanceof Expression.Cast cast) {
             return evaluateAs(cast.type(), cast.value());
         } else if (expression instanceof Expression.Element element) {
-            rejection.escape(evaluate(element.index()));
-            return evaluate(element.array());
+            path.use(evaluate(element.index()));
+            Fact array = evaluate(element.array());
+            return array.isCount() && readsOneElement(element) ? Fact.UNRELATED : array;
         } else if (expression instanceof Expression.Array array) {
             return combine(array.elements());
         } else if (expression instanceof Expression.Concatenation sum) {
-            return combine(sum.parts()).with("");
+            return combine(sum.parts()).summed();
         } else if (expression instanceof Expression.Operation operation) {
             return operation(operation);
         } else if (expression instanceof Expression.Assignment assignment) {
@@ -70,6 +73,22 @@ final class FactEvaluator {
             return lambda(lambda, Fact.UNRELATED, false);
         }
         return new CallTransfer(path, this).evaluate(expression);
+    }
+
+    /** Whether the body reads the array at one fixed index only, and does not use it as a mutable variable. */
+    private boolean readsOneElement(Expression.Element element) {
+        String array = PathState.nameOf(element);
+        Predicate<Expression> same = each ->
+                each instanceof Expression.Element && PathState.nameOf(each).equals(array);
+        return Trees.find(element.index(), Expression.Name.class)
+                        .allMatch(name -> name.name().equals(array))
+                && Trees.find(rejection.body, Expression.Assignment.class).noneMatch(each -> same.test(each.target()))
+                && Trees.find(rejection.body, Expression.Element.class)
+                                .filter(same)
+                                .map(each -> each.index() instanceof Expression.Value index ? index.asWritten() : "")
+                                .distinct()
+                                .count()
+                        == 1;
     }
 
     private Fact variable(String name) {
@@ -117,12 +136,9 @@ final class FactEvaluator {
         Fact value = evaluate(operands.get(0));
         if (operator.contains("++") || operator.contains("--")) {
             boolean counts = path.reacting && operator.contains("++");
-            path.set(
-                    PathState.nameOf(operands.get(0)),
-                    counts
-                            ? new Fact(Dependence.CONTROL, Fact.POSITIVE)
-                            : value.isResult() ? Fact.OPAQUE : Fact.UNRELATED);
-            return value.isResult() ? Fact.OPAQUE : Fact.UNRELATED;
+            Fact changed = value.isResult() ? Fact.OPAQUE : Fact.UNRELATED;
+            path.set(PathState.nameOf(operands.get(0)), counts ? new Fact(Dependence.CONTROL, Fact.POSITIVE) : changed);
+            return changed;
         }
         if (operator.startsWith("-") && !value.constant().isEmpty()) {
             return value.with(value.isResult() ? "" : "-" + value.constant());
@@ -136,7 +152,7 @@ final class FactEvaluator {
             Fact operand = evaluate(operands.get(i));
             if (operand.isResult()
                     && operands.subList(i + 1, operands.size()).stream().anyMatch(FactEvaluator::hasSideEffects)) {
-                rejection.escape(operand);
+                path.use(operand);
             }
             result = result.join(operand);
             if (operand.dependence() != Dependence.NONE && operand.truth().equals(Optional.of(decisive))) {
@@ -152,7 +168,7 @@ final class FactEvaluator {
             return evaluate(conditional.whenTrue()).combine(evaluate(conditional.whenFalse()));
         }
         if (hasSideEffects(conditional.whenTrue()) || hasSideEffects(conditional.whenFalse())) {
-            rejection.escape(condition);
+            path.use(condition);
             path.advance(Phase.HANDLED);
         }
         return condition
@@ -170,25 +186,27 @@ final class FactEvaluator {
     private Fact assignment(Expression.Assignment assignment) {
         String name = PathState.nameOf(assignment.target());
         Fact value = evaluate(assignment.value());
-        if (!assignment.operator().equals("=")) {
-            value = value.combine(path.get(name)).with("");
+        Fact old = path.get(name);
+        if (assignment.operator().equals("+=")) {
+            boolean sole = old.constant().equals("0")
+                    && Trees.find(rejection.body, Statement.Loop.class)
+                            .noneMatch(loop -> loop.span().contains(assignment.span()));
+            value = sole ? value : value.combine(old).summed();
+        } else if (assignment.operator().equals("|=") && (value.equals(Fact.FALSE) || old.equals(Fact.ANY_APPLIED))) {
+            value = Fact.ANY_APPLIED;
+        } else if (!assignment.operator().equals("=")) {
+            value = value.combine(old).with("");
         } else if (assignment.target() instanceof Expression.Element) {
-            value = value.combine(path.get(name));
+            value = value.combine(old);
         }
         if (assignment.target() instanceof Expression.Select || !path.variables.containsKey(name)) {
-            rejection.escape(value);
+            path.use(value);
         }
         if (path.reacting && assignment.operator().equals("=")) {
             rejection.recorded = true;
             value = value.atLeast(Dependence.CONTROL);
         }
-        boolean held = path.get(name).isResult();
         path.set(name, value);
-        rejection.overwritten |= held
-                && path.phase == Phase.UNTESTED
-                && !rejection.used
-                && assignment.span().contains(rejection.origin)
-                && path.variables.values().stream().noneMatch(Fact::isResult);
         return value;
     }
 
@@ -196,23 +214,18 @@ final class FactEvaluator {
     Fact lambda(Expression.Lambda lambda, Fact argument, boolean repeated) {
         Map<String, Fact> parameters = new HashMap<>();
         lambda.parameters().forEach(each -> parameters.put(each.name(), argument));
-        boolean loops = repeated && !rejection.calls.claimsPerIteration(lambda.span());
-        Fact result = nested(
-                lambda.span(),
-                () -> rejection.graphs.computeIfAbsent(
-                        lambda.body(), loops ? ControlFlowGraph::repeating : ControlFlowGraph::of),
-                parameters,
-                true);
+        boolean loops = repeated && !path.phase.isUntested() && !rejection.calls.claimsPerIteration(lambda.span());
+        Fact result = nested(lambda.span(), graph(lambda.body(), loops), parameters, true);
         return lambda.givesNothing().orElse(false) ? Fact.UNRELATED : result;
     }
 
     void localClass(TypeDeclaration type) {
         Stream.concat(type.initializers().stream(), type.methods().stream().flatMap(method -> method.body().stream()))
-                .forEach(body -> rejection.escape(nested(
-                        body.span(),
-                        () -> rejection.graphs.computeIfAbsent(body, ControlFlowGraph::of),
-                        Map.of(),
-                        true)));
+                .forEach(body -> path.use(nested(body.span(), graph(body, false), Map.of(), true)));
+    }
+
+    private Supplier<ControlFlowGraph> graph(Statement body, boolean loops) {
+        return () -> rejection.graphs.computeIfAbsent(body, loops ? ControlFlowGraph::repeating : ControlFlowGraph::of);
     }
 
     private Fact nested(Span span, Supplier<ControlFlowGraph> graph, Map<String, Fact> parameters, boolean callback) {
@@ -222,7 +235,7 @@ final class FactEvaluator {
         }
         Map<String, Fact> entry = new HashMap<>(path.variables);
         entry.putAll(parameters);
-        RejectionFlow flow = new RejectionFlow(rejection, graph.get());
+        RejectionFlow flow = new RejectionFlow(rejection, graph.get(), true);
         Map<Phase, Map<String, Fact>> exit =
                 flow.solve(path.reacting && !span.contains(rejection.origin) ? Phase.HANDLED : path.phase, entry);
         exit.values().stream().reduce(RejectionFlow::joinVariables).ifPresent(path.variables::putAll);
@@ -230,13 +243,11 @@ final class FactEvaluator {
                 && flow.returned().isEmpty()
                 && !rejection.recorded
                 && rejection.attempt.isEmpty();
-        path.advance(Phase.UNTESTED);
+        path.variables.remove(RejectionFlow.RESULT);
+        path.advance(exit.keySet().stream().anyMatch(Phase::isUntested) ? Phase.UNTESTED : Phase.EXCUSED);
         path.ended |= !callback && exit.isEmpty();
-        return flow.returned()
-                .orElse(
-                        exit.isEmpty() && parameters.values().stream().anyMatch(Fact::isResult)
-                                ? Fact.COMPLETION
-                                : Fact.UNRELATED);
+        boolean fails = exit.isEmpty() && parameters.values().stream().anyMatch(Fact::isResult);
+        return flow.returned().orElse(fails ? Fact.COMPLETION : Fact.UNRELATED);
     }
 
     /** Whether the last lambda noticed the rejection and returned as usual. */

@@ -37,6 +37,19 @@ final class PathState {
         variables.put(name, value);
     }
 
+    /** Records that the value is tested, or handed to code that may test it. */
+    void use(Fact value) {
+        if (value.isResult()) {
+            rejection.usedOnSomePath = true;
+            advance(Phase.EXCUSED);
+        }
+    }
+
+    boolean mentionsResult(Object code) {
+        return Trees.find(code, Expression.Name.class)
+                .anyMatch(name -> get(name.name()).carriesResult());
+    }
+
     void advance(Phase next) {
         if (next.compareTo(phase) > 0) {
             phase = next;

@@ -7,8 +7,10 @@ import dev.fencing.code.tree.Statement;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** One assumed rejection, and what the analysis has observed about it. */
 final class Rejection {
@@ -20,14 +22,23 @@ final class Rejection {
         BEFORE,
         /** The write was rejected, and no branch has depended on that yet. */
         UNTESTED,
+        /** Still untested, and a loop has executed the write again. */
+        REPEATED,
+        /** The result was handed on, or the path has a reason not to test it. */
+        EXCUSED,
         /** The code has taken the branch for a rejected write. */
         NOTICED,
         /** The code has reacted in a way that may end the execution. */
-        HANDLED
+        HANDLED;
+
+        boolean isUntested() {
+            return this == UNTESTED || this == REPEATED;
+        }
     }
 
     record Thrown(Span at, String type) {}
 
+    final Statement body;
     final CallFacts calls;
 
     /** The call whose write is rejected, or the catch clause that receives the exception. */
@@ -41,23 +52,28 @@ final class Rejection {
 
     final Set<Thrown> thrown = new LinkedHashSet<>();
     final IdentityHashMap<Statement, ControlFlowGraph> graphs = new IdentityHashMap<>();
+
+    /** The nodes at which a rejected write continues after a test. */
+    final Set<Node> targets = new HashSet<>();
+
+    /** The conditions that precede the write, each as the names in it. */
+    final Set<List<String>> guards = new HashSet<>();
+
+    /** Whether code mentions the result of any write. */
+    Predicate<Span> related = code -> false;
+
     boolean reached;
-    boolean used;
+    boolean usedOnSomePath;
+    boolean lostOnSomePath;
     boolean recorded;
     boolean continues;
     boolean retried;
 
-    /** Whether the next iteration of a loop replaces the result before anything has used it. */
-    boolean overwritten;
-
     /** Whether the rejected elements are collected, which is a valid report if the collection is returned. */
     boolean collected;
 
-    Rejection(CallFacts calls, Span origin) {
-        this(calls, origin, Optional.empty(), "");
-    }
-
-    Rejection(CallFacts calls, Span origin, Optional<Statement.Try> attempt, String exception) {
+    Rejection(Statement body, CallFacts calls, Span origin, Optional<Statement.Try> attempt, String exception) {
+        this.body = body;
         this.calls = calls;
         this.origin = origin;
         this.attempt = attempt;
@@ -69,7 +85,7 @@ final class Rejection {
         return attempt.map(each -> each.body().span()).orElse(origin);
     }
 
-    void escape(Fact value) {
-        used |= value.isResult();
+    boolean isIgnored() {
+        return lostOnSomePath || !usedOnSomePath;
     }
 }

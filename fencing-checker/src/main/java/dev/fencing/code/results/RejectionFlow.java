@@ -21,14 +21,26 @@ import java.util.Set;
 /** Conditional constant propagation through one graph, under the assumption that one write is rejected. */
 final class RejectionFlow implements Analysis<Map<Phase, Map<String, Fact>>> {
 
+    // Pseudo-variables: the path has caught an exception, has had an effect, or returns a value from a lambda.
+    static final String CAUGHT = "<caught>";
+    static final String EFFECT = "<effect>";
+    static final String RESULT = "<result>";
     private static final String SELECTOR = "<selector>";
     private static final Set<String> NOTHING_DONE = Set.of("false", "null", "0");
 
     private final Rejection rejection;
     private final ControlFlowGraph graph;
+
+    /** Whether the graph is a lambda or switch expression, whose result stays in the method. */
+    private final boolean nested;
+
+    /** Whether only variables can hold the result, and no enclosing expression. */
+    private boolean ownsResult;
+
     private Optional<Fact> returned = Optional.empty();
 
-    RejectionFlow(Rejection rejection, ControlFlowGraph graph) {
+    RejectionFlow(Rejection rejection, ControlFlowGraph graph, boolean nested) {
+        this.nested = nested;
         this.rejection = rejection;
         this.graph = graph;
     }
@@ -36,8 +48,12 @@ final class RejectionFlow implements Analysis<Map<Phase, Map<String, Fact>>> {
     /** Returns the variables at the exit, for each phase after the rejection that reaches it. */
     Map<Phase, Map<String, Fact>> solve(Phase phase, Map<String, Fact> variables) {
         Map<Phase, Map<String, Fact>> exit = new EnumMap<>(Phase.class);
+        ownsResult = !nested || phase == Phase.BEFORE;
         Solver.solve(graph, Map.of(phase, variables), this).ifPresent(exit::putAll);
         exit.remove(Phase.BEFORE);
+        rejection.lostOnSomePath |= !nested
+                && exit.keySet().stream().anyMatch(Phase::isUntested)
+                && !rejection.targets.contains(graph.nodes().get(graph.nodes().size() - 1));
         return exit;
     }
 
@@ -55,7 +71,8 @@ final class RejectionFlow implements Analysis<Map<Phase, Map<String, Fact>>> {
 
     static Map<String, Fact> joinVariables(Map<String, Fact> one, Map<String, Fact> other) {
         Map<String, Fact> joined = new HashMap<>(one);
-        other.forEach((name, fact) -> joined.merge(name, fact, Fact::join));
+        other.forEach((name, fact) -> joined.merge(
+                name, fact, (a, b) -> a.carriesResult() == b.carriesResult() ? a.join(b) : a.carriesResult() ? a : b));
         return joined;
     }
 
@@ -63,19 +80,20 @@ final class RejectionFlow implements Analysis<Map<Phase, Map<String, Fact>>> {
     public Map<Kind, Map<Phase, Map<String, Fact>>> transfer(Node node, Map<Phase, Map<String, Fact>> before) {
         Map<Kind, Map<Phase, Map<String, Fact>>> after = new EnumMap<>(Kind.class);
         before.forEach((phase, variables) -> {
-            if (phase == Phase.BEFORE || phase == Phase.UNTESTED) {
+            if (phase.compareTo(Phase.NOTICED) < 0) {
                 after.merge(
                         Kind.EXCEPTION, Map.of(phase == Phase.BEFORE ? phase : Phase.HANDLED, variables), this::join);
             }
-            boolean atOrigin = phase == Phase.BEFORE
-                    && spanOf(node)
-                            .filter(span -> span.contains(rejection.origin))
-                            .isPresent();
+            boolean atOrigin =
+                    phase == Phase.BEFORE && spanOf(node).stream().anyMatch(span -> span.contains(rejection.origin));
             for (boolean rejects : atOrigin ? List.of(false, true) : List.of(false)) {
                 PathState path =
                         new PathState(rejection, phase, variables, rejects, phase != Phase.BEFORE && isReaction(node));
                 for (Kind kind : step(node, path)) {
                     if (!path.ended) {
+                        rejection.lostOnSomePath |= ownsResult
+                                && path.phase.isUntested()
+                                && path.variables.values().stream().noneMatch(Fact::carriesResult);
                         after.merge(kind, Map.of(path.phase, path.variables), this::join);
                     }
                 }
@@ -109,12 +127,19 @@ final class RejectionFlow implements Analysis<Map<Phase, Map<String, Fact>>> {
     private List<Kind> step(Node node, PathState path) {
         Instruction instruction = node.instruction();
         FactEvaluator evaluator = new FactEvaluator(path);
+        // No test is needed where the rejected write goes too, or for skipping a loop over the counts.
+        if (path.phase.isUntested()
+                && (rejection.targets.contains(node)
+                        || (instruction instanceof Instruction.EnterLoop enter
+                                && !enter.loop().span().contains(rejection.origin)
+                                && path.mentionsResult(enter.loop())))) {
+            path.advance(Phase.EXCUSED);
+        }
         if (instruction instanceof Instruction.Execute execute) {
             checkContinuationAfterCatch(node, execute.statement(), path);
             execute(execute.statement(), path, evaluator);
         } else if (instruction instanceof Instruction.Branch branch) {
-            Fact condition = evaluator.evaluate(branch.condition());
-            return Decisions.take(node, Comparisons.onlyRejectsManyRows(branch) ? Fact.UNRELATED : condition, path);
+            return Decisions.take(node, evaluator.evaluate(branch.condition()), path);
         } else if (instruction instanceof Instruction.Select select) {
             path.set(SELECTOR, evaluator.evaluate(select.selector()));
         } else if (instruction instanceof Instruction.Match match) {
@@ -124,21 +149,24 @@ final class RejectionFlow implements Analysis<Map<Phase, Map<String, Fact>>> {
             Fact elements = evaluator.evaluate(enter.loop().over().get());
             if (elements.dependence() != Dependence.NONE && !elements.isCount()) {
                 // The number of iterations may itself depend on the write.
-                rejection.escape(elements);
+                path.use(elements);
                 path.advance(Phase.HANDLED);
+            }
+            if (elements.isResult()) {
+                path.advance(Phase.EXCUSED);
             }
             path.set(((Statement.Local) enter.loop().before().get(0)).name(), elements);
         } else if (instruction instanceof Instruction.LoopHead head) {
             return head.loop().over().isPresent() ? List.of(Kind.TRUE, Kind.FALSE) : List.of(Kind.TRUE);
         } else if (instruction instanceof Instruction.LoopEnd end) {
-            path.ended = path.phase == Phase.NOTICED
-                    && end.loop().span().contains(rejection.origin)
-                    && rejection.calls.claimsPerIteration(end.loop().span());
+            path.ended = path.phase == Phase.NOTICED && endsExecution(end.loop());
         } else if (instruction instanceof Instruction.Catch handler
                 && path.rejects
                 && handler.clause().span().equals(rejection.origin)) {
             path.advance(Phase.NOTICED);
             path.set(handler.clause().name(), new Fact(Dependence.CONTROL, Fact.EXCEPTION + rejection.exception));
+        } else if (instruction instanceof Instruction.Catch) {
+            path.set(CAUGHT, Fact.UNRELATED);
         }
         return List.of(Kind.NORMAL);
     }
@@ -148,32 +176,30 @@ final class RejectionFlow implements Analysis<Map<Phase, Map<String, Fact>>> {
         if (rejection.attempt.isEmpty() || path.phase != Phase.NOTICED || path.reacting || node.isInFinally()) {
             return;
         }
-        boolean ends = statement instanceof Statement.Throw
-                || (statement instanceof Statement.Return result
-                        && result.value()
-                                .filter(value -> !(value instanceof Expression.Value literal
-                                        && NOTHING_DONE.contains(literal.asWritten())))
-                                .isEmpty());
-        boolean loopUpdate = node.successor(Kind.NORMAL)
-                .filter(next -> next.instruction() instanceof Instruction.LoopEnd end
-                        && !end.loop().body().span().contains(statement.span()))
-                .isPresent();
+        boolean ends = statement instanceof Statement.Throw || givesUp(statement);
         boolean separateExecution = graph.nodes().stream()
                 .anyMatch(each -> each.instruction() instanceof Instruction.LoopEnd end
-                        && end.loop().span().contains(rejection.origin)
-                        && !end.loop().span().contains(statement.span())
-                        && rejection.calls.claimsPerIteration(end.loop().span()));
+                        && endsExecution(end.loop())
+                        && !end.loop().span().contains(statement.span()));
         rejection.continues |= rejection.write().contains(statement.span())
-                || !(ends || loopUpdate || separateExecution || rejection.recorded);
+                || !(ends || Decisions.isLoopUpdate(node, statement) || separateExecution || rejection.recorded);
+    }
+
+    private boolean endsExecution(Statement.Loop loop) {
+        return loop.span().contains(rejection.origin) && rejection.calls.claimsPerIteration(loop.span());
+    }
+
+    private static boolean givesUp(Statement statement) {
+        return statement instanceof Statement.Return result
+                && result.value().stream()
+                        .allMatch(value -> value instanceof Expression.Value literal
+                                && NOTHING_DONE.contains(literal.asWritten()));
     }
 
     private void execute(Statement statement, PathState path, FactEvaluator evaluator) {
         if (statement instanceof Statement.Local local) {
-            path.set(
-                    local.name(),
-                    local.initializer()
-                            .map(value -> evaluator.evaluateAs(local.type(), value))
-                            .orElse(Fact.UNRELATED));
+            Optional<Fact> initial = local.initializer().map(value -> evaluator.evaluateAs(local.type(), value));
+            path.set(local.name(), initial.orElse(Fact.UNRELATED));
         } else if (statement instanceof Statement.Run run) {
             evaluator.evaluate(run.expression());
         } else if (statement instanceof Statement.Return result) {
@@ -182,15 +208,18 @@ final class RejectionFlow implements Analysis<Map<Phase, Map<String, Fact>>> {
                 boolean function = value instanceof Expression.Lambda || value instanceof Expression.Reference;
                 returns(function && rejection.calls.returnsVoidFunction() ? Fact.UNRELATED : fact, path);
             });
+            if (path.phase.isUntested() && ownsResult && givesUp(result) && !path.variables.containsKey(EFFECT)) {
+                path.advance(Phase.EXCUSED);
+            }
         } else if (statement instanceof Statement.Yield result) {
             returns(evaluator.evaluate(result.value()), path);
         } else if (statement instanceof Statement.Declare declare) {
             evaluator.localClass(declare.type());
         } else if (statement instanceof Statement.Throw thrown) {
-            boolean used = rejection.used;
+            boolean used = rejection.usedOnSomePath;
             String value = evaluator.evaluate(thrown.value()).constant();
             // Quoting the count in a message does not test it.
-            rejection.used = used;
+            rejection.usedOnSomePath = used;
             if (path.reacting) {
                 String type = thrown.value() instanceof Expression.New created
                         ? Exceptions.simpleName(created.type())
@@ -202,7 +231,11 @@ final class RejectionFlow implements Analysis<Map<Phase, Map<String, Fact>>> {
 
     private void returns(Fact value, PathState path) {
         if (!path.ended && (value.dependence() != Dependence.NONE || path.reacting)) {
-            Fact result = value.atLeast(Dependence.DATA);
+            // A total of counts that were each tested hides no rejection.
+            boolean tested = value.equals(Fact.SUM) && path.phase.compareTo(Phase.EXCUSED) > 0;
+            Fact result = tested ? Fact.OPAQUE : value.atLeast(Dependence.DATA);
+            path.set(RESULT, result);
+            path.advance(nested ? path.phase : Phase.EXCUSED);
             returned = Optional.of(returned.map(result::join).orElse(result));
         }
     }

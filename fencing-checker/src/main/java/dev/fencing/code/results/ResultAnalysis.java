@@ -1,6 +1,7 @@
 package dev.fencing.code.results;
 
 import dev.fencing.code.cfg.ControlFlowGraph;
+import dev.fencing.code.cfg.Taint;
 import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.models.async.AsyncOperators;
 import dev.fencing.code.results.Rejection.Phase;
@@ -47,20 +48,23 @@ public final class ResultAnalysis {
 
     public static ResultAnalysis of(Statement body, CallFacts calls) {
         ResultAnalysis analysis = new ResultAnalysis(body, calls);
-        Trees.forEachExpression(body, analysis::write);
-        List<Statement.Try> attempts = new ArrayList<>();
+        Set<Span> writes = Trees.find(body, Expression.class)
+                .filter(call -> calls.summary(call).result().isPresent())
+                .map(Expression::span)
+                .collect(Collectors.toSet());
+        Predicate<Span> related = writes.isEmpty() ? code -> false : new Taint(body, Set.of(), writes)::reaches;
+        Trees.forEachExpression(body, call -> analysis.write(call, related));
+        // Inner handlers come first, because outer ones receive what they rethrow.
+        Map<Integer, Runnable> handlers = new TreeMap<>();
         Trees.forEachStatement(body, statement -> {
             if (statement instanceof Statement.Try attempt) {
-                attempts.add(attempt);
+                handlers.put(attempt.span().end(), () -> analysis.handlers(attempt));
             } else if (statement instanceof Statement.Throw raise
                     && raise.value() instanceof Expression.New created
                     && Exceptions.isFencedOut(created.type())) {
                 analysis.thrown.add(new Rejection.Thrown(raise.span(), Exceptions.FENCED_OUT));
             }
         });
-        // Inner handlers come first, because outer ones receive what they rethrow.
-        Map<Integer, Runnable> handlers = new TreeMap<>();
-        attempts.forEach(attempt -> handlers.put(attempt.span().end(), () -> analysis.handlers(attempt)));
         Trees.forEachExpression(body, each -> {
             if (each instanceof Expression.Call call && !analysis.thrown.isEmpty()) {
                 handlers.put(call.span().end(), () -> {
@@ -77,14 +81,18 @@ public final class ResultAnalysis {
     }
 
     /** Summarises what a body does when a parameter holds the result of a rejected write. */
-    public static ParameterSummary ofParameter(Statement body, CallFacts calls, String parameter, Fact value) {
-        Rejection rejection = new Rejection(calls, new Span(-1, -1));
-        RejectionFlow flow = new RejectionFlow(rejection, ControlFlowGraph.of(body));
-        Set<Phase> exits = flow.solve(Phase.UNTESTED, Map.of(parameter, value)).keySet();
+    public static ParameterSummary ofParameter(
+            Statement body, CallFacts calls, List<String> names, int index, Fact value) {
+        Rejection rejection = new ResultAnalysis(body, calls).rejectionAt(new Span(-1, -1));
+        // The other arguments are unknown here, and may be counts too.
+        rejection.related = new Taint(body, Set.copyOf(names), Set.of())::reaches;
+        RejectionFlow flow = new RejectionFlow(rejection, ControlFlowGraph.of(body), false);
+        Set<Phase> exits =
+                flow.solve(Phase.UNTESTED, Map.of(names.get(index), value)).keySet();
         Set<String> types =
                 rejection.thrown.stream().map(Rejection.Thrown::type).collect(Collectors.toSet());
         return new ParameterSummary(
-                rejection.used,
+                !rejection.isIgnored(),
                 !exits.isEmpty(),
                 summarize(rejection, flow, exits).join(RejectionSummary.throwing(types)));
     }
@@ -105,18 +113,23 @@ public final class ResultAnalysis {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private void write(Expression call) {
+    private Rejection rejectionAt(Span call) {
+        return new Rejection(body, calls, call, Optional.empty(), "");
+    }
+
+    private void write(Expression call, Predicate<Span> related) {
         RejectionSummary callee = calls.summary(call);
         callee.thrown().forEach(type -> thrown.add(new Rejection.Thrown(call.span(), type)));
         if (callee.result().isEmpty() && !callee.hides()) {
             return;
         }
-        Rejection rejection = new Rejection(calls, call.span());
+        Rejection rejection = rejectionAt(call.span());
+        rejection.related = related;
         follow(rejection);
         String name = Trees.methodOf(call);
         if (rejection.continues) {
             defects.add(new Defect(rejection.retried ? Kind.RETRIED : Kind.CONTINUED, call.span(), name));
-        } else if (callee.result().isPresent() && rejection.reached && (!rejection.used || rejection.overwritten)) {
+        } else if (callee.result().isPresent() && rejection.reached && rejection.isIgnored()) {
             defects.add(new Defect(Kind.IGNORED, call.span(), name));
         }
     }
@@ -133,7 +146,7 @@ public final class ResultAnalysis {
                     && (caught.test(each.type())
                             || (exception.isPresent() && each.type().isEmpty())));
             if (exception.isPresent() && !calls.runsExecution(guarded)) {
-                Rejection rejection = new Rejection(calls, clause.span(), Optional.of(attempt), exception.get());
+                Rejection rejection = new Rejection(body, calls, clause.span(), Optional.of(attempt), exception.get());
                 follow(rejection);
                 if (rejection.continues) {
                     continuesAfterGeneralCatch |= clause.types().stream().noneMatch(Exceptions::isFencedOut);
@@ -155,7 +168,7 @@ public final class ResultAnalysis {
             calls.withFailingCallback(call, i, thrownIn(callback.span())).ifPresent(callee -> {
                 thrown.removeIf(each -> callback.span().contains(each.at()));
                 callee.summary().thrown().forEach(type -> thrown.add(new Rejection.Thrown(call.span(), type)));
-                Rejection rejection = new Rejection(calls, call.span());
+                Rejection rejection = rejectionAt(call.span());
                 if (callee.summary().hides()) {
                     follow(rejection);
                 }
@@ -169,10 +182,9 @@ public final class ResultAnalysis {
     /** An operator of a future or publisher may retry or discard what an earlier stage throws. */
     private void errorOperator(Expression.Call call) {
         boolean retries = AsyncOperators.retriesAnyFailure(call);
-        if (!(retries
-                        || (AsyncOperators.recovers(call)
-                                && onlyLogs(call.arguments().get(0))))
-                || call.receiver().isEmpty()) {
+        boolean discards =
+                AsyncOperators.recovers(call) && onlyLogs(call.arguments().get(0));
+        if (!(retries || discards) || call.receiver().isEmpty()) {
             return;
         }
         List<Expression> stages = Trees.expressionsIn(call.receiver().get());
@@ -186,7 +198,7 @@ public final class ResultAnalysis {
             return;
         }
         thrown.removeIf(each -> call.span().contains(each.at()));
-        Rejection rejection = new Rejection(calls, call.span());
+        Rejection rejection = rejectionAt(call.span());
         if (!retries) {
             follow(rejection);
         }
@@ -204,8 +216,8 @@ public final class ResultAnalysis {
                 && defects.stream().noneMatch(each -> call.span().contains(each.at()))
                 && call.arguments().stream()
                         .anyMatch(task -> !thrownIn(task.span()).isEmpty() && !calls.claimsPerIteration(task.span()))) {
-            Rejection rejection = new Rejection(calls, call.span());
-            new RejectionFlow(rejection, ControlFlowGraph.of(body)).solve(Phase.BEFORE, Map.of());
+            Rejection rejection = rejectionAt(call.span());
+            new RejectionFlow(rejection, ControlFlowGraph.of(body), false).solve(Phase.BEFORE, Map.of());
             if (rejection.continues && !rejection.retried) {
                 defects.add(new Defect(Kind.CONTINUED, call.span(), call.name()));
             }
@@ -226,9 +238,9 @@ public final class ResultAnalysis {
     }
 
     private void follow(Rejection rejection) {
-        RejectionFlow flow = new RejectionFlow(rejection, ControlFlowGraph.of(body));
+        RejectionFlow flow = new RejectionFlow(rejection, ControlFlowGraph.of(body), false);
         Set<Phase> exits = flow.solve(Phase.BEFORE, Map.of()).keySet();
-        flow.returned().ifPresent(rejection::escape);
+        rejection.usedOnSomePath |= flow.returned().isPresent();
         rejection.continues &= rejection.attempt.isPresent()
                 || !rejection.collected
                 || flow.returned().isEmpty();

@@ -89,12 +89,10 @@ public final class BodyCalls implements CallFacts {
                     && !(outcome == Operation.Outcome.FLAG && execution.use().is(SqlUse.Trait.COUNT_QUERIED))
                     && countMatters.test(execution.use())) {
                 // The flag that execute() returns is the same for an applied and a rejected write.
-
+                Fact other = outcome == Operation.Outcome.FLAG ? Fact.UNRELATED : Fact.OPAQUE;
+                String type = site.callee().map(Callee::result).orElse("int");
                 return RejectionSummary.returning(
-                        outcome == Operation.Outcome.COUNT
-                                ? MethodSummaries.rejectedValue(
-                                        site.callee().map(Callee::result).orElse("int"))
-                                : outcome == Operation.Outcome.FLAG ? Fact.UNRELATED : Fact.OPAQUE);
+                        outcome == Operation.Outcome.COUNT ? MethodSummaries.rejectedValue(type) : other);
             }
         }
         return site.callee()
@@ -139,13 +137,10 @@ public final class BodyCalls implements CallFacts {
     @Override
     public boolean retries(Expression call, Span earlier) {
         CallSite site = site(call);
-        boolean recursive = summaries.sharesClaim(site)
-                && site.callee()
-                        .equals(body.place()
-                                .method()
-                                .map(method -> body.module()
-                                        .methods()
-                                        .callee(body.place().in(), method)));
+        Optional<Callee> self = body.place()
+                .method()
+                .map(method -> body.module().methods().callee(body.place().in(), method));
+        boolean recursive = summaries.sharesClaim(site) && site.callee().equals(self);
         String written = body.file().written(call.span());
         return recursive
                 || (hasEffect(call)
@@ -193,12 +188,8 @@ public final class BodyCalls implements CallFacts {
             return AsyncOperators.flow(call);
         }
         // Reading a count from a result object does not test it.
-        boolean getter = callee.get().parameters() == 0
-                && (method.isEmpty()
-                        || !method.flatMap(Trees::onlyResult)
-                                .map(Trees::nameOf)
-                                .orElse("")
-                                .isEmpty());
+        String returned = method.flatMap(Trees::onlyResult).map(Trees::nameOf).orElse("");
+        boolean getter = callee.get().parameters() == 0 && (method.isEmpty() || !returned.isEmpty());
         return getter ? Callbacks.Flow.AGGREGATE : Callbacks.Flow.UNKNOWN;
     }
 

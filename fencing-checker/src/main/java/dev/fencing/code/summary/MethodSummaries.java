@@ -144,7 +144,7 @@ public final class MethodSummaries {
     private ParameterSummary follow(Argument key) {
         MethodState body = body(key.callee()).orElseThrow();
         return ResultAnalysis.ofParameter(
-                body.code().get(0), facts(body), parameterNames(body).get(key.index()), key.value());
+                body.code().get(0), facts(body), parameterNames(body), key.index(), key.value());
     }
 
     public static List<String> parameterNames(MethodState body) {

@@ -4,7 +4,9 @@ import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.Callbacks.Flow;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
+import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** The operators of {@code CompletableFuture} and Reactor whose meaning depends on their arguments. */
 public final class AsyncOperators {
@@ -13,11 +15,12 @@ public final class AsyncOperators {
 
     /** Returns the flow of a call, including the methods whose meaning depends on whether they take a callback. */
     public static Flow flow(Expression call) {
-        boolean callback = call instanceof Expression.Call invoked
-                && invoked.arguments().stream()
-                        .anyMatch(each -> each instanceof Expression.Lambda || each instanceof Expression.Reference);
+        List<Expression> arguments = call instanceof Expression.Call invoked ? invoked.arguments() : List.of();
+        boolean callback = arguments.stream()
+                .anyMatch(each -> each instanceof Expression.Lambda || each instanceof Expression.Reference);
         return switch (Trees.methodOf(call)) {
             case "handle", "handleAsync" -> callback ? Flow.MAP : Flow.UNKNOWN;
+            case "reduce" -> arguments.stream().anyMatch(each -> flow(each) == Flow.SUM) ? Flow.SUM : Flow.AGGREGATE;
             case "zip", "zipWith" -> callback ? Flow.UNKNOWN : Flow.AGGREGATE;
             default -> Callbacks.flow(Trees.methodOf(call));
         };
@@ -25,14 +28,11 @@ public final class AsyncOperators {
 
     /** Whether an operator subscribes again after any failure. A policy that is defined elsewhere may have a filter. */
     public static boolean retriesAnyFailure(Expression.Call call) {
+        Predicate<Expression> unfiltered = policy -> Trees.nameOf(Trees.root(policy))
+                        .equals("Retry")
+                && Trees.chain(policy).stream().noneMatch(step -> step.name().matches("filter|from|withThrowable"));
         return call.name().equals("retry")
-                || (call.name().equals("retryWhen")
-                        && call.arguments().stream()
-                                .allMatch(policy ->
-                                        Trees.nameOf(Trees.root(policy)).equals("Retry")
-                                                && Trees.chain(policy).stream()
-                                                        .noneMatch(step -> Set.of("filter", "from", "withThrowable")
-                                                                .contains(step.name()))));
+                || (call.name().equals("retryWhen") && call.arguments().stream().allMatch(unfiltered));
     }
 
     /** Whether an operator passes any failure to its only argument and continues with that callback's result. */
