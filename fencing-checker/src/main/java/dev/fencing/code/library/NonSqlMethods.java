@@ -59,8 +59,10 @@ public final class NonSqlMethods {
                     "javax.swing.JMenuItem",
                     "javax.swing.JOptionPane")
             .method(new Logs(), "*")
-            .types("com.google.common.base.Preconditions")
+            .types("com.google.common.base.Preconditions", "org.springframework.util.Assert")
             .method(new IgnoresSql(), "*")
+            .types("org.springframework.util.CollectionUtils", "org.springframework.util.ObjectUtils")
+            .method(new IgnoresSql(), "isEmpty")
             .types("java.util.Objects")
             .method(new IgnoresSql(), "equals", "hash", "hashCode")
             .types("java.lang.System")
