@@ -216,4 +216,15 @@ class Buggy extends Job {
             service.payOrThrow(id + 2, epoch);
         }
     }
+
+    boolean eitherWasPaid(long id, @FencingEpoch long epoch) {
+        return invoices.pay(id, epoch) + invoices.pay(id + 1, epoch) > 0;
+    }
+
+    // expect: FencedResultIgnored
+    void trustsAHelperThatAddsCounts(long id, @FencingEpoch long epoch) {
+        if (!eitherWasPaid(id, epoch)) {
+            throw new IllegalStateException("superseded");
+        }
+    }
 }

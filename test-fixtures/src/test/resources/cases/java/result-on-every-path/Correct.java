@@ -356,4 +356,24 @@ class Correct extends Job {
             require(invoices.cancel(id, epoch));
         }
     }
+
+    void failsAfterRecordingIt(long id, boolean invalid, @FencingEpoch long epoch) {
+        if (invalid) {
+            if (invoices.cancel(id, epoch) > 0) {
+                throw new IllegalArgumentException("invalid invoice");
+            }
+            return;
+        }
+        require(invoices.pay(id, epoch));
+    }
+
+    boolean anyChanged(long id, @FencingEpoch long epoch) {
+        return invoices.pay(id, epoch) + invoices.cancel(id + 1, epoch) > 0;
+    }
+
+    void repeatsAHelperUntilNothingIsLeft(long id, @FencingEpoch long epoch) {
+        while (anyChanged(id, epoch)) {
+            log.info("again");
+        }
+    }
 }

@@ -46,4 +46,7 @@ public interface CallFacts {
 
     /** Whether the body returns a function that has no result, such as a {@code Runnable}. */
     boolean returnsVoidFunction();
+
+    /** Whether the sources call this body, so that the use of its result is checked there. */
+    boolean hasCallers();
 }

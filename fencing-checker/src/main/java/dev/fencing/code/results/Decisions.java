@@ -40,6 +40,8 @@ final class Decisions {
         if (condition.truth().isPresent()
                 && fails(node, applied)
                 && !fails(node, rejected)
+                && !(node.successor(taken).orElse(node).instruction() instanceof Instruction.Execute next
+                        && RejectionFlow.givesUp(next.statement()))
                 && !path.variables.containsKey(RejectionFlow.CAUGHT)) {
             return List.of(taken);
         }

@@ -110,18 +110,9 @@ final class RejectionFlow implements Analysis<Map<Phase, Map<String, Fact>>> {
 
     private static Optional<Span> spanOf(Node node) {
         Instruction instruction = node.instruction();
-        if (instruction instanceof Instruction.Execute execute) {
-            return Optional.of(execute.statement().span());
-        } else if (instruction instanceof Instruction.Branch branch) {
-            return Optional.of(branch.condition().span());
-        } else if (instruction instanceof Instruction.Select select) {
-            return Optional.of(select.selector().span());
-        } else if (instruction instanceof Instruction.EnterLoop enter) {
-            return enter.loop().over().map(Expression::span);
-        }
         return instruction instanceof Instruction.Catch handler
                 ? Optional.of(handler.clause().span())
-                : Optional.empty();
+                : instruction.code().map(Statement::span);
     }
 
     private List<Kind> step(Node node, PathState path) {
@@ -189,7 +180,7 @@ final class RejectionFlow implements Analysis<Map<Phase, Map<String, Fact>>> {
         return loop.span().contains(rejection.origin) && rejection.calls.claimsPerIteration(loop.span());
     }
 
-    private static boolean givesUp(Statement statement) {
+    static boolean givesUp(Statement statement) {
         return statement instanceof Statement.Return result
                 && result.value().stream()
                         .allMatch(value -> value instanceof Expression.Value literal
@@ -230,10 +221,13 @@ final class RejectionFlow implements Analysis<Map<Phase, Map<String, Fact>>> {
     }
 
     private void returns(Fact value, PathState path) {
-        if (!path.ended && (value.dependence() != Dependence.NONE || path.reacting)) {
+        if (!path.ended
+                && (value.dependence() != Dependence.NONE
+                        || (value.carriesResult() && rejection.calls.hasCallers())
+                        || path.reacting)) {
             // A total of counts that were each tested hides no rejection.
             boolean tested = value.equals(Fact.SUM) && path.phase.compareTo(Phase.EXCUSED) > 0;
-            Fact result = tested ? Fact.OPAQUE : value.atLeast(Dependence.DATA);
+            Fact result = tested ? Fact.OPAQUE : value.carriesResult() ? value : value.atLeast(Dependence.DATA);
             path.set(RESULT, result);
             path.advance(nested ? path.phase : Phase.EXCUSED);
             returned = Optional.of(returned.map(result::join).orElse(result));

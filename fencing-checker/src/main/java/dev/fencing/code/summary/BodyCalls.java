@@ -10,6 +10,7 @@ import dev.fencing.code.results.RejectionSummary;
 import dev.fencing.code.results.ResultAnalysis;
 import dev.fencing.code.state.CallSite;
 import dev.fencing.code.state.MethodState;
+import dev.fencing.code.state.Permissions;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Span;
@@ -243,5 +244,13 @@ public final class BodyCalls implements CallFacts {
     @Override
     public boolean runsExecution(Span code) {
         return body.executions().stream().anyMatch(code::contains);
+    }
+
+    @Override
+    public boolean hasCallers() {
+        return body.place()
+                .member()
+                .filter(Permissions.of(body.module())::isOnlyCalled)
+                .isPresent();
     }
 }
