@@ -1,7 +1,9 @@
 package dev.fencing.source;
 
 import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.tree.Span;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -30,11 +32,17 @@ final class CompactSource {
     }
 
     static CompactSource of(String source) {
-        char[] kept = new char[source.length()];
+        char[] kept = source.toCharArray();
         int[] offsets = new int[source.length()];
         int length = 0;
         int at = 0;
         while (at < source.length()) {
+            // Whitespace, quotes and the start of a comment all sort before this.
+            if (kept[at] > '/') {
+                offsets[length] = at;
+                kept[length++] = kept[at++];
+                continue;
+            }
             int next = endOfGap(source, at);
             if (next == at) {
                 for (int end = endOfLiteral(source, at); at < end; at++) {
@@ -73,6 +81,27 @@ final class CompactSource {
     static CompactSource unchanged(String source) {
         return new CompactSource(
                 source, source, IntStream.range(0, source.length()).toArray(), List.of());
+    }
+
+    /** Returns this source with only the braces left of some blocks, given in order as ranges of {@link #text}. */
+    CompactSource without(List<Span> blocks) {
+        StringBuilder kept = new StringBuilder();
+        int[] moved = new int[text.length()];
+        int from = 0;
+        for (Span block : blocks) {
+            System.arraycopy(offsets, from, moved, kept.length(), block.start() + 1 - from);
+            kept.append(text.substring(from, block.start() + 1));
+            from = block.end() - 1;
+        }
+        System.arraycopy(offsets, from, moved, kept.length(), text.length() - from);
+        return new CompactSource(original, kept + text.substring(from), moved, imports);
+    }
+
+    /** Compacts one block of a file. */
+    static CompactSource ofBlock(String source, Span block) {
+        CompactSource part = of(source.substring(block.start(), block.end()));
+        Arrays.setAll(part.offsets, i -> part.offsets[i] + block.start());
+        return new CompactSource(source, part.text, part.offsets, List.of());
     }
 
     String original() {
@@ -116,7 +145,7 @@ final class CompactSource {
     }
 
     /** Skips a literal or one other character. What is not closed extends to the end, and the parser rejects it. */
-    private static int endOfLiteral(String source, int start) {
+    static int endOfLiteral(String source, int start) {
         char c = source.charAt(start);
         if (c != '"' && c != '\'') {
             return c == '/' && source.startsWith("/*", start) ? source.length() : start + 1;

@@ -36,20 +36,33 @@ import dev.fencing.code.tree.WrittenType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** Turns a compilation unit of JavaParser into a source file of ours. */
 final class DeclarationNodes {
 
     private final Offsets offsets;
     private final StatementNodes statements;
+    private final UnaryOperator<Statement.Block> bodies;
 
-    private DeclarationNodes(Offsets offsets) {
+    private DeclarationNodes(Offsets offsets, UnaryOperator<Statement.Block> bodies) {
+        this.bodies = bodies;
         this.offsets = offsets;
         this.statements = new StatementNodes(offsets, this);
     }
 
     static SourceFile sourceFile(CompilationUnit unit, String path, CompactSource source) {
-        return new DeclarationNodes(new Offsets(source)).file(unit, path, source);
+        return sourceFile(unit, path, source, UnaryOperator.identity());
+    }
+
+    /** The same, replacing the body of each method with what {@code bodies} returns for it. */
+    static SourceFile sourceFile(
+            CompilationUnit unit, String path, CompactSource source, UnaryOperator<Statement.Block> bodies) {
+        return new DeclarationNodes(new Offsets(source), bodies).file(unit, path, source);
+    }
+
+    static Statement.Block block(BlockStmt block, CompactSource source) {
+        return new DeclarationNodes(new Offsets(source), UnaryOperator.identity()).statements.block(block);
     }
 
     private SourceFile file(CompilationUnit unit, String path, CompactSource source) {
@@ -204,7 +217,7 @@ final class DeclarationNodes {
                             .toList(),
                     method.isPrivate(),
                     statements.annotations(method.getAnnotations()),
-                    body.map(statements::block));
+                    body.map(statements::block).map(bodies));
         }
 
         private TypeDeclaration type(

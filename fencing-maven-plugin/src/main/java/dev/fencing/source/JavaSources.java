@@ -43,8 +43,10 @@ public final class JavaSources {
     private final List<SourceFile> read;
     private final List<Finding> unreadable;
     private final Module module;
+    private final Optional<SourceParser> parser;
 
-    private JavaSources(List<SourceFile> read, List<Finding> unreadable, Module module) {
+    private JavaSources(List<SourceFile> read, List<Finding> unreadable, Module module, Optional<SourceParser> parser) {
+        this.parser = parser;
         this.read = List.copyOf(read);
         this.unreadable = List.copyOf(unreadable);
         this.module = module;
@@ -71,7 +73,9 @@ public final class JavaSources {
             ProjectClassPath classPath) {
         List<JavaFile> sources = Stream.concat(files.stream(), others.stream()).toList();
         // Loading the parser is a visible part of a run that checks only SQL.
-        List<SourceParser.Parsed> results = sources.isEmpty() ? List.of() : new SourceParser(release).parseAll(sources);
+        Optional<SourceParser> parser = sources.isEmpty() ? Optional.empty() : Optional.of(new SourceParser(release));
+        List<SourceParser.Parsed> results =
+                parser.map(each -> each.parseOnDemand(sources)).orElse(List.of());
         List<SourceFile> read = new ArrayList<>();
         List<Finding> unreadable = new ArrayList<>();
         for (int i = 0; i < files.size(); i++) {
@@ -89,12 +93,28 @@ public final class JavaSources {
             }
         }
         return new JavaSources(
-                read, unreadable, Module.of(all, read.isEmpty() ? Outside.unknown() : classPath.open(), mapped));
+                read,
+                unreadable,
+                Module.of(all, read.isEmpty() ? Outside.unknown() : classPath.open(), mapped),
+                parser);
     }
 
-    /** Returns the paths of the files that could not be parsed. */
+    /** Returns the paths of the files that could not be parsed. The list is complete after {@link #check}. */
     public List<String> unreadable() {
-        return unreadable.stream().map(Finding::path).toList();
+        return syntaxErrors().stream().map(Finding::path).toList();
+    }
+
+    private List<Finding> syntaxErrors() {
+        List<Finding> errors = new ArrayList<>(unreadable);
+        for (SourceFile file : read) {
+            lateFailure(file).ifPresent(errors::add);
+        }
+        return errors;
+    }
+
+    private Optional<Finding> lateFailure(SourceFile file) {
+        return parser.flatMap(each -> each.lateFailure(file.path()))
+                .map(failure -> unparsable(file.path(), failure.offset(), failure.why()));
     }
 
     /**
@@ -182,14 +202,17 @@ public final class JavaSources {
             return CheckResult.empty();
         }
         JavaChecker java = new JavaChecker(module, declarations, checker, today, true, answering);
-        List<Finding> findings = new ArrayList<>(unreadable);
+        List<Finding> findings = new ArrayList<>();
         List<WriteSite> sites = new ArrayList<>();
         for (SourceFile file : read) {
             progress.accept(file.path());
             CheckResult result = checked(java, file);
-            findings.addAll(result.findings());
-            sites.addAll(result.sites());
+            if (lateFailure(file).isEmpty()) {
+                findings.addAll(result.findings());
+                sites.addAll(result.sites());
+            }
         }
+        findings.addAll(0, syntaxErrors());
         return new CheckResult(findings, sites);
     }
 

@@ -7,10 +7,18 @@ import com.github.javaparser.ParserConfiguration.LanguageLevel;
 import com.github.javaparser.Problem;
 import com.github.javaparser.TokenRange;
 import com.github.javaparser.ast.CompilationUnit;
+import com.github.javaparser.ast.stmt.BlockStmt;
+import dev.fencing.code.tree.DeferredStatements;
+import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Statement;
+import dev.fencing.code.tree.Trees;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -53,6 +61,9 @@ final class SourceParser {
 
     private final List<LanguageLevel> levels;
 
+    /** The files that were parsed whole because a deferred body was rejected, by path. */
+    private final Map<String, Parsed> reparsed = new HashMap<>();
+
     /** @param release the Java version that the sources are written in, 17 for one, if it is known */
     SourceParser(OptionalInt release) {
         Set<LanguageLevel> tried = new LinkedHashSet<>();
@@ -81,11 +92,25 @@ final class SourceParser {
 
     /** Parses files in parallel, and returns the results in the order of the files. */
     List<Parsed> parseAll(List<JavaFile> files) {
+        return parseAll(files, false);
+    }
+
+    /** The same, but parses most method bodies on first access. Ask for {@link #lateFailure} after using them. */
+    List<Parsed> parseOnDemand(List<JavaFile> files) {
+        return parseAll(files, true);
+    }
+
+    /** Returns the syntax error of a file, if one was found in a deferred body. */
+    Optional<Parsed.Unreadable> lateFailure(String path) {
+        return reparsed.get(path) instanceof Parsed.Unreadable failure ? Optional.of(failure) : Optional.empty();
+    }
+
+    private List<Parsed> parseAll(List<JavaFile> files, boolean defer) {
         ExecutorService pool =
                 Executors.newFixedThreadPool(THREADS, task -> new Thread(null, task, "fencing-java", STACK_BYTES));
         try {
             List<CompletableFuture<Parsed>> results = files.stream()
-                    .map(file -> CompletableFuture.supplyAsync(() -> parsed(file), pool))
+                    .map(file -> CompletableFuture.supplyAsync(() -> parsed(file, defer), pool))
                     .toList();
             return results.stream().map(CompletableFuture::join).toList();
         } finally {
@@ -94,13 +119,11 @@ final class SourceParser {
     }
 
     /** Read at the first level that accepts it; if none does, what the first said. */
-    private Parsed parsed(JavaFile file) {
+    private Parsed parsed(JavaFile file, boolean defer) {
         try {
-            CompactSource compact = CompactSource.of(file.text());
-            ParseResult<CompilationUnit> first = new JavaParser(configuration(levels.get(0))).parse(compact.text());
-            if (first.isSuccessful()) {
-                return new Parsed.Read(
-                        DeclarationNodes.sourceFile(first.getResult().orElseThrow(), file.path(), compact));
+            Optional<SourceFile> first = parseCompact(file, defer);
+            if (first.isPresent()) {
+                return new Parsed.Read(first.get());
             }
             Optional<Parsed> refused = Optional.empty();
             for (LanguageLevel level : levels) {
@@ -118,6 +141,55 @@ final class SourceParser {
         } catch (RuntimeException | Error e) {
             return new Parsed.Unreadable(0, "the parser failed with " + e);
         }
+    }
+
+    private Optional<SourceFile> parseCompact(JavaFile file, boolean defer) {
+        CompactSource compact = CompactSource.of(file.text());
+        List<Span> bodies = defer ? MethodBodies.in(compact.text()) : List.of();
+        CompactSource outline = compact.without(bodies);
+        ParseResult<CompilationUnit> result = new JavaParser(configuration(levels.get(0))).parse(outline.text());
+        if (!result.isSuccessful()) {
+            return Optional.empty();
+        }
+        Map<Integer, String> removed = new HashMap<>();
+        for (Span body : bodies) {
+            removed.put(compact.originalOffset(body.start()), compact.text().substring(body.start(), body.end()));
+        }
+        SourceFile tree = DeclarationNodes.sourceFile(result.getResult().orElseThrow(), file.path(), outline, block -> {
+            Span span = block.span();
+            String text = removed.remove(span.start());
+            return text == null
+                    ? block
+                    : new Statement.Block(span, new DeferredStatements(text, () -> parseBody(file, span)));
+        });
+        // Anything left was not a method body: the body of an enum constant, for example.
+        return removed.isEmpty() ? Optional.of(tree) : parseCompact(file, false);
+    }
+
+    private List<Statement> parseBody(JavaFile file, Span span) {
+        try {
+            CompactSource body = CompactSource.ofBlock(file.text(), span);
+            ParseResult<BlockStmt> result = new JavaParser(configuration(levels.get(0))).parseBlock(body.text());
+            return result.isSuccessful()
+                    ? DeclarationNodes.block(result.getResult().orElseThrow(), body)
+                            .statements()
+                    : fromWholeFile(file, span);
+        } catch (RuntimeException | StackOverflowError | AssertionError e) {
+            return fromWholeFile(file, span);
+        }
+    }
+
+    /** Tries the other language levels and the larger stack. A body that still fails is unknown code to its callers. */
+    private List<Statement> fromWholeFile(JavaFile file, Span span) {
+        if (reparsed.computeIfAbsent(file.path(), path -> parse(file)) instanceof Parsed.Read whole) {
+            return whole.file().types().stream()
+                    .flatMap(type -> Trees.find(type, Statement.Block.class))
+                    .filter(block -> block.span().equals(span))
+                    .findFirst()
+                    .orElseThrow()
+                    .statements();
+        }
+        return List.of(new Statement.Return(span, Optional.of(new Expression.TooDeep(span))));
     }
 
     private static ParseResult<CompilationUnit> withLocalEnums(JavaParser parser, String text) {

@@ -102,20 +102,30 @@ final class OnDemandTest {
     /** Returns the findings. */
     private static List<Finding> assertSame(List<JavaFile> sources, Declarations options) {
         SourceParser parser = new SourceParser(OptionalInt.empty());
-        List<SourceFile> files = sources.stream()
-                .map(parser::parse)
-                .flatMap(
-                        each -> each instanceof SourceParser.Parsed.Read read ? Stream.of(read.file()) : Stream.empty())
-                .toList();
-        Module module = Module.of(files, Outside.unknown());
-        JavaChecker checker =
-                new JavaChecker(module, options.and(TableDeclarations.in(module)), LocalDate.of(2026, 1, 1), true);
+        List<SourceFile> files = trees(parser.parseOnDemand(sources));
+        List<SourceFile> whole = trees(parser.parseAll(sources));
+        assertThat(files).hasSameSizeAs(whole);
+        JavaChecker checker = checker(files, options);
+        JavaChecker reference = checker(whole, options);
         List<Finding> findings = new ArrayList<>();
-        for (SourceFile file : files) {
+        for (int i = 0; i < files.size(); i++) {
+            SourceFile file = files.get(i);
             CheckResult result = checker.check(file);
-            assertThat(result).as(file.path()).isEqualTo(checker.checkEveryMember(file));
+            assertThat(result).as(file.path()).isEqualTo(reference.checkEveryMember(whole.get(i)));
             findings.addAll(result.findings());
         }
         return findings;
+    }
+
+    private static List<SourceFile> trees(List<SourceParser.Parsed> parsed) {
+        return parsed.stream()
+                .flatMap(
+                        each -> each instanceof SourceParser.Parsed.Read read ? Stream.of(read.file()) : Stream.empty())
+                .toList();
+    }
+
+    private static JavaChecker checker(List<SourceFile> files, Declarations options) {
+        Module module = Module.of(files, Outside.unknown());
+        return new JavaChecker(module, options.and(TableDeclarations.in(module)), LocalDate.of(2026, 1, 1), true);
     }
 }

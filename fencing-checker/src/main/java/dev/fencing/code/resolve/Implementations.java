@@ -71,7 +71,7 @@ public final class Implementations {
 
     private Stream<Known> local(String parent) {
         return module.mentions()
-                .find(Names.simple(parent))
+                .localSubclasses(Names.simple(parent))
                 .flatMap(use -> use.at() instanceof Expression.New created
                                 && module.qualified(created.type(), use.member().in())
                                         .equals(parent)

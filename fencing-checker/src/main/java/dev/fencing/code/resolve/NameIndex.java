@@ -1,6 +1,7 @@
 package dev.fencing.code.resolve;
 
 import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.tree.DeferredStatements;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Facts;
 import dev.fencing.code.tree.SourceFile;
@@ -9,13 +10,16 @@ import dev.fencing.code.tree.Trees;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the expressions that use a name. It walks only the files whose text contains that name. */
 public final class NameIndex {
@@ -26,13 +30,16 @@ public final class NameIndex {
 
     private final List<SourceFile> files;
     private final IdentityHashMap<SourceFile, List<Member>> members = new IdentityHashMap<>();
-    private final Map<String, Map<String, List<Mention>>> byFile = new HashMap<>();
+    private final Map<String, Map<String, List<Member>>> byFile = new HashMap<>();
+    private final IdentityHashMap<Member, Map<String, List<Mention>>> byMember = new IdentityHashMap<>();
 
     /** For each hash of a word, the files that contain such a word. */
     private final List<BitSet> words = new ArrayList<>();
 
     /** The files with a Unicode escape, which can spell any name. */
     private final BitSet escaped = new BitSet();
+
+    private @Nullable Map<String, List<Mention>> localClasses;
 
     NameIndex(List<SourceFile> files) {
         this.files = files;
@@ -59,7 +66,30 @@ public final class NameIndex {
     }
 
     public Stream<Mention> find(String name, SourceFile file) {
-        return byFile.computeIfAbsent(file.path(), key -> index(file)).getOrDefault(name, List.of()).stream();
+        return byFile.computeIfAbsent(file.path(), key -> candidates(file)).getOrDefault(name, List.of()).stream()
+                .flatMap(member ->
+                        byMember.computeIfAbsent(member, NameIndex::index).getOrDefault(name, List.of()).stream());
+    }
+
+    /** Returns the local and anonymous classes with a supertype of this simple name. */
+    Stream<Mention> localSubclasses(String name) {
+        if (localClasses == null) {
+            Map<String, List<Mention>> found = new HashMap<>();
+            for (SourceFile file : files) {
+                for (Member member : members(file)) {
+                    if (member.method().body().flatMap(DeferredStatements::of).isEmpty()) {
+                        walk(member, each -> {
+                            if (each instanceof Expression.New created
+                                    && created.body().isPresent()) {
+                                add(found, member, each);
+                            }
+                        });
+                    }
+                }
+            }
+            localClasses = found;
+        }
+        return localClasses.getOrDefault(name, List.of()).stream();
     }
 
     private void scan(int file) {
@@ -68,7 +98,8 @@ public final class NameIndex {
         int hash = 0;
         for (int i = 0; i < text.length(); i++) {
             char next = text.charAt(i);
-            if (Character.isJavaIdentifierPart(next) || Character.isSurrogate(next)) {
+            if ((next >= 'a' && next <= 'z')
+                    || (next != ' ' && (Character.isJavaIdentifierPart(next) || Character.isSurrogate(next)))) {
                 hash = 31 * hash + next;
             } else if (hash != 0) {
                 words.get(hash & (BUCKETS - 1)).set(file);
@@ -78,25 +109,54 @@ public final class NameIndex {
         words.get(0).set(file);
     }
 
-    private Map<String, List<Mention>> index(SourceFile file) {
-        Map<String, List<Mention>> index = new HashMap<>();
+    /** Returns the members that may mention each name, without parsing deferred bodies. */
+    private Map<String, List<Member>> candidates(SourceFile file) {
+        Map<String, List<Member>> candidates = new HashMap<>();
         for (Member member : members(file)) {
-            Consumer<Expression> add = each -> {
-                if (!name(each).isEmpty()) {
-                    index.computeIfAbsent(name(each), key -> new ArrayList<>(2)).add(new Mention(member, each));
-                }
-            };
-            Trees.forEach(List.of(member.method()), add, statement -> {
-                // A local class is indexed like an anonymous subclass of each of its supertypes.
-                if (statement instanceof Statement.Declare local) {
-                    local.type()
-                            .supertypes()
-                            .forEach(parent -> add.accept(new Expression.New(
-                                    local.span(), parent.name(), List.of(), Optional.of(local.type()), Facts.NONE)));
-                }
-            });
+            for (String name : possibleNames(member)) {
+                candidates.computeIfAbsent(name, key -> new ArrayList<>(2)).add(member);
+            }
         }
+        return candidates;
+    }
+
+    private Set<String> possibleNames(Member member) {
+        Optional<DeferredStatements> body = member.method().body().flatMap(DeferredStatements::of);
+        if (body.isEmpty()) {
+            return byMember.computeIfAbsent(member, NameIndex::index).keySet();
+        }
+        Set<String> names = new HashSet<>();
+        Trees.forEach(member.method().annotations(), each -> names.add(name(each)), statement -> {});
+        Trees.forEach(member.method().parameters(), each -> names.add(name(each)), statement -> {});
+        body.get().anyWord((word, end) -> {
+            names.add(word);
+            return false;
+        });
+        return names;
+    }
+
+    private static Map<String, List<Mention>> index(Member member) {
+        Map<String, List<Mention>> index = new HashMap<>();
+        walk(member, each -> add(index, member, each));
         return index;
+    }
+
+    private static void add(Map<String, List<Mention>> index, Member member, Expression at) {
+        if (!name(at).isEmpty()) {
+            index.computeIfAbsent(name(at), key -> new ArrayList<>(2)).add(new Mention(member, at));
+        }
+    }
+
+    private static void walk(Member member, Consumer<Expression> add) {
+        Trees.forEach(List.of(member.method()), add, statement -> {
+            // A local class is indexed like an anonymous subclass of each of its supertypes.
+            if (statement instanceof Statement.Declare local) {
+                local.type()
+                        .supertypes()
+                        .forEach(parent -> add.accept(new Expression.New(
+                                local.span(), parent.name(), List.of(), Optional.of(local.type()), Facts.NONE)));
+            }
+        });
     }
 
     private static String name(Expression each) {

@@ -8,6 +8,7 @@ import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.state.EnclosingMember;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Annotation;
+import dev.fencing.code.tree.DeferredStatements;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Method;
@@ -33,6 +34,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
@@ -43,6 +46,9 @@ public final class Demand {
 
     private static final int MAX_CALLBACK_PARAMETERS = 4;
     private static final Set<String> INERT_ANNOTATIONS = Set.of("Override", "Deprecated", "SuppressWarnings");
+
+    /** The type after {@code new}. */
+    private static final Pattern CREATION = Pattern.compile(" ([\\w.]++)[(<\\[]");
 
     private final ProgramIndex module;
     private final SinkCalls sinks;
@@ -92,7 +98,7 @@ public final class Demand {
         }
         TreeSet<Integer> triggers = new TreeSet<>();
         NavigableMap<Integer, Expression.Call> byName = new TreeMap<>();
-        Trees.forEachExpression(file, each -> {
+        Trees.forEachExpression(file, body -> mayTrigger(body, file), each -> {
             if (!isTrigger(each, file)) {
                 return;
             }
@@ -167,6 +173,22 @@ public final class Demand {
             }
         }
         return false;
+    }
+
+    /** Decides from the text alone. It must hold for every body with a name, call or literal that is a trigger. */
+    private boolean mayTrigger(DeferredStatements body, SourceFile file) {
+        String text = body.text();
+        boolean references = text.contains("::");
+        return literals.occurIn(text)
+                || body.anyWord((word, end) -> names.contains(word)
+                        || ((references || text.charAt(end) == '(') && sinks.matches(Optional.empty(), word, 0))
+                        || (word.equals("new") && mayCreateSink(text, end, file)));
+    }
+
+    private boolean mayCreateSink(String text, int start, SourceFile file) {
+        Matcher creation = CREATION.matcher(text).region(start, text.length());
+        return !creation.lookingAt()
+                || sinks.matchesConstructor(module.names(file).qualified(creation.group(1), ""));
     }
 
     private boolean isTrigger(Expression expression, SourceFile file) {

@@ -53,6 +53,15 @@ final class SinkCalls {
                         && matches(owner, call.name(), call.arguments().size()));
     }
 
+    /** Whether some constructor of a type may match. Only those in class files depend on the number of arguments. */
+    boolean matchesConstructor(String owner) {
+        return matches(Optional.of(owner), "<init>", 0)
+                || module.withSupertypes(owner).stream()
+                        .anyMatch(type -> !type.startsWith("java.")
+                                && module.type(type).isEmpty()
+                                && module.outside().signature(type).isPresent());
+    }
+
     private boolean matchesAnyOwner(String method) {
         return wrapsEntityWrite(method) || module.outside().mayUseFencing(method);
     }

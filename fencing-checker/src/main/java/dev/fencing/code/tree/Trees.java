@@ -7,6 +7,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Walks over all expressions or statements below something, without recursion. */
@@ -15,10 +16,24 @@ public final class Trees {
     private Trees() {}
 
     public static void forEachExpression(SourceFile file, Consumer<Expression> consumer) {
-        Deque<Object> rest = new ArrayDeque<>();
-        rest.addAll(file.packageAnnotations());
+        forEachExpression(file, body -> true, consumer);
+    }
+
+    /** The same, but skips the deferred method bodies that {@code needed} rejects. */
+    public static void forEachExpression(
+            SourceFile file, Predicate<DeferredStatements> needed, Consumer<Expression> consumer) {
+        Deque<Object> rest = new ArrayDeque<>(file.packageAnnotations());
         rest.addAll(file.types());
-        walk(rest, consumer);
+        while (!rest.isEmpty()) {
+            Object next = rest.pop();
+            if (next instanceof Expression expression) {
+                consumer.accept(expression);
+                below(expression, rest);
+            } else if (!(next instanceof Statement.Block block && block.statements() instanceof DeferredStatements body)
+                    || needed.test(body)) {
+                pushChildren(next, rest);
+            }
+        }
     }
 
     /** Visits every expression and statement in the types of a file. */
