@@ -28,7 +28,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -37,14 +36,6 @@ public final class CheckRun {
 
     static final String NOTHING_DECLARED = "No table is declared, so there is nothing to protect: declare one with"
             + " @FencedTable, in <tables>, or with -Dfencing.tables=inventory:writer_epoch";
-
-    /**
-     * Of other modules, only that matters which a caller can see: constants, entities, supertypes, and what annotations
-     * say.
-     */
-    private static final Pattern TELLS_OTHER_MODULES = Pattern.compile(
-            "\\bString\\s+[A-Z][A-Z0-9_]*\\s*=|\\b(Fenc|Claim|ExecutesSql|Entity\\b|Table\\b|MappedSuperclass\\b)"
-                    + "|Repository\\b|@Id\\b|\\b(extends|implements)\\b");
 
     private CheckRun() {}
 
@@ -139,12 +130,11 @@ public final class CheckRun {
 
     private static JavaSources sources(CheckConfig config, Inputs inputs, ProjectClassPath classPath) {
         Inputs others = read(Locations.there(config.used()), Project.none(config.folder()), config);
-        List<JavaFile> telling = javaFiles(others).stream()
-                .filter(file -> TELLS_OTHER_MODULES.matcher(file.text()).find())
-                .toList();
+        List<JavaFile> own = javaFiles(inputs);
         List<MappedClass> mapped = Stream.concat(inputs.mapped().stream(), others.mapped().stream())
                 .toList();
-        return JavaSources.read(javaFiles(inputs), telling, mapped, config.release(), classPath);
+        return JavaSources.read(
+                own, UpstreamSources.neededBy(own, javaFiles(others)), mapped, config.release(), classPath);
     }
 
     private static List<JavaFile> javaFiles(Inputs inputs) {

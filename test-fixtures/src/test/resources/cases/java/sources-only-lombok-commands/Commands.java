@@ -130,4 +130,9 @@ class Commands {
         s.setLong(2, epoch);
         s.executeUpdate();
     }
+
+    // expect: EpochNotFromClaim
+    Job builtWithoutTheEpoch(long id) {
+        return Job.builder().id(id).build();
+    }
 }

@@ -6,6 +6,7 @@ import dev.fencing.code.models.jdk.NamedParameterModel;
 import dev.fencing.code.resolve.Methods;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.state.Receiver;
 import dev.fencing.code.tree.Annotation;
@@ -123,6 +124,34 @@ record Beans(MethodState body, ExpressionEvaluator evaluator) {
                 .filter(any -> body.types().ownField(field).isPresent());
     }
 
+    /** Starts tracking an object from elsewhere when a setter stores the epoch in it. */
+    Value stamped(Expression.Call call, Value object, List<Value> values) {
+        Expression receiver = body.types().receiver(call);
+        Optional<Variable> variable = body.variables().find(receiver);
+        if (!(object instanceof Value.Plain)
+                || variable.isEmpty()
+                || !call.name().startsWith("set")
+                || values.size() != 1
+                || !values.get(0).isClaim()
+                || body.types()
+                        .property(call, body.types().owners(call).stream())
+                        .isEmpty()) {
+            return object;
+        }
+
+        NamedValues properties = evaluator.model(NamedParameterModel.class).named(receiver, object);
+        // Another variable that was assigned the object would not see it change.
+        BodySyntax syntax = body.types().syntax();
+        if (syntax.initialValue(receiver).flatMap(syntax::variable).isPresent()
+                || syntax.uses(syntax.variable(receiver).orElseThrow().declaration()).stream()
+                        .anyMatch(use -> syntax.initialized(use).isPresent()
+                                || syntax.container(use).orElse(null) instanceof Expression.Assignment)) {
+            properties.share();
+        }
+        variable.get().set(new Value.Bean(properties));
+        return variable.get().value();
+    }
+
     /** {@code Command.builder()} */
     Optional<Value> builder(Expression.Call call) {
         boolean begins = call.name().toLowerCase(Locale.ROOT).endsWith("builder")
@@ -221,27 +250,6 @@ record Beans(MethodState body, ExpressionEvaluator evaluator) {
     /** Whether a method has the return type of a setter. */
     private static boolean sets(Callee callee) {
         return callee.isVoid() || callee.result().equals(callee.owner());
-    }
-
-    /**
-     * A builder method or wither that Lombok generates for a component marked {@code @FencingEpoch} takes the epoch
-     * too.
-     */
-    void checkGeneratedSetter(Expression.Call call, Optional<Callee> callee, List<Value> values) {
-        if (values.size() != 1
-                || callee.filter(known -> !known.epochs().isEmpty()).isPresent()) {
-            return;
-        }
-        Optional<String> type = call.receiver()
-                .flatMap(body.types()::builtBy)
-                .or(() -> call.receiver()
-                        .filter(any -> call.name().startsWith("with"))
-                        .flatMap(body.types()::of));
-        if (type.filter(each -> EpochFields.of(body.module()).holdsEpoch(each, Names.property(call.name())))
-                .isPresent()) {
-            Span at = call.arguments().get(0).span();
-            body.passEpoch(call.name(), at, values.get(0).origin(evaluator.written(at)));
-        }
     }
 
     /** Whether a method may return or change an epoch field. */

@@ -5,6 +5,7 @@ import dev.fencing.code.heuristics.MessageNames;
 import dev.fencing.code.heuristics.SqlShapes;
 import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.Libraries;
+import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.jdk.StringModel;
 import dev.fencing.code.models.jdk.ValueListModel;
@@ -116,9 +117,10 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
             arguments.passed(known, Names.simple(known.owner()), call.arguments(), values);
             body.delegations().put(known, values);
         });
-        objects.checkGeneratedSetter(call, callee, values);
+        new GeneratedSetters(body, evaluator).check(call, callee, values);
         Optional<Value> applied = evaluator.closures().invoke(call, values);
-        Optional<Value> inside = receiver.filter(Value.Bean.class::isInstance)
+        Optional<Value> inside = receiver.map(object -> objects.stamped(call, object, values))
+                .filter(Value.Bean.class::isInstance)
                 .flatMap(object -> objects.on(call, (Value.Bean) object, callee, values))
                 .or(() -> applied)
                 .or(() -> objects.builder(call))
@@ -222,7 +224,11 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
             return Value.claim();
         }
         boolean maybeToken = type.isEmpty() && callee.isEmpty() && ClaimCalls.isTokenGetter(call);
-        return maybeToken || new ClaimCalls(body, evaluator).isReadByClaim(call)
+        boolean mayHoldClaim = values.stream().anyMatch(Value::isClaim)
+                && !body.callees().hasSource(call)
+                && type.filter(each -> each.endsWith("[]") || LibraryTypes.PARAMETER_SOURCES.contains(each))
+                        .isPresent();
+        return maybeToken || mayHoldClaim || new ClaimCalls(body, evaluator).isReadByClaim(call)
                 ? Value.unknown()
                 : evaluator.opaque(call);
     }

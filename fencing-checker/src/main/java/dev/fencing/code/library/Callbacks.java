@@ -84,7 +84,7 @@ public final class Callbacks {
         forEach forEachOrdered forEachRemaining ifPresent ifPresentOrElse useHandle useTransaction
         executeWithoutResult thenAccept thenAcceptAsync runAsync startVirtualThread start unstarted
         scheduleAtFixedRate scheduleWithFixedDelay invokeLater subscribe fromRunnable allOf when""");
-        define(Flow.MEASURE, "size count isEmpty isPresent isDone hasElement hasElements");
+        define(Flow.MEASURE, "size count isEmpty isPresent isDone hasElement hasElements notNull");
         define(
                 Flow.REPLACE,
                 "then thenMany thenEmpty thenReturn thenRun thenRunAsync ignoreElement ignoreElements replaceWith replaceWithVoid mapEmpty");

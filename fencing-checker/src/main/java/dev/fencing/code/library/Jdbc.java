@@ -15,6 +15,8 @@ import dev.fencing.code.library.Operation.WritesRow;
 final class Jdbc {
 
     static final Library LIBRARY = Library.named("JDBC")
+            .types("javax.sql.DataSource", "java.sql.DriverManager")
+            .method(new Returns("java.sql.Connection"), "getConnection")
             .types("java.sql.Connection")
             .method(new Prepares(0), "prepareStatement", "prepareCall")
             .method(new Returns("java.sql.Statement"), "createStatement")

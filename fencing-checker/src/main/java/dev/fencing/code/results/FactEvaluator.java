@@ -235,6 +235,7 @@ final class FactEvaluator {
         }
         Map<String, Fact> entry = new HashMap<>(path.variables);
         entry.putAll(parameters);
+        Fact outer = path.get(RejectionFlow.RESULT);
         RejectionFlow flow = new RejectionFlow(rejection, graph.get(), true);
         Map<Phase, Map<String, Fact>> exit =
                 flow.solve(path.reacting && !span.contains(rejection.origin) ? Phase.HANDLED : path.phase, entry);
@@ -243,7 +244,7 @@ final class FactEvaluator {
                 && flow.returned().isEmpty()
                 && !rejection.recorded
                 && rejection.attempt.isEmpty();
-        path.variables.remove(RejectionFlow.RESULT);
+        path.set(RejectionFlow.RESULT, outer);
         path.advance(exit.keySet().stream().anyMatch(Phase::isUntested) ? Phase.UNTESTED : Phase.EXCUSED);
         path.ended |= !callback && exit.isEmpty();
         boolean fails = exit.isEmpty() && parameters.values().stream().anyMatch(Fact::isResult);

@@ -188,13 +188,14 @@ public final class ResultAnalysis {
             return;
         }
         List<Expression> stages = Trees.expressionsIn(call.receiver().get());
-        if (thrownIn(call.span()).isEmpty()
-                || calls.runsExecution(call.span())
+        if (calls.runsExecution(call.span())
                 || stages.stream().anyMatch(each -> calls.claimsPerIteration(each.span()))
+                || thrownIn(call.receiver().get().span()).isEmpty()
                 || stages.stream()
                         .map(calls::summary)
-                        .noneMatch(each ->
-                                each.result().isEmpty() && !each.thrown().isEmpty())) {
+                        .anyMatch(each ->
+                                each.result().isPresent() && !each.thrown().isEmpty())
+                || defects.stream().anyMatch(each -> call.span().contains(each.at()))) {
             return;
         }
         thrown.removeIf(each -> call.span().contains(each.at()));

@@ -81,7 +81,7 @@ public final class PositionalBindings {
 
     /** Takes the consecutive values as they are when the statement is executed or batched. */
     void complete() {
-        counted.filter(sequence -> sequence.value() instanceof Value.Sequence)
+        counted.filter(sequence -> !unplaced.isEmpty() && sequence.value() instanceof Value.Sequence)
                 .ifPresent(sequence -> setFrom(firstCounted, sequence.value(), sequence.declared()));
     }
 

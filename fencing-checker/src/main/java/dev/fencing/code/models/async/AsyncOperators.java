@@ -19,7 +19,7 @@ public final class AsyncOperators {
         boolean callback = arguments.stream()
                 .anyMatch(each -> each instanceof Expression.Lambda || each instanceof Expression.Reference);
         return switch (Trees.methodOf(call)) {
-            case "handle", "handleAsync" -> callback ? Flow.MAP : Flow.UNKNOWN;
+            case "handle", "handleAsync", "record", "observe" -> callback ? Flow.MAP : Flow.UNKNOWN;
             case "reduce" -> arguments.stream().anyMatch(each -> flow(each) == Flow.SUM) ? Flow.SUM : Flow.AGGREGATE;
             case "zip", "zipWith" -> callback ? Flow.UNKNOWN : Flow.AGGREGATE;
             default -> Callbacks.flow(Trees.methodOf(call));

@@ -12,6 +12,7 @@ import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
+import dev.fencing.rule.Bindings.Source;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -33,7 +34,7 @@ public final class BatchWriterModel implements LibraryModel {
 
     @Override
     public Optional<Value> onCall(Expression.Call call, Optional<String> owner, List<Operation> operations) {
-        if (call.arguments().size() != 1
+        if (call.arguments().size() != (call.name().equals("beanMapped") ? 0 : 1)
                 || owner.filter(SpringBatch::isJdbcWriter).isEmpty()) {
             return Optional.empty();
         }
@@ -50,7 +51,7 @@ public final class BatchWriterModel implements LibraryModel {
             writer.statements().add(use);
             writer.settings().forEach(setting -> apply(setting, use));
         } else {
-            evaluator.read(call.arguments().get(0));
+            call.arguments().forEach(evaluator::read);
             writer.settings().add(call);
             writer.statements().forEach(use -> apply(call, use));
         }
@@ -58,6 +59,14 @@ public final class BatchWriterModel implements LibraryModel {
     }
 
     private void apply(Expression.Call setting, SqlUse use) {
+        if (setting.arguments().isEmpty()) {
+            String item = body.types().type(Trees.root(setting)).element().name();
+            use.bindOthers(name -> evaluator
+                    .property(item, name, name)
+                    .filter(Source.Claim.class::isInstance)
+                    .map(source -> new SqlUse.Bound(source, body.seen(setting.span()))));
+            return;
+        }
         Expression argument = evaluator.closures().resolve(setting.arguments().get(0));
         switch (Names.property(setting.name())) {
             case "itemPreparedStatementSetter", "itemSqlParameterSourceProvider" -> {

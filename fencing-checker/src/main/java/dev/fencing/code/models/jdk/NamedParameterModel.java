@@ -4,11 +4,13 @@ import dev.fencing.code.heuristics.MessageNames;
 import dev.fencing.code.library.Libraries;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.generated.BuilderNames;
+import dev.fencing.code.resolve.Names;
 import dev.fencing.code.spi.Evaluator;
 import dev.fencing.code.spi.LibraryModel;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.NamedValues;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
@@ -20,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Models maps, parameter sources and records of bind values. */
 public record NamedParameterModel(MethodState body, Evaluator evaluator) implements LibraryModel {
@@ -79,8 +82,20 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
                 .filter(held -> body.module().type(held).isPresent())
                 .or(() -> body.types().of(object))
                 .orElse("");
+        // A loop may have stored the epoch in each element of a collection.
+        Set<String> stamped = body.calls().entrySet().stream()
+                .filter(call ->
+                        call.getValue().passesClaim() && call.getValue().owner().equals(type))
+                .map(call -> Names.property(Trees.methodOf(call.getKey())))
+                .collect(Collectors.toSet());
         values.others(name -> itself instanceof Source.Other
-                ? evaluator.property(type, name, written + "." + name).map(source -> new SqlUse.Bound(source, at))
+                ? evaluator
+                        .property(type, name, written + "." + name)
+                        .map(source -> new SqlUse.Bound(
+                                source instanceof Source.Other && stamped.contains(name)
+                                        ? new Source.Unknown()
+                                        : source,
+                                at))
                 : Optional.of(new SqlUse.Bound(itself, at)));
         return values;
     }

@@ -1,0 +1,56 @@
+package dev.fencing.code.dataflow;
+
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.value.Callee;
+import dev.fencing.code.value.Value;
+import dev.fencing.rule.Bindings.Source;
+import java.util.List;
+import java.util.Optional;
+
+/** Checks the builders and withers that Lombok generates for a component marked {@code @FencingEpoch}. */
+record GeneratedSetters(MethodState body, ExpressionEvaluator evaluator) {
+    void check(Expression.Call call, Optional<Callee> callee, List<Value> values) {
+        if (call.name().equals("build")) {
+            call.receiver()
+                    .flatMap(body.types()::builtBy)
+                    .flatMap(body.module()::signature)
+                    .ifPresent(type -> checkComplete(call, type));
+        } else if (values.size() == 1
+                && callee.filter(known -> !known.epochs().isEmpty()).isEmpty()) {
+            Expression argument = call.arguments().get(0);
+            call.receiver()
+                    .flatMap(receiver -> body.types()
+                            .builtBy(receiver)
+                            .or(() -> body.types()
+                                    .of(receiver)
+                                    .filter(any -> call.name().startsWith("with"))))
+                    .filter(type -> EpochFields.of(body.module()).holdsEpoch(type, Names.property(call.name())))
+                    .ifPresent(type ->
+                            body.passEpoch(call.name(), argument.span(), evaluator.origin(values.get(0), argument)));
+        }
+    }
+
+    /** A chain from {@code builder()} to {@code build()} that sets only other fields leaves the epoch at 0. */
+    private void checkComplete(Expression.Call build, Known type) {
+        List<Expression.Call> chain = Trees.chain(build);
+        String name = type.type().qualifiedName();
+        EpochFields epochs = EpochFields.of(body.module());
+        if (chain.get(0).name().equals("builder")
+                && chain.get(0).arguments().isEmpty()
+                && chain.get(0).receiver().flatMap(body.types()::named).isPresent()
+                && type.type().fields().stream().anyMatch(field -> epochs.holdsEpoch(name, field.name()))
+                && chain.subList(1, chain.size() - 1).stream()
+                        .allMatch(step -> body.module()
+                                .fieldSignature(name, step.name())
+                                .filter(field -> !epochs.holdsEpoch(field)
+                                        && !epochs.holdsClaim(body.module()
+                                                .qualified(field.field().type(), field.in())))
+                                .isPresent())) {
+            body.passEpoch(type.type().name(), build.span(), new Source.Other("the builder never sets it"));
+        }
+    }
+}
