@@ -167,9 +167,9 @@ record Beans(MethodState body, ExpressionEvaluator evaluator) {
 
     /** {@code claim} is whether the constructor received an epoch, which any property may then hold. */
     private void others(NamedValues properties, Expression made, String type, boolean claim) {
-        properties.freeze(name -> !hasMutableLong(type)
+        properties.freeze(name -> (body.module().type(type).isPresent() && !hasMutableLong(type))
                 || body.module()
-                        .field(type, name)
+                        .fieldSignature(type, name)
                         .filter(field -> field.field().isFinal())
                         .isPresent()
                 || EpochFields.of(body.module()).holdsEpoch(type, name));

@@ -1,6 +1,7 @@
 package dev.fencing.code.dataflow;
 
 import dev.fencing.code.cfg.ControlFlowGraph;
+import dev.fencing.code.heuristics.SqlShapes;
 import dev.fencing.code.resolve.Methods;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.scope.BodySyntax;
@@ -17,6 +18,7 @@ import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.Lattice;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Variable;
+import dev.fencing.text.Expansion;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -181,8 +183,7 @@ final class ClosureEvaluator implements Closures {
     }
 
     /**
-     * Evaluates a call of a lambda in a local variable. The SQL that it receives or returns is checked where that is
-     * written.
+     * Evaluates a call of a lambda in a local variable. Constant SQL that it returns is checked where that is written.
      */
     Optional<Value> invoke(Expression.Call call, List<Value> arguments) {
         if (!(call.receiver().map(this::resolve).orElse(null) instanceof Expression.Lambda lambda)
@@ -196,6 +197,12 @@ final class ClosureEvaluator implements Closures {
                 arguments.stream()
                         .map(each -> each instanceof Value.Text && each.cells().isEmpty() ? Value.unknown() : each)
                         .toList());
+        // SQL that passes through the lambda is not followed, so the call must count as unknown code.
+        if (arguments.stream().anyMatch(each -> each.cells().isEmpty() && SqlShapes.isWhole(each))
+                || (result instanceof Value.Text sql
+                        && Expansion.only(sql.text()).isEmpty())) {
+            return Optional.empty();
+        }
         return Optional.of(
                 result instanceof Value.Text text && text.cells().isEmpty()
                         ? new Value.DeclaredText(text.text())
@@ -222,6 +229,8 @@ final class ClosureEvaluator implements Closures {
     }
 
     private boolean isInvocation(Expression.Call call) {
-        return call.name().matches("apply.*|accept|test") && !body.callees().hasSource(call);
+        return call.name().matches("apply.*|accept|test")
+                && !body.types().syntax().isReference(call)
+                && !body.callees().hasSource(call);
     }
 }
