@@ -155,7 +155,7 @@ class ChangedValues {
         return jdbc.update(s.toString(), sku, epoch);
     }
 
-    // expect: MissingEpochPredicate
+    // expect: MissingEpochPredicate, UnverifiableSql
     @FencedWrite("inventory")
     Object builderInList(String sku, @FencingEpoch long epoch) {
         StringBuilder s = new StringBuilder(DELETE);

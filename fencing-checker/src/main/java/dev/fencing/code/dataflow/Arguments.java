@@ -3,7 +3,6 @@ package dev.fencing.code.dataflow;
 import dev.fencing.code.heuristics.MessageNames;
 import dev.fencing.code.heuristics.SqlShapes;
 import dev.fencing.code.library.LibraryTypes;
-import dev.fencing.code.models.jdk.StringListModel;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
@@ -38,19 +37,25 @@ record Arguments(MethodState body, ExpressionEvaluator evaluator) {
             Value given = first.orElse(null) instanceof Value.Prepared statement
                     ? closures.bind(lambda, statement)
                     : closures.lambda(lambda, first);
-            boolean kept = Sequences.isList(given)
-                    || given instanceof Value.Named
-                    || given instanceof Value.Bean
-                    || (given instanceof Value.Prepared && first.isEmpty())
-                    || given.isClaim();
+            boolean kept =
+                    Sequences.isRow(given) || (given instanceof Value.Prepared && first.isEmpty()) || given.isClaim();
             return kept ? given : Value.unknown();
         }
         if (argument instanceof Expression.Reference reference) {
             return new MethodReferences(body, evaluator).read(reference, first);
         }
         Value value = evaluator.read(argument);
-        open(value, argument);
-        if (value instanceof Value.Text || value instanceof Value.Building || value instanceof Value.Clauses) {
+        if (value instanceof Value.Fragment) {
+            // The callee may add to a mutable condition.
+            body.variables()
+                    .find(argument)
+                    .filter(variable -> LibraryTypes.isMutableCondition(variable.type()))
+                    .ifPresent(variable -> variable.set(Value.Fragment.unknown(argument.span())));
+        }
+        if (value instanceof Value.Text
+                || value instanceof Value.Building
+                || value instanceof Value.Wrapped
+                || value instanceof Value.Clauses) {
             boolean run = taking.run() || (taking.named() && SqlShapes.isVerb(value));
             int before = body.uses().size();
             evaluator.consume(value, argument.span(), run);
@@ -61,23 +66,6 @@ record Arguments(MethodState body, ExpressionEvaluator evaluator) {
             body.use(evaluator.text(value, argument.span()), argument.span(), true);
         }
         return value;
-    }
-
-    /** The callee may add to a mutable collection or builder. */
-    private void open(Value value, Expression argument) {
-        if (value instanceof Value.Named given) {
-            given.values().open();
-        } else if (value instanceof Value.StringList list) {
-            evaluator.model(StringListModel.class).open(list, argument);
-        } else if (value instanceof Value.Wrapped collected) {
-            evaluator.consume(collected, argument.span(), false);
-            collected.wrapper().widen();
-        } else if (value instanceof Value.Fragment) {
-            body.variables()
-                    .find(argument)
-                    .filter(variable -> LibraryTypes.isMutableCondition(variable.type()))
-                    .ifPresent(variable -> variable.set(Value.Fragment.unknown(argument.span())));
-        }
     }
 
     /** Records the arguments of epoch parameters. */
@@ -97,7 +85,9 @@ record Arguments(MethodState body, ExpressionEvaluator evaluator) {
 
     /** A callee that receives both the epoch and a map or bean may store one in the other. */
     static void mayHoldClaim(Value value, Span at) {
-        Escapes.entries(value).ifPresent(entries -> entries.put(new SqlUse.Bound(new Source.Unknown(), at)));
+        if (value instanceof Value.Keyed object) {
+            object.change(entries -> entries.put(any -> true, new SqlUse.Bound(new Source.Unknown(), at)));
+        }
     }
 
     static boolean isMessage(Optional<Parameter> parameter) {

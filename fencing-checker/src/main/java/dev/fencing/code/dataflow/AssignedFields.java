@@ -115,4 +115,9 @@ public final class AssignedFields {
     private void add(Held held, Given given, Value value) {
         body.assigned().add(new MethodState.Assigned(given.at(), Optional.of(held.field()), value));
     }
+
+    /** Accounts for a call of another method, which may change the builder fields. */
+    void escape() {
+        builders.values().forEach(Variable::escape);
+    }
 }

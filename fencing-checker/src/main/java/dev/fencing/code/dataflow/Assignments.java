@@ -1,6 +1,5 @@
 package dev.fencing.code.dataflow;
 
-import dev.fencing.code.models.jdk.ValueListModel;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
 import dev.fencing.code.state.MethodState;
@@ -34,6 +33,9 @@ record Assignments(MethodState body, ExpressionEvaluator evaluator) {
 
             boolean isText =
                     field.filter(each -> Names.isTextType(each.field().type())).isPresent();
+            if (!(assignment.target() instanceof Expression.Element)) {
+                value.share();
+            }
             if (isText && (plain || assignment.operator().equals("+="))) {
                 evaluator.assignedFields().assign(assignment, field.get(), value);
                 return value;
@@ -44,10 +46,7 @@ record Assignments(MethodState body, ExpressionEvaluator evaluator) {
                     value,
                     assignment.value().span(),
                     field.map(each -> each.field().name()).orElse(""));
-            if (!(assignment.target() instanceof Expression.Element && ValueListModel.isRow(value))) {
-                new Escapes(body).share(value, assignment.span());
-            }
-            return stored;
+            return Sequences.isList(stored) ? Value.unknown() : stored;
         }
         Variable variable = assigned.get();
         evaluator.closures().remember(variable, assignment.value());
@@ -92,33 +91,45 @@ record Assignments(MethodState body, ExpressionEvaluator evaluator) {
     void store(Expression target, Value value) {
         new Beans(body, evaluator)
                 .owner(target)
-                .ifPresent(object -> object.put(Trees.nameOf(target), evaluator.bound(value, target.span())));
+                .ifPresent(object -> new BeanProperties(body.module())
+                        .store(object, Trees.nameOf(target), evaluator.bound(value, target.span()), true));
         body.variables().find(target).ifPresent(variable -> variable.set(value));
         if (target instanceof Expression.Element element) {
             Value array = evaluator.read(element.array());
             Optional<Integer> index = evaluator.read(element.index()).number().filter(at -> at < MAX_TRACKED_ELEMENTS);
-            Value stored = ValueListModel.isRow(value)
-                    ? value
-                    : new Value.Plain(value.origin(evaluator.written(element.span())));
-            if (array instanceof Value.Row && ValueListModel.isRow(value)) {
-                array.update(Sequences.concat(array, new Value.Row(List.of(value))));
-            } else if (array instanceof Value.Row row && index.isPresent()) {
-                List<Value> elements = new ArrayList<>(row.elements());
-                elements.addAll(Collections.nCopies(
-                        Math.max(0, index.get() + 1 - elements.size()), Value.other("an unassigned element")));
-                elements.set(index.get(), stored);
-                array.update(new Value.Row(elements));
+            if (array instanceof Value.Row rows
+                    && Sequences.isRow(value)
+                    && !array.cells().isEmpty()
+                    && (index.isEmpty() || Sequences.isBatch(rows))) {
+                array.update(Sequences.concat(
+                        array, new Value.Row(List.of(Sequences.asElement(value, body.memory(), target.span())))));
+                return;
+            }
+            value.share();
+            Value stored = new Value.Plain(evaluator.origin(value, element));
+            if (array instanceof Value.Row row && index.isPresent()) {
+                array.update(
+                        new Value.Row(with(row.elements(), index.get(), stored, Value.other("an unassigned element"))));
             } else {
-                Value.Sequence before = Sequences.of(array);
-                List<Source> untouched = before.front().stream()
-                        .limit(Indexes.lowest(element.index()))
-                        .toList();
-                Value changed = array.update(new Value.Sequence(
-                        untouched, List.of(), Lattice.blur(before.any(), stored.origin("")), List.of()));
+                Value.Sequence before = Sequences.withoutObjects(array);
+                List<Source> front = index.isPresent() && !array.cells().isEmpty()
+                        ? with(before.front(), index.get(), stored.origin(""), new Source.Unknown())
+                        : before.front().stream()
+                                .limit(Indexes.lowest(element.index()))
+                                .toList();
+                Value changed = array.update(
+                        new Value.Sequence(front, List.of(), Lattice.blur(before.any(), stored.origin("")), List.of()));
                 if (array.cells().isEmpty()) {
                     store(element.array(), changed);
                 }
             }
         }
+    }
+
+    private static <T> List<T> with(List<T> list, int index, T element, T padding) {
+        List<T> elements = new ArrayList<>(list);
+        elements.addAll(Collections.nCopies(Math.max(0, index + 1 - list.size()), padding));
+        elements.set(index, element);
+        return elements;
     }
 }

@@ -3,16 +3,26 @@ package dev.fencing.code.dataflow;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Statement;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Callee;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.code.value.Value;
 import dev.fencing.rule.Bindings.Source;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Determines the origin of a property that a statement reads from a bean. */
+/** Relates the properties that a statement reads from a bean to its fields and getters. */
 public record BeanProperties(ProgramIndex module) {
 
     private static final int DEEP = 8;
+    private static final Pattern NUMBER =
+            Pattern.compile("(java\\.\\w+\\.)?([lL]ong|int|Integer|Number|Object|Big\\w+)");
 
     /**
      * Whether a property is the claim's epoch; nothing if the object is known to have none of that name.
@@ -41,6 +51,50 @@ public record BeanProperties(ProgramIndex module) {
                             field.orElseThrow().field().type(), field.get().in()));
         }
         return Optional.of(Names.isToken(at) ? new Source.Claim() : new Source.Other(written));
+    }
+
+    /** Stores a value in a field. Unless it {@code replaces} the present value, the field may hold either. */
+    void store(Value.Bean object, String field, SqlUse.Bound value, boolean replaces) {
+        Map<String, SqlUse.Bound> properties = new LinkedHashMap<>();
+        object.cells()
+                .forEach(cell -> exposing(cell.type(), field, value)
+                        .forEach((name, bound) -> properties.merge(name, bound, SqlUse.Bound::or)));
+        properties.forEach((name, bound) ->
+                object.change(entries -> replaces ? entries.put(name, bound) : entries.merge(name, bound)));
+    }
+
+    /**
+     * Returns the properties through which a value that is stored in a field can be read. A getter may rename or alter
+     * it.
+     */
+    private Map<String, SqlUse.Bound> exposing(String type, String field, SqlUse.Bound value) {
+        Map<String, SqlUse.Bound> properties = new LinkedHashMap<>(Map.of(field, value));
+        Optional<KnownField> declared = module.field(type, field)
+                .filter(found -> NUMBER.matcher(found.field().type()).matches());
+        if (declared.isEmpty()) {
+            return properties;
+        }
+        for (Method getter : module.type(type).stream()
+                .flatMap(known -> module.hierarchy(known).stream())
+                .flatMap(known -> known.type().methods().stream())
+                .toList()) {
+            if (getter.parameters().isEmpty()
+                    && getter.body().isPresent()
+                    && NUMBER.matcher(getter.result()).matches()) {
+                List<String> results = Trees.find(getter, Statement.Return.class)
+                        .flatMap(exit -> exit.value().stream())
+                        .map(Trees::nameOf)
+                        .toList();
+                String name = Names.property(getter.name());
+                if (name.equals(field) || results.contains(field)) {
+                    properties.merge(
+                            name,
+                            results.stream().allMatch(field::equals) ? value : value.unproved(),
+                            SqlUse.Bound::or);
+                }
+            }
+        }
+        return properties;
     }
 
     private Optional<Callee> getter(String type, String property) {

@@ -1,10 +1,10 @@
 package dev.fencing.code.dataflow;
 
-import dev.fencing.code.models.jdk.ValueListModel;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
+import dev.fencing.code.value.Sequences;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Variable;
 import java.util.List;
@@ -25,7 +25,7 @@ record BindingLoops(MethodState body, ExpressionEvaluator evaluator) {
                 .filter(Value.Row.class::isInstance)
                 .map(row -> ((Value.Row) row).elements())
                 .filter(elements ->
-                        elements.size() <= MAX_ITERATIONS && elements.stream().noneMatch(ValueListModel::isRow))
+                        elements.size() <= MAX_ITERATIONS && elements.stream().noneMatch(Sequences::isRow))
                 .orElse(List.of());
         if (values.isEmpty() || !binds(loop) || !runsToEnd(loop)) {
             return List.of();

@@ -59,7 +59,7 @@ public record BodyEvaluator(MethodState body, ExpressionEvaluator evaluator) {
         body.variables().open();
         ValueFlow flow = new ValueFlow(body, evaluator, outermost);
         Store entry = body.memory().store();
-        body.memory().restore(Solver.solve(graph, entry, flow).orElse(entry));
+        body.memory().restore(flow.withResults(Solver.solve(graph, entry, flow).orElse(entry)));
         close();
         return flow.results();
     }

@@ -1,16 +1,17 @@
 package dev.fencing.code.dataflow;
 
 import dev.fencing.code.heuristics.SqlShapes;
-import dev.fencing.code.models.jdk.ValueListModel;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.state.Permissions;
+import dev.fencing.code.state.Receiver;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.Callee;
+import dev.fencing.code.value.Mutable;
 import dev.fencing.code.value.Sequences;
 import dev.fencing.code.value.Value;
 import dev.fencing.rule.JavaPlace.Permission;
@@ -24,9 +25,26 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Decides which callees are evaluated with the arguments of a call site. */
-record CallInliner(MethodState body, ExpressionEvaluator evaluator) {
+final class CallInliner {
 
     private static final Set<String> TEXTS = Set.of("java.lang.String", "java.lang.StringBuilder");
+
+    private final MethodState body;
+    private final ExpressionEvaluator evaluator;
+    private final Optional<Value.Bean> object;
+    private boolean evaluated;
+
+    /** Prepares one call on a receiver. */
+    CallInliner(MethodState body, ExpressionEvaluator evaluator, Optional<Value> receiver) {
+        this.body = body;
+        this.evaluator = evaluator;
+        this.object = receiver.filter(Value.Bean.class::isInstance).map(Value.Bean.class::cast);
+    }
+
+    /** Whether the effects of the callee on its receiver and arguments are accounted for. */
+    boolean hasEvaluated() {
+        return evaluated;
+    }
 
     /** Returns the callee's result for these arguments, if it can be determined. */
     Optional<Value> read(Expression.Call call, Callee callee, List<Value> values) {
@@ -77,7 +95,8 @@ record CallInliner(MethodState body, ExpressionEvaluator evaluator) {
                 .filter(each -> each.body().isPresent());
         boolean checkedHere = method.isPresent()
                 && Permissions.of(body.module()).isCheckedAtCallers(new Member(in.orElseThrow(), method.get()));
-        boolean mutates = (Overrides.isOnThis(call) && body.receiver().fields().isPresent())
+        boolean mutates = object.filter(each -> each.entries().hasClaim()).isPresent()
+                || (Overrides.isOnThis(call) && body.receiver().fields().isPresent())
                 || values.stream()
                         .anyMatch(value -> value instanceof Value.Prepared
                                 || (value instanceof Value.Text
@@ -97,7 +116,7 @@ record CallInliner(MethodState body, ExpressionEvaluator evaluator) {
             return ofReceiver;
         }
         if (method.isEmpty()) {
-            List<Member> implementations = !text && (mutates || values.stream().anyMatch(ValueListModel::isRow))
+            List<Member> implementations = !text && (mutates || values.stream().anyMatch(Sequences::isRow))
                     ? body.module().implementations().of(callee)
                     : List.of();
             if (implementations.size() == 1) {
@@ -127,10 +146,14 @@ record CallInliner(MethodState body, ExpressionEvaluator evaluator) {
             return Optional.empty();
         }
         Optional<Span> instead = here ? Optional.empty() : Optional.of(call.span());
-        Invocation invocation = new Invocations(body, evaluator, Overrides.isOnThis(call))
-                .evaluate(in.get(), method.get(), given, instead);
-        body.inlined().put(call, invocation.body());
-        Value result = new Overrides(body, evaluator).join(call, callee, given, invocation.result());
+        Receiver receiver = Overrides.isOnThis(call) ? body.receiver() : new Receiver(Optional.empty(), object);
+        Value result = new Overrides(body, evaluator).join(call, callee, receiver, given, () -> {
+            Invocation invocation =
+                    new Invocations(body, evaluator, receiver).evaluate(in.get(), method.get(), given, instead);
+            body.inlined().put(call, invocation.body());
+            return invocation.result();
+        });
+        evaluated = true;
         if (result instanceof Value.DeclaredText) {
             return Optional.of(result);
         }
@@ -139,6 +162,9 @@ record CallInliner(MethodState body, ExpressionEvaluator evaluator) {
             boolean passedThrough = values.stream().anyMatch(SqlShapes::isWrite)
                     || !result.cells().isEmpty();
             return here || passedThrough ? Optional.of(result) : kept(callee, result, call.span());
+        }
+        if (!(result instanceof Value.Row) && values.stream().anyMatch(each -> Mutable.overlap(each, result))) {
+            return Optional.of(result);
         }
         return callee.isVoid() ? Optional.empty() : result.returnedFrom(callee.name(), instead);
     }
@@ -161,7 +187,7 @@ record CallInliner(MethodState body, ExpressionEvaluator evaluator) {
                 || values.stream().anyMatch(Value::isClaim)) {
             return true;
         }
-        return values.stream().anyMatch(ValueListModel::isRow) && hasClaim();
+        return (object.isPresent() || values.stream().anyMatch(Sequences::isRow)) && hasClaim();
     }
 
     private boolean hasClaim() {

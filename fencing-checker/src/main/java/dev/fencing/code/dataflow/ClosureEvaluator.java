@@ -2,6 +2,8 @@ package dev.fencing.code.dataflow;
 
 import dev.fencing.code.cfg.ControlFlowGraph;
 import dev.fencing.code.heuristics.SqlShapes;
+import dev.fencing.code.library.Callbacks;
+import dev.fencing.code.library.Containers;
 import dev.fencing.code.resolve.Methods;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.scope.BodySyntax;
@@ -11,11 +13,11 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Parameter;
-import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.types.LambdaParameters;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.Lattice;
+import dev.fencing.code.value.Mutable;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Variable;
 import dev.fencing.text.Expansion;
@@ -44,7 +46,19 @@ final class ClosureEvaluator implements Closures {
 
     @Override
     public Value lambda(Expression.Lambda lambda, Optional<Value> first) {
-        return evaluate(lambda, first.stream().toList(), ControlFlowGraph.repeating(lambda.body()));
+        Value result = new Escapes(body)
+                .closure(
+                        lambda,
+                        () -> evaluate(lambda, first.stream().toList(), ControlFlowGraph.repeating(lambda.body())));
+        // Whoever calls the lambda receives the captured object.
+        if (!Mutable.in(result).isEmpty() && !isDiscarded(lambda)) {
+            body.variables()
+                    .usedIn(lambda)
+                    .map(Variable::value)
+                    .filter(each -> Mutable.overlap(each, result))
+                    .forEach(Value::share);
+        }
+        return result.current();
     }
 
     @Override
@@ -67,15 +81,31 @@ final class ClosureEvaluator implements Closures {
         if (closure == null) {
             return;
         }
-        boolean capturesMutable = Trees.find(closure, Expression.Name.class)
-                .flatMap(name -> body.variables().find(name).stream())
-                .anyMatch(captured -> !captured.value().cells().isEmpty()
-                        || captured.value() instanceof Value.Named
-                        || closures.containsKey(captured));
+        boolean capturesMutable = body.variables()
+                .usedIn(closure)
+                .anyMatch(each -> closures.containsKey(each)
+                        || !(each.value() instanceof Value.Prepared
+                                || Mutable.in(each.value()).isEmpty()));
         if (capturesMutable && body.budget().allowsPass()) {
             evaluator.read(closure);
         }
         closures.put(variable, closure);
+    }
+
+    private boolean isDiscarded(Expression.Lambda lambda) {
+        LambdaParameters types = new LambdaParameters(body.types());
+        return lambda.givesNothing().orElse(false)
+                || Callbacks.returnsNothing(types.target(lambda).name())
+                || types.implemented(lambda).filter(Callee::isVoid).isPresent()
+                || body.types()
+                        .syntax()
+                        .consumer(lambda)
+                        .filter(call -> Callbacks.flow(call.name()) == Callbacks.Flow.CONSUME
+                                || Callbacks.flow(call.name()) == Callbacks.Flow.PEEK
+                                || !(body.types().syntax().isUsed(call)
+                                        || body.callees().hasSource(call)
+                                        || Containers.mutates(call.name())))
+                        .isPresent();
     }
 
     private Value evaluate(Expression.Lambda lambda, List<Value> arguments, ControlFlowGraph graph) {
@@ -124,7 +154,17 @@ final class ClosureEvaluator implements Closures {
             if (first.isPresent()) {
                 code.invoke(method, values, false);
             } else {
-                body.memory().optionally(() -> code.invoke(method, values, false));
+                body.memory()
+                        .optionally(() -> new Escapes(body)
+                                        .closure(
+                                                body.types()
+                                                        .syntax()
+                                                        .container(type)
+                                                        .orElse(type),
+                                                () -> code.invoke(method, values, false))
+                                        .stream()
+                                        .filter(result -> !result.cells().isEmpty())
+                                        .forEach(Value::share));
             }
             body.permit(before, body.module().methods().callee(new ProgramIndex.Known(body.file(), type), method));
             declared.ifPresent(each -> body.permit(before, each));

@@ -50,18 +50,21 @@ record ConstructorCalls(MethodState body, ExpressionEvaluator evaluator) {
             }
         }
         passed.bind(constructor);
-        if (!free) {
-            new Escapes(body)
-                    .objects(made.arguments(), values)
-                    .forEach(value -> new Escapes(body).share(value, made.span()));
-        }
+
         constructor.ifPresent(known -> arguments.passed(known, made.type(), made.arguments(), values));
         made.body().ifPresent(type -> evaluator.closures().inner(type, Optional.empty()));
         if (Names.isToken(created)) {
             token(made, values);
             return Value.claim();
         }
-        return new Beans(body, evaluator).made(made, constructor, values).orElseGet(() -> evaluator.opaque(made));
+        Value object =
+                new Beans(body, evaluator).made(made, constructor, values).orElseGet(() -> evaluator.opaque(made));
+        for (int i = 0; i < values.size() && !free; i++) {
+            if (!new Escapes(body).isClosure(made.arguments().get(i))) {
+                values.get(i).share();
+            }
+        }
+        return object;
     }
 
     /** The last argument of a token's constructor must be the claim's epoch. */

@@ -1,69 +1,153 @@
 package dev.fencing.code.dataflow;
 
+import dev.fencing.code.library.Callbacks;
+import dev.fencing.code.library.Containers;
+import dev.fencing.code.library.Libraries;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.state.Budget;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
-import dev.fencing.code.tree.Span;
-import dev.fencing.code.value.NamedValues;
+import dev.fencing.code.types.BodyTypes;
+import dev.fencing.code.value.Mutable;
 import dev.fencing.code.value.Sequences;
-import dev.fencing.code.value.SqlUse;
-import dev.fencing.code.value.StatementParts;
 import dev.fencing.code.value.Value;
-import dev.fencing.rule.Bindings.Source;
-import dev.fencing.text.TextExpression;
+import dev.fencing.code.value.Variable;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import java.util.Set;
+import java.util.function.Supplier;
 
-/** Withdraws what is proved about a mutable object when code that is not evaluated can reach it. */
+/** Decides what code that is not evaluated may do with the objects and closures that it receives. */
 record Escapes(MethodState body) {
-    /** Accounts for code that may change the object now. */
-    void pass(Value value, Span at) {
-        if (value instanceof Value.Text text) {
-            text.update(new Value.Text(text.text().then(new TextExpression.Incomplete())));
-        } else if (value instanceof Value.StringList list) {
-            list.update(
-                    new Value.StringList(list.text().then(new TextExpression.Incomplete()), List.of(), list.around()));
-        } else if (value instanceof Value.Clauses builder) {
-            builder.update(new Value.Clauses(builder.clauses().unknown(), List.of()));
-        } else if (value instanceof Value.Prepared statement) {
-            statement.uses().forEach(use -> use.rebinding().escape());
-        } else if (value instanceof Value.Building builder) {
-            builder.change(StatementParts::widen);
-        } else if (Sequences.mayHoldClaim(value)) {
-            value.update(Value.unknown());
+
+    /** Accounts for an argument of a call that was not evaluated. */
+    void pass(Expression.Call call, Value argument) {
+        if (Mutable.in(argument).isEmpty()) {
+            return;
         }
-        entries(value)
-                .ifPresent(entries ->
-                        entries.mayReplace(name -> true, new SqlUse.Bound(new Source.Unknown(), body.seen(at))));
+        if (mayKeep(call) || returnsObject(call) || source(body.types(), call).isPresent()) {
+            argument.share();
+        } else {
+            argument.escape();
+        }
     }
 
-    /** Accounts for a field or closure through which the object may change at any later time. */
-    void share(Value value, Span at) {
-        pass(value, at);
-        if (value instanceof Value.Prepared statement) {
-            statement.uses().forEach(use -> use.rebinding().share());
+    /** Accounts for a call on a list that no model handles, which may hand out a view of it or its elements. */
+    void callOn(Expression.Call call, Value list) {
+        Callbacks.Flow flow = Callbacks.flow(call.name());
+        boolean visits = (flow == Callbacks.Flow.CONSUME || flow == Callbacks.Flow.MAP || !returnsObject(call))
+                && (call.arguments().isEmpty()
+                        || Sequences.element(list, call.span()).isPresent())
+                && call.arguments().stream().allMatch(this::isClosure);
+        if (Containers.returnsView(call.name())) {
+            list.share();
+        } else if (!visits) {
+            list.in(List.of()).share();
         }
-        entries(value).ifPresent(NamedValues::share);
+    }
+
+    /** The value of a closure is its result, which the callee does not have yet. */
+    boolean isClosure(Expression argument) {
+        BodySyntax syntax = body.types().syntax();
+        return argument instanceof Expression.Reference
+                || (syntax.initialValue(argument).orElse(argument) instanceof Expression.Lambda
+                        && !syntax.isReassigned(argument));
     }
 
     /**
-     * Returns the arguments that are objects. The value of a closure is its result, which the callee does not have yet.
+     * Evaluates a closure. One that may also run later shares what it changes, and depends on later changes to what it
+     * reads.
      */
-    Stream<Value> objects(List<Expression> arguments, List<Value> values) {
-        return IntStream.range(0, values.size())
-                .filter(i -> {
-                    Expression argument =
-                            body.types().syntax().initialValue(arguments.get(i)).orElse(arguments.get(i));
-                    return !(argument instanceof Expression.Lambda || argument instanceof Expression.Reference);
-                })
-                .mapToObj(i -> values.get(i).current());
+    <T> T closure(Object closure, Supplier<T> evaluation) {
+        List<T> result = new ArrayList<>();
+        int firstUse = body.uses().size();
+        List<Variable> changed = body.memory().changedBy(() -> result.add(evaluation.get()));
+        List<Mutable> captured = body.variables()
+                .usedIn(closure)
+                .flatMap(each -> Mutable.in(each.value()).stream())
+                .toList();
+        if ((changed.isEmpty() && captured.isEmpty())
+                || (closure instanceof Expression value
+                        && runsInPlace(body.types(), value, Collections.newSetFromMap(new IdentityHashMap<>())))) {
+            return result.get(0);
+        }
+        changed.forEach(Variable::share);
+        for (Mutable object : captured) {
+            if (object instanceof Variable cell) {
+                cell.readLaterBy(body.usesSince(firstUse));
+            }
+            // Changes to a statement, or to the rows that a batch receives later, do not show in the store.
+            if (!(object instanceof Variable cell)
+                    || (body.usesSince(firstUse).isEmpty()
+                            && cell.value() instanceof Value.Row rows
+                            && Sequences.isBatch(rows))) {
+                object.share();
+            }
+        }
+        return result.get(0);
     }
 
-    static Optional<NamedValues> entries(Value value) {
-        return Optional.ofNullable(
-                value instanceof Value.Named map
-                        ? map.values()
-                        : value instanceof Value.Bean bean ? bean.values() : null);
+    /** Whether a closure is only invoked, directly or by a callee, rather than stored or returned. */
+    private boolean runsInPlace(BodyTypes types, Expression closure, Set<Object> visited) {
+        BodySyntax syntax = types.syntax();
+        if (!(syntax.container(closure).orElse(null) instanceof Expression.Call call)) {
+            return closure instanceof Expression.Lambda
+                    && syntax.initialized(closure)
+                            .filter(local -> isOnlyInvoked(types, local, visited))
+                            .isPresent();
+        }
+        int index = BodySyntax.position(call.arguments(), closure);
+        if (index < 0) {
+            return !(types.type(call).equals(types.type(closure)) && syntax.isUsed(call));
+        }
+        return source(types, call)
+                .map(callee -> index < callee.method().parameters().size()
+                        && isOnlyInvoked(
+                                BodyTypes.in(body.module(), callee),
+                                callee.method().parameters().get(index),
+                                visited))
+                .orElseGet(() -> !Containers.stores(call.name()));
+    }
+
+    private boolean isOnlyInvoked(BodyTypes types, Object variable, Set<Object> visited) {
+        return !visited.add(variable)
+                || (visited.size() < Budget.MAX_CALL_DEPTH
+                        && types.syntax().uses(variable).stream().allMatch(use -> runsInPlace(types, use, visited)));
+    }
+
+    /** Whether the receiver may be a container, or has a field for the argument. */
+    private boolean mayKeep(Expression.Call call) {
+        BodyTypes types = body.types();
+        String owner = body.callees().receiverType(call);
+        return (!types.isStatic(call)
+                        && (Containers.isContainer(owner)
+                                || (Containers.stores(call.name())
+                                        && !Libraries.ALL.knows(owner)
+                                        && !body.callees().hasSource(call))))
+                || types.property(call, types.owners(call).stream()).isPresent();
+    }
+
+    /** Whether the result is used and may lead back to the receiver or an argument. */
+    private boolean returnsObject(Expression.Call call) {
+        return body.types().syntax().isUsed(call)
+                && Callbacks.flow(call.name()) != Callbacks.Flow.MEASURE
+                && !call.name().matches("toString|.*Match")
+                && body.types()
+                        .of(call)
+                        .filter(type -> type.matches("[a-z]+") || Names.isTextType(type))
+                        .isEmpty();
+    }
+
+    private Optional<Member> source(BodyTypes types, Expression.Call call) {
+        return types.callees()
+                .of(call)
+                .filter(callee -> body.module().type(callee.owner()).isPresent())
+                .flatMap(body.module().methods()::signature)
+                .filter(callee -> callee.method().body().isPresent());
     }
 }

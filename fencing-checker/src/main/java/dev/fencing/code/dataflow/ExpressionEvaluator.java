@@ -180,7 +180,11 @@ public final class ExpressionEvaluator implements Evaluator {
 
     @Override
     public SqlUse use(BuiltStatement statement) {
-        return statement.use(body.uses()::add);
+        SqlUse use = statement.use();
+        if (body.uses().lastIndexOf(use) < 0) {
+            body.uses().add(use);
+        }
+        return use;
     }
 
     @Override
@@ -221,7 +225,7 @@ public final class ExpressionEvaluator implements Evaluator {
             int before = body.uses().size();
             consume(value, element.span(), false);
             model(StringListModel.class).element(value, body.usesSince(before));
-            values.add(value);
+            values.add(Sequences.asElement(value, body.memory(), element.span()));
         }
         Value row = new Value.Row(values);
         if (MessageLists.areMessages(elements)) {

@@ -92,8 +92,8 @@ public final class FieldValues {
 
     /** Returns a list, array, map or supplier of strings, which are checked at its declaration. */
     private static Optional<Value> elements(Value container, UnaryOperator<TextExpression> atUse) {
-        if (container instanceof Value.Named named && !named.values().texts().isEmpty()) {
-            named.values().texts().replaceAll((name, text) -> atUse.apply(text));
+        if (container instanceof Value.Named named && !named.entries().texts().isEmpty()) {
+            named.change(entries -> entries.mapTexts(atUse));
             return Optional.of(named);
         }
         return container instanceof Value.Row row

@@ -79,6 +79,16 @@ record Invocations(MethodState caller, ExpressionEvaluator evaluator, Receiver r
             if (!use.isRun() && !use.needsBindings()) {
                 continue;
             }
+            if (use.is(SqlUse.Trait.BUILT)
+                    && arguments.stream()
+                            .anyMatch(each -> each instanceof Value.Building || each instanceof Value.Wrapped)) {
+                // The callee's own check cannot see this statement. One that it returns is checked when the caller uses
+                // it.
+                if (!use.is(SqlUse.Trait.RETURNED)) {
+                    caller.adopt(use, callee);
+                }
+                continue;
+            }
             List<Value> parts = arguments.stream()
                     .filter(each -> Value.DeclaredText.textOf(each)
                             .filter(text ->

@@ -50,6 +50,7 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
         List<Value> values = passed.values();
         List<SqlUse> texts = new ArrayList<>();
         List<SqlUse> parts = new ArrayList<>();
+        List<SqlUse> unfinished = new ArrayList<>();
         boolean boundByCallback = false;
         for (int i = 0; i < call.arguments().size(); i++) {
             int at = i;
@@ -77,6 +78,10 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
                     && (counts(call, callee)
                             || (callee.isEmpty() && Set.of("update", "delete").contains(call.name())))) {
                 built.statements().forEach(each -> body.execute(call, evaluator.use(each), Operation.Outcome.COUNT));
+            } else if (value instanceof Value.Building || value instanceof Value.Wrapped) {
+                body.usesSince(before).stream()
+                        .filter(use -> use.is(SqlUse.Trait.BUILT))
+                        .forEach(unfinished::add);
             }
             if (value instanceof Value.Prepared created
                     && argument instanceof Expression.Lambda
@@ -116,16 +121,29 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
         body.callees().constructor(call).ifPresent(known -> {
             arguments.passed(known, Names.simple(known.owner()), call.arguments(), values);
             body.delegations().put(known, values);
+            body.receiver().fields().ifPresent(self -> objects.run(call, known, self, values));
         });
         new GeneratedSetters(body, evaluator).check(call, callee, values);
         Optional<Value> applied = evaluator.closures().invoke(call, values);
-        Optional<Value> inside = receiver.map(object -> objects.stamped(call, object, values))
-                .filter(Value.Bean.class::isInstance)
-                .flatMap(object -> objects.on(call, (Value.Bean) object, callee, values))
-                .or(() -> applied)
-                .or(() -> objects.builder(call))
+        Optional<Value> object = receiver.map(each -> objects.stamped(call, each, values));
+        CallInliner inliner = new CallInliner(body, evaluator, object);
+        Optional<Value> returned = applied.or(() -> objects.builder(call))
                 .or(() -> new ValueListModel(body, evaluator).mapped(call, values))
-                .or(() -> callee.flatMap(known -> new CallInliner(body, evaluator).read(call, known, values)));
+                .or(() -> callee.flatMap(known -> inliner.read(call, known, objects.stamped(call, known, values))));
+        Optional<Value> inside = object.or(() -> body.receiver()
+                        .fields()
+                        .filter(any -> !inliner.hasEvaluated() && call.name().startsWith("set")))
+                .filter(Value.Bean.class::isInstance)
+                .flatMap(bean -> new Accessors(body, evaluator, (Value.Bean) bean, call)
+                        .apply(values, inliner.hasEvaluated(), returned))
+                .or(() -> returned);
+        if (inliner.hasEvaluated()) {
+            unfinished.forEach(body.uses()::remove);
+        }
+        receiver.filter(Sequences::isList).ifPresent(list -> new Escapes(body).callOn(call, list));
+        if (body.callees().hasSource(call)) {
+            evaluator.assignedFields().escape();
+        }
         boolean followed = isFollowed(call, texts)
                 && (inside.filter(SqlShapes::isWrite).isPresent()
                         || texts.stream()
@@ -141,7 +159,7 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
                     .ifPresent(wrapper -> wrapper.uses().forEach(SqlUse.Trait.BOUND_ELSEWHERE::mark));
         }
         if (applied.isEmpty()) {
-            afterCall(call, owner, values, texts);
+            afterCall(call, owner, values, texts, inliner.hasEvaluated());
         }
         if (inside.filter(value -> !SqlShapes.isUnknown(value)).isPresent()) {
             inside.flatMap(Value.DeclaredText::textOf).ifPresent(whole -> checkAsPartOf(whole, parts));
@@ -274,9 +292,10 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
     }
 
     /** Accounts for the SQL and the mutable objects that were passed. */
-    private void afterCall(Expression.Call call, Optional<String> owner, List<Value> values, List<SqlUse> texts) {
+    private void afterCall(
+            Expression.Call call, Optional<String> owner, List<Value> values, List<SqlUse> texts, boolean evaluated) {
         MethodState callee = body.inlined().get(call);
-        if (callee != null) {
+        if (evaluated && callee != null) {
             boolean runs = callee.uses().stream().anyMatch(SqlUse::needsBindings);
             for (SqlUse use : texts) {
                 if (runs) {
@@ -306,10 +325,12 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
         // A wrapper that takes SQL, or a mapper method, is assumed to only bind its values.
         boolean binds = texts.stream().anyMatch(use -> use.isRun() || SqlShapes.isWhole(new Value.Text(use.text())))
                 || body.callees().of(call).filter(Callee::isFencedWrite).isPresent();
-        new Escapes(body)
-                .objects(call.arguments(), values)
-                .filter(value -> !binds || !ValueListModel.isRow(value))
-                .forEach(value -> new Escapes(body).pass(value, call.span()));
+        Escapes escapes = new Escapes(body);
+        for (int i = 0; i < values.size(); i++) {
+            if (!escapes.isClosure(call.arguments().get(i)) && !(binds && Sequences.isRow(values.get(i)))) {
+                escapes.pass(call, values.get(i));
+            }
+        }
     }
 
     /** Whether the callee at most returns the strings passed to it, so that they are checked later, when complete. */

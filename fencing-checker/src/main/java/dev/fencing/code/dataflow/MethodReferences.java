@@ -1,9 +1,9 @@
 package dev.fencing.code.dataflow;
 
-import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.jdbc.StatementModel;
-import dev.fencing.code.models.jdk.ValueListModel;
+import dev.fencing.code.models.jdk.NamedParameterModel;
+import dev.fencing.code.models.jdk.StringModel;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.state.CallSite;
 import dev.fencing.code.state.MethodState;
@@ -12,16 +12,20 @@ import dev.fencing.code.tree.Facts;
 import dev.fencing.code.types.LambdaParameters;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.Sequences;
+import dev.fencing.code.value.Store;
 import dev.fencing.code.value.Value;
 import dev.fencing.rule.Bindings.Source;
 import dev.fencing.text.TextExpression;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Evaluates a method reference as a call on each element. */
 record MethodReferences(MethodState body, ExpressionEvaluator evaluator) {
+
+    private static final Pattern READS = Pattern.compile("(get|is|to|execute)([A-Z].*)?|stream|update|close");
 
     Value read(Expression.Reference reference, Optional<Value> first) {
 
@@ -39,16 +43,6 @@ record MethodReferences(MethodState body, ExpressionEvaluator evaluator) {
                                 operations,
                                 operations.stream().anyMatch(Operation.Logs.class::isInstance),
                                 false));
-        if (target instanceof Value.Text text) {
-            text.update(new Value.Text(
-                    text.text().then(TextExpression.hole(reference.span().start()))));
-        } else if (Sequences.isList(target) && reference.name().startsWith("add")) {
-            target.update(Sequences.concat(target, Value.unknown()));
-        } else if (Containers.mutates(reference.name())
-                || Containers.reorders(reference.name())
-                || reference.name().matches("bind|param")) {
-            new Escapes(body).pass(target, reference.span());
-        }
         if (target instanceof Value.Text && target.cells().isEmpty()) {
             evaluator.consume(target, reference.target().span(), false);
         }
@@ -76,13 +70,59 @@ record MethodReferences(MethodState body, ExpressionEvaluator evaluator) {
             body.use(TextExpression.hole(reference.span().start()), reference.span(), true);
         }
         boolean ofToken = target.isClaim() || owner.filter(Names::isToken).isPresent();
-        return ofToken && reference.name().equals("epoch")
-                ? Value.claim()
-                : referenced.flatMap(callee -> result(reference, callee, first)).orElseGet(Value::unknown);
+        if (ofToken && reference.name().equals("epoch")) {
+            return Value.claim();
+        }
+        if (operations.stream().anyMatch(Operation.WrapsValues.class::isInstance)) {
+            return new Value.Named(evaluator
+                    .model(NamedParameterModel.class)
+                    .named(input, first.orElse(Value.other("the element")))
+                    .cells());
+        }
+        boolean onInput = !bound && body.types().type(input).name().equals(owner.orElse(""));
+        return new Escapes(body)
+                .closure(
+                        reference,
+                        () -> invoke(
+                                reference,
+                                onInput ? first.orElse(target) : target,
+                                first.filter(any -> !onInput || any.isClaim())));
+    }
+
+    private Value invoke(Expression.Reference reference, Value receiver, Optional<Value> first) {
+        Store skipped = body.memory().store();
+        CallInliner inliner = new CallInliner(body, evaluator, Optional.of(receiver));
+        Optional<Value> result =
+                body.callees().of(reference).flatMap(callee -> result(inliner, reference, callee, first));
+        body.memory().restore(body.memory().store().join(skipped));
+        String name = reference.name();
+        if (!inliner.hasEvaluated()
+                && !READS.matcher(name).matches()
+                && !StringModel.compares(name)
+                && body.callees().operations(reference).stream().noneMatch(Operation.Logs.class::isInstance)) {
+            first.ifPresent(Value::share);
+            change(reference, receiver);
+        }
+        return result.orElseGet(Value::unknown);
+    }
+
+    /** Applies a method that was not evaluated to its receiver, with unknown arguments. */
+    private static void change(Expression.Reference reference, Value target) {
+        if (target instanceof Value.Text text) {
+            text.update(new Value.Text(
+                    text.text().then(TextExpression.hole(reference.span().start()))));
+        } else if (Sequences.isList(target) && reference.name().startsWith("add")) {
+            target.update(Sequences.concat(target, Value.unknown()));
+        } else if (target instanceof Value.Bean bean) {
+            bean.change(entries -> entries.mayReplace(Names.property(reference.name())::equals));
+        } else {
+            target.escape();
+        }
     }
 
     /** Evaluates the referenced method, and returns its result if that is an epoch or holds bind values. */
-    private Optional<Value> result(Expression.Reference reference, Callee callee, Optional<Value> first) {
+    private Optional<Value> result(
+            CallInliner inliner, Expression.Reference reference, Callee callee, Optional<Value> first) {
         Expression.Call shape = body.types().syntax().asCall(reference);
         Expression.Call call = new Expression.Call(
                 shape.span(),
@@ -91,18 +131,10 @@ record MethodReferences(MethodState body, ExpressionEvaluator evaluator) {
                 Collections.nCopies(callee.parameters(), shape.arguments().get(0)),
                 Facts.NONE);
         List<Value> arguments = IntStream.range(0, callee.parameters())
-                .mapToObj(i -> first.filter(value -> i == 0
-                                && (value.isClaim()
-                                        || (ValueListModel.isRow(value)
-                                                && !body.types()
-                                                        .type(shape.arguments().get(0))
-                                                        .name()
-                                                        .equals(callee.owner()))))
+                .mapToObj(i -> first.filter(value -> i == 0 && (value.isClaim() || Sequences.isRow(value)))
                         .orElseGet(Value::unknown))
                 .toList();
-        return new CallInliner(body, evaluator)
-                .read(call, callee, arguments)
-                .filter(value -> ValueListModel.isRow(value) || value.isClaim());
+        return inliner.read(call, callee, arguments).filter(value -> Sequences.isRow(value) || value.isClaim());
     }
 
     private static boolean runsFirst(Operation operation) {

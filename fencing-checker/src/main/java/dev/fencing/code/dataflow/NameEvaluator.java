@@ -8,6 +8,7 @@ import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Variable;
+import dev.fencing.rule.Bindings.Source;
 import dev.fencing.text.TextExpression;
 import java.util.Optional;
 
@@ -21,11 +22,24 @@ record NameEvaluator(MethodState body, ExpressionEvaluator evaluator) {
             evaluator.closures().used(variable.get());
             return variable.get().value();
         }
-        Optional<SqlUse.Bound> tracked =
-                new Beans(body, evaluator).owner(name).flatMap(object -> object.get(Trees.nameOf(name)));
+        if (name instanceof Expression.Name
+                && Trees.isItself(name)
+                && body.receiver().fields().isPresent()) {
+            return body.receiver().fields().get();
+        }
+        Optional<SqlUse.Bound> tracked = new Beans(body, evaluator)
+                .owner(name)
+                .flatMap(object -> object.entries().get(Trees.nameOf(name)));
         if (tracked.isPresent()
-                && body.types().of(name).filter(EpochFields.LONGS::contains).isPresent()) {
-            return new Value.Plain(tracked.get().source());
+                && (tracked.get().source() instanceof Source.Claim
+                        || body.types()
+                                .of(name)
+                                .filter(EpochFields.LONGS::contains)
+                                .isPresent())) {
+            Value.Plain value = new Value.Plain(tracked.get().source());
+            return body.receiver().fields().isPresent()
+                    ? value.passedAt(tracked.get().at())
+                    : value;
         }
         Optional<KnownField> own = body.types().ownField(name);
         if (own.isPresent()) {
@@ -39,9 +53,6 @@ record NameEvaluator(MethodState body, ExpressionEvaluator evaluator) {
             Optional<Value> component = new ConstantObjects(body, evaluator).field(select);
             if (component.isPresent()) {
                 return component.get();
-            }
-            if (body.types().named(select.target()).isEmpty()) {
-                evaluator.read(select.target());
             }
         }
         String field = Trees.nameOf(name);

@@ -88,15 +88,19 @@ record Operators(MethodState body, ExpressionEvaluator evaluator) {
     Value element(Expression.Element element) {
         Value array = evaluator.read(element.array());
         Value index = evaluator.read(element.index());
+        if (array instanceof Value.Row
+                && Sequences.element(array, element.span()).isPresent()) {
+            return Sequences.element(array, element.span()).orElseThrow();
+        }
         if (array instanceof Value.Row row
                 && index.number().filter(at -> at < row.elements().size()).isPresent()) {
-            return row.elements().get(index.number().get());
+            return row.elements().get(index.number().get()).current();
         }
         if (array instanceof Value.Row row
                 && Value.DeclaredText.anyOf(row.elements()).isPresent()) {
             return Value.DeclaredText.anyOf(row.elements()).orElseThrow();
         }
-        boolean any = !(Sequences.of(array).any() instanceof Source.Other);
+        boolean any = !(Sequences.withoutObjects(array).any() instanceof Source.Other);
         return any ? Value.unknown() : evaluator.opaque(element);
     }
 }

@@ -4,12 +4,12 @@ import dev.fencing.code.heuristics.SqlShapes;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.state.MethodState;
+import dev.fencing.code.state.Receiver;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Callee;
-import dev.fencing.code.value.Lattice;
 import dev.fencing.code.value.Value;
 import dev.fencing.text.Alternative;
 import dev.fencing.text.Expansion;
@@ -17,6 +17,7 @@ import dev.fencing.text.TextExpression;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Evaluates virtual calls, for all overrides or for one receiver type. */
@@ -64,9 +65,10 @@ record Overrides(MethodState body, ExpressionEvaluator evaluator) {
         return bound ? List.of() : body.module().implementations().of(callee);
     }
 
-    /** Adds what the overrides of a method, and the overloads that may be meant, return and do to their arguments. */
-    Value join(Expression.Call call, Callee callee, List<Value> arguments, Value result) {
-        List<Value> results = new ArrayList<>(List.of(result));
+    /** Joins what a method, its overrides and the overloads that may be meant return and do to their arguments. */
+    Value join(
+            Expression.Call call, Callee callee, Receiver receiver, List<Value> arguments, Supplier<Value> declared) {
+        List<Supplier<Value>> targets = new ArrayList<>(List.of(declared));
         Stream<Member> overrides = body.module()
                         .methods()
                         .declaration(callee)
@@ -79,9 +81,9 @@ record Overrides(MethodState body, ExpressionEvaluator evaluator) {
                 .flatMap(each -> body.module().methods().signature(each).stream())
                 .filter(each -> !each.equals(body.types().member()));
         for (Member each : Stream.concat(overrides, overloads).toList()) {
-            body.memory().optionally(() -> results.add(evaluate(each, call, arguments)));
+            targets.add(() -> evaluate(each, call, receiver, arguments));
         }
-        return Lattice.joinAll(results, call.span());
+        return body.memory().anyOf(targets, Supplier::get, call.span());
     }
 
     /** Returns the part of a statement, such as a table name, that the class of {@code this} supplies. */
@@ -103,17 +105,19 @@ record Overrides(MethodState body, ExpressionEvaluator evaluator) {
                         .flatMap(each -> candidates.stream()
                                 .filter(candidate -> candidate.in().isSame(each)))
                         .findFirst())
-                .map(each -> evaluate(each, call, arguments))
+                .map(each -> evaluate(each, call, body.receiver(), arguments))
                 // A whole statement is checked in the method that returns it.
                 .filter(value -> !SqlShapes.isWhole(value));
     }
 
-    private Value evaluate(Member target, Expression.Call call, List<Value> arguments) {
-        return !body.isWithin(target.method()) && body.mayInline()
-                ? new Invocations(body, evaluator, isOnThis(call))
-                        .evaluate(target.in(), target.method(), arguments, Optional.of(call.span()))
-                        .result()
-                : Value.unknown();
+    private Value evaluate(Member target, Expression.Call call, Receiver receiver, List<Value> arguments) {
+        if (body.isWithin(target.method()) || !body.mayInline()) {
+            arguments.forEach(Value::share);
+            return Value.unknown();
+        }
+        return new Invocations(body, evaluator, receiver)
+                .evaluate(target.in(), target.method(), arguments, Optional.of(call.span()))
+                .result();
     }
 
     /** Returns the string that the class of {@code this} passes to {@code super(...)} for a final field. */

@@ -37,6 +37,7 @@ final class ValueFlow implements Analysis<Store> {
     private final ExpressionEvaluator evaluator;
     private final boolean outermost;
     private final List<Value> results = new ArrayList<>();
+    private final List<Store> exits = new ArrayList<>();
     private final IdentityHashMap<Statement, Value> iterables = new IdentityHashMap<>();
 
     /** The remaining elements of loops that are evaluated iteration by iteration. */
@@ -46,6 +47,11 @@ final class ValueFlow implements Analysis<Store> {
         this.body = body;
         this.evaluator = evaluator;
         this.outermost = outermost;
+    }
+
+    /** Adds the objects that a repeated callback creates and returns, which the store at its loop head lacks. */
+    Store withResults(Store exit) {
+        return exits.stream().reduce(Store::join).map(exit::withNew).orElse(exit);
     }
 
     List<Value> results() {
@@ -93,7 +99,8 @@ final class ValueFlow implements Analysis<Store> {
             evaluator.read(branch.condition());
             return unrolled.containsKey(branch.owner()) ? List.of(Kind.TRUE) : List.of(Kind.TRUE, Kind.FALSE);
         } else if (instruction instanceof Instruction.Select select) {
-            evaluator.read(select.selector());
+            // A pattern binds the selector to a variable that is not followed.
+            evaluator.read(select.selector()).share();
         } else if (instruction instanceof Instruction.Match match) {
             match.labels().forEach(evaluator::read);
             return List.of(Kind.TRUE, Kind.FALSE);
@@ -167,6 +174,9 @@ final class ValueFlow implements Analysis<Store> {
         Optional<Method> method = body.place().method();
         Value result = evaluator.read(expression);
         results.add(result);
+        if (!result.cells().isEmpty() || result instanceof Value.Row) {
+            exits.add(body.memory().store());
+        }
         method.ifPresent(claim -> new ClaimCalls(body, evaluator).checkResult(claim, expression));
         int first = body.uses().size();
         if (outermost || !(result instanceof Value.Text) || result.cells().isEmpty()) {

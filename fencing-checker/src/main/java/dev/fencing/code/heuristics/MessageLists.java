@@ -73,7 +73,7 @@ public final class MessageLists {
                     rest.push(each);
                 }
             } else if (next instanceof Value.Named named) {
-                texts.addAll(named.values().texts().values());
+                texts.addAll(named.entries().texts().values());
             }
         }
         if (!texts.isEmpty()) {

@@ -42,6 +42,7 @@ public final class SpringJdbc {
             .method(new Runs(0, new Values.ByName(1), Outcome.ROWS), "query", "queryFor*", "execute")
             .types(CORE + "simple.JdbcClient")
             .method(new Prepares(0), "sql")
+            .method(new Operation.Returns(CORE + "simple.JdbcClient"), "create")
             .types(CORE + "simple.JdbcClient.StatementSpec")
             .method(new Binds(new Values.One()), "param")
             .method(new Binds(new Values.InOrder(0)), "param", "params")

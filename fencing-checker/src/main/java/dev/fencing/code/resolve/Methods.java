@@ -23,6 +23,9 @@ import java.util.stream.IntStream;
 /** Finds methods by type, name and arity, and describes their signatures. */
 public final class Methods {
 
+    /** {@link ClasspathLookup} finds methods only by arity. */
+    private static final int MAX_COMPILED_PARAMETERS = 8;
+
     private final ProgramIndex module;
     private final IdentityHashMap<Method, Callee> described = new IdentityHashMap<>();
     private final Map<String, List<Callee>> callees = new HashMap<>();
@@ -69,6 +72,19 @@ public final class Methods {
             found.addAll(own);
         }
         return found;
+    }
+
+    /** Returns the overloads that a method reference may denote, shortest first. */
+    public List<Callee> named(List<String> types, String name) {
+        int longest = types.stream()
+                .flatMap(type -> module.type(type).stream())
+                .flatMap(type -> of(type, name).stream())
+                .mapToInt(method -> method.parameters().size())
+                .reduce(MAX_COMPILED_PARAMETERS, Math::max);
+        return IntStream.rangeClosed(0, longest)
+                .boxed()
+                .flatMap(count -> named(types, name, count).stream())
+                .toList();
     }
 
     private List<Callee> in(String type, String name, int arguments) {

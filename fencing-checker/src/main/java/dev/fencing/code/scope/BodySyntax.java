@@ -250,4 +250,19 @@ public final class BodySyntax {
     private static void add(IdentityHashMap<Object, List<Expression>> index, Object key, Expression value) {
         index.computeIfAbsent(key, any -> new ArrayList<>()).add(value);
     }
+
+    /** Whether the value of an expression is used, rather than discarded by an expression statement. */
+    public boolean isUsed(Expression expression) {
+        return !(context(expression).parent() instanceof Statement.Run);
+    }
+
+    /** Whether the variable that a name refers to is assigned to or from another one. */
+    public boolean isCopied(Expression name) {
+        return initialValue(name).flatMap(this::variable).isPresent()
+                || variable(name).stream()
+                        .flatMap(each -> uses(each.declaration()).stream())
+                        .anyMatch(use -> initialized(use).isPresent()
+                                || (context(use).parent() instanceof Expression.Assignment assignment
+                                        && variable(assignment.value()).isPresent()));
+    }
 }

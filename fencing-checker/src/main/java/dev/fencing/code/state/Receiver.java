@@ -1,27 +1,27 @@
 package dev.fencing.code.state;
 
 import dev.fencing.code.resolve.ProgramIndex;
-import dev.fencing.code.value.NamedValues;
+import dev.fencing.code.value.Value;
 import java.util.Optional;
 
 /** The class of {@code this}. A method whose SQL depends on it is evaluated once for each subclass. */
 public final class Receiver {
 
     private final Optional<ProgramIndex.Known> type;
-    private final Optional<NamedValues> fields;
+    private final Optional<Value.Bean> fields;
     private boolean needed;
 
     public Receiver(Optional<ProgramIndex.Known> type) {
         this(type, Optional.empty());
     }
 
-    public Receiver(Optional<ProgramIndex.Known> type, Optional<NamedValues> fields) {
+    public Receiver(Optional<ProgramIndex.Known> type, Optional<Value.Bean> fields) {
         this.type = type;
         this.fields = fields;
     }
 
     /** Returns the fields of {@code this} if a caller has tracked the object since its creation. */
-    public Optional<NamedValues> fields() {
+    public Optional<Value.Bean> fields() {
         return fields;
     }
 

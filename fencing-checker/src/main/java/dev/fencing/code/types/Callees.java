@@ -21,13 +21,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Resolves the method that a call names, and what the library tables say about it. */
 public final class Callees {
     private static final Set<String> INTEGERS = Set.of("int", "long", "java.lang.Integer", "java.lang.Long");
-    private static final int MAX_REFERENCED_PARAMETERS = 8;
 
     private final BodyTypes types;
     private final ProgramIndex module;
@@ -81,10 +79,7 @@ public final class Callees {
     private List<Callee> candidates(Expression.Call call, String owner, String name) {
         List<String> hierarchy = module.withSupertypes(owner);
         if (types.syntax().isReference(call)) {
-            return IntStream.rangeClosed(0, MAX_REFERENCED_PARAMETERS)
-                    .boxed()
-                    .flatMap(count -> module.methods().named(hierarchy, name, count).stream())
-                    .toList();
+            return module.methods().named(hierarchy, name);
         }
         List<Callee> all =
                 module.methods().named(hierarchy, name, call.arguments().size());

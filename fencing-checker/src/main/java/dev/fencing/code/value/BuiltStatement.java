@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** The recorded steps of a query builder. A step that only some paths take proves nothing. */
-public final class BuiltStatement {
+public final class BuiltStatement implements Mutable {
 
     /** A step. {@code sure} is whether every path to the execution takes it. */
     @FunctionalInterface
@@ -72,19 +72,15 @@ public final class BuiltStatement {
     }
 
     /** Adds the statement to a batch and starts a new one. */
-    public void batch(Consumer<SqlUse> first) {
-        batched = Optional.of(use(first));
+    public void batch() {
+        batched = Optional.of(use());
         steps.clear();
         batches++;
         use = Optional.empty();
     }
 
-    /**
-     * Returns the SQL and its bindings; the same instance until the builder changes.
-     *
-     * @param first takes it when it is made
-     */
-    public SqlUse use(Consumer<SqlUse> first) {
+    /** Returns the SQL and its bindings; the same instance until the builder changes. */
+    public SqlUse use() {
         if (steps.isEmpty() && batched.isPresent()) {
             return batched.get();
         }
@@ -94,7 +90,6 @@ public final class BuiltStatement {
         if (use.isEmpty() || !now.equals(sure)) {
             sure = now;
             use = Optional.of(made());
-            first.accept(use.get());
         }
         return use.get();
     }
@@ -104,6 +99,9 @@ public final class BuiltStatement {
         for (int i = 0; i < steps.size(); i++) {
             steps.get(i).in(parts, sure.get(i));
         }
+        if (mutations.isShared()) {
+            parts.widen();
+        }
         Fragment all = parts.whole();
         SqlUse made = new SqlUse(all.text(), at, true, Optional.of(library), language);
         all.bound().forEach(made::bind);
@@ -112,5 +110,16 @@ public final class BuiltStatement {
             made.mark(SqlUse.Trait.UNKNOWN_COLUMNS);
         }
         return made;
+    }
+
+    @Override
+    public void escape() {
+        change(StatementParts::widen);
+    }
+
+    @Override
+    public void share() {
+        mutations.share();
+        use = Optional.empty();
     }
 }

@@ -56,9 +56,10 @@ public final class Lattice {
             return present instanceof Value.Plain plain && !plain.isNull() ? new Value.Plain(plain.origin()) : present;
         }
         Value joined = contents(one, other, at);
-        return one.cells().isEmpty() && other.cells().isEmpty()
-                ? joined
-                : joined.in(union(cells(one, other, at), cells(other, one, at)));
+        if (!one.cells().isEmpty() || !other.cells().isEmpty()) {
+            joined = joined.in(union(cells(one, other, at), cells(other, one, at)));
+        }
+        return Mutable.replace(one, Mutable.replace(other, joined));
     }
 
     private static List<Variable> cells(Value value, Value allocated, Span at) {
@@ -87,10 +88,14 @@ public final class Lattice {
                 && other instanceof Value.StringList right
                 && left.around().equals(right.around())) {
             return new Value.StringList(TextExpression.either(left.text(), right.text()), List.of(), left.around());
-        } else if (one instanceof Value.Named left && other instanceof Value.Named right) {
-            return new Value.Named(left.values().or(right.values()));
-        } else if (one instanceof Value.Bean left && other instanceof Value.Bean right) {
-            return new Value.Bean(left.values().or(right.values()));
+        } else if (one instanceof Value.Contents || other instanceof Value.Contents) {
+            return new Value.Contents(Value.Contents.of(one).join(Value.Contents.of(other)));
+        } else if (one instanceof Value.Keyed && (other instanceof Value.Plain || other.getClass() == one.getClass())) {
+            return one;
+        } else if (other instanceof Value.Keyed && one instanceof Value.Plain) {
+            return other;
+        } else if (one instanceof Value.Wrapped && one.equals(other)) {
+            return one;
         } else if (one instanceof Value.DeclaredText left && other instanceof Value.DeclaredText right) {
             return new Value.DeclaredText(
                     TextExpression.either(left.text(), right.text()), left.ofSubclasses() || right.ofSubclasses());
@@ -124,5 +129,19 @@ public final class Lattice {
 
     private static <T> List<T> union(List<T> one, List<T> other) {
         return Stream.concat(one.stream(), other.stream()).distinct().toList();
+    }
+
+    /** Returns the contents of a cell after an unknown change. They still show violations, but prove nothing. */
+    static Value unproved(Value contents) {
+        if (contents instanceof Value.Text text) {
+            return new Value.Text(text.text().then(new TextExpression.Incomplete()));
+        } else if (contents instanceof Value.StringList list) {
+            return new Value.StringList(list.text().then(new TextExpression.Incomplete()), List.of(), list.around());
+        } else if (contents instanceof Value.Clauses builder) {
+            return new Value.Clauses(builder.clauses().unknown(), List.of());
+        } else if (contents instanceof Value.Contents held) {
+            return new Value.Contents(held.entries().unproved());
+        }
+        return Sequences.isList(contents) ? Sequences.unproved(contents) : contents;
     }
 }

@@ -2,10 +2,13 @@ package dev.fencing.code.value;
 
 import dev.fencing.code.tree.Span;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** The store at the point being evaluated. A method shares it with the callees and lambdas evaluated within it. */
 public final class Memory {
@@ -47,6 +50,30 @@ public final class Memory {
         return before.join(during);
     }
 
+    /** Evaluates code and returns the existing cells that it changes. */
+    public List<Variable> changedBy(Runnable code) {
+        int existing = lastId;
+        observers.push(new LinkedHashMap<>());
+        code.run();
+        return observers.pop().keySet().stream()
+                .filter(cell -> cell.id <= existing)
+                .toList();
+    }
+
+    /** Evaluates alternatives, each from the current store, and joins their results and their effects. */
+    public <T> Value anyOf(List<T> alternatives, Function<T, Value> evaluation, Span at) {
+        Store before = store;
+        List<Value> results = new ArrayList<>();
+        List<Store> after = new ArrayList<>();
+        for (T each : alternatives) {
+            store = before;
+            results.add(evaluation.apply(each));
+            after.add(store);
+        }
+        store = after.stream().reduce(Store::join).orElse(before);
+        return Lattice.joinAll(results, at);
+    }
+
     /** Evaluates code that may be skipped. */
     public void optionally(Runnable code) {
         Store skipped = store;
@@ -64,5 +91,12 @@ public final class Memory {
     /** Creates a cell that has the initial value on every path that does not assign it, as a field does. */
     public Variable preexisting(String name, Value initial, Span at) {
         return new Variable(this, name, "", at, Optional.of(initial));
+    }
+
+    /** Creates the cell of a map, or of a bean of the given type. */
+    public List<Variable> allocate(Entries entries, String type) {
+        Variable cell = new Variable(this, "", type, new Span(0, 0), Optional.empty());
+        cell.set(new Value.Contents(entries));
+        return List.of(cell);
     }
 }

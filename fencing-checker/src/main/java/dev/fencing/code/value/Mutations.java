@@ -13,16 +13,7 @@ public final class Mutations {
     private final Variable cell;
 
     public Mutations(Memory memory) {
-        this(memory.allocate(NONE, NOWHERE));
-    }
-
-    private Mutations(Variable cell) {
-        this.cell = cell;
-    }
-
-    /** Returns a tracker for an object that a join creates, between two nodes. */
-    Mutations forJoin() {
-        return new Mutations(cell.memory.preexisting("", NONE, NOWHERE));
+        cell = memory.allocate(NONE, NOWHERE);
     }
 
     public void record(Object change) {
@@ -37,5 +28,14 @@ public final class Mutations {
 
     private Set<Object> definite() {
         return ((Value.Definite) cell.value()).changes();
+    }
+
+    void share() {
+        cell.share();
+    }
+
+    /** Whether there may be further changes that were not recorded. */
+    boolean isShared() {
+        return cell.isShared();
     }
 }

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Determines whether the recorded bindings of a statement are the ones in effect when it is executed. */
-public final class Rebinding {
+public final class Rebinding implements Mutable {
     private static final Span NOWHERE = new Span(0, 0);
 
     /** For each parameter that receives the epoch, whether it holds it on the current path. */
@@ -14,6 +14,8 @@ public final class Rebinding {
 
     private Optional<Variable> lastAppend = Optional.empty();
     private boolean escaped;
+    private boolean shared;
+    private boolean executed;
     private boolean open;
     private boolean batched;
     private boolean unproved;
@@ -35,15 +37,15 @@ public final class Rebinding {
         lastAppend.get().set(Value.claim());
     }
 
-    /** Notes that code which is not evaluated may bind any parameter now. */
+    @Override
     public void escape() {
         escaped = true;
         epochs.values().forEach(cell -> cell.set(Value.unknown()));
     }
 
-    /** Notes that such code may bind any parameter at any time. */
+    @Override
     public void share() {
-        unproved = true;
+        shared = true;
     }
 
     /** Notes that parameters with unknown names were bound. */
@@ -59,6 +61,8 @@ public final class Rebinding {
     }
 
     void execute() {
+        executed = true;
+        unproved |= shared;
         unproved |= !batched
                 && (epochs.isEmpty()
                         ? escaped
@@ -67,6 +71,6 @@ public final class Rebinding {
     }
 
     boolean isUnproved() {
-        return unproved;
+        return unproved || (shared && !executed);
     }
 }

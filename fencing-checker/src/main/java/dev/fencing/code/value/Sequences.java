@@ -27,8 +27,8 @@ public final class Sequences {
         if (first instanceof Row left && second instanceof Row right) {
             return new Row(concat(left.elements(), right.elements()));
         }
-        Sequence left = of(first);
-        Sequence right = of(second);
+        Sequence left = withoutObjects(first);
+        Sequence right = withoutObjects(second);
         return new Sequence(
                 first instanceof Row ? concat(left.front(), right.front()) : left.front(),
                 second instanceof Row ? concat(right.back(), left.back()) : right.back(),
@@ -42,7 +42,37 @@ public final class Sequences {
 
     /** Returns the list after its elements have moved in an unknown way. */
     public static Value shuffled(Value list) {
-        return new Sequence(List.of(), List.of(), of(list).any(), List.of());
+        return new Sequence(List.of(), List.of(), withoutObjects(list).any(), List.of());
+    }
+
+    /** Returns the list after an unknown change. Strings that are SQL themselves are checked where they were added. */
+    static Value unproved(Value list) {
+        return list instanceof Row row
+                        && Value.DeclaredText.anyOf(row.elements()).isPresent()
+                ? list
+                : new Sequence(List.of(), List.of(), new Source.Unknown(), List.of());
+    }
+
+    /** Reduces a list to origins, which gives up the references to the objects in it. */
+    public static Sequence withoutObjects(Value list) {
+        return (Sequence) Mutable.replace(list.in(List.of()), of(list));
+    }
+
+    /** Returns a value as a list holds it. Only rows of bind values and statements are followed through lists. */
+    public static Value asElement(Value value, Memory memory, Span at) {
+        if (!isRow(value) && !(value instanceof Value.Prepared)) {
+            value.share();
+            return value.current();
+        }
+        Value element =
+                isList(value) && value.cells().isEmpty() ? value.in(List.of(memory.allocate(value, at))) : value;
+        element.cells().forEach(Variable::markElement);
+        return element;
+    }
+
+    /** Whether a value holds the parameters of one execution. */
+    public static boolean isRow(Value value) {
+        return isList(value) || value instanceof Value.Keyed;
     }
 
     static Value join(Value one, Value other, Span at) {
@@ -68,8 +98,7 @@ public final class Sequences {
 
     /** Whether each element holds the values of one execution. */
     public static boolean isBatch(Row row) {
-        return row.elements().stream()
-                .allMatch(each -> isList(each) || each instanceof Value.Named || each instanceof Value.Bean);
+        return row.elements().stream().allMatch(Sequences::isRow);
     }
 
     public static Sequence of(Value list) {

@@ -8,8 +8,10 @@ import dev.fencing.table.TableName;
 import dev.fencing.text.TextExpression;
 import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -20,7 +22,7 @@ public final class SqlUse {
     /** A value that is bound, and the statement that binds it. */
     public record Bound(Bindings.Source source, Span at) {
 
-        Bound unproved() {
+        public Bound unproved() {
             return or(new Bound(new Bindings.Source.Unknown(), at));
         }
 
@@ -56,6 +58,8 @@ public final class SqlUse {
         /** It was rendered from the calls of a query builder. */
         BUILT,
 
+        /** Its bind values may change before it is executed. */
+        REBOUND,
         /** It may have values that are not checked. */
         INCOMPLETE;
 
@@ -70,7 +74,8 @@ public final class SqlUse {
     private final boolean run;
     private final Optional<Library> library;
     private final Language language;
-    private final NamedValues named = new NamedValues();
+    private Entries named = Entries.NONE;
+    private final Map<Value.Keyed, String> sources = new LinkedHashMap<>();
     private final PositionalBindings positional = new PositionalBindings();
 
     private final Set<Span> discarded = new LinkedHashSet<>();
@@ -122,7 +127,7 @@ public final class SqlUse {
     }
 
     public void bind(String name, Bound value) {
-        named.put(name, value);
+        named = named.merge(name, value);
     }
 
     public Rebinding rebinding() {
@@ -130,31 +135,42 @@ public final class SqlUse {
     }
 
     /** Notes that a value is bound under a name that is not constant. */
-    public void mayRebind(Predicate<String> names, Bound value) {
-        named.mayReplace(names, value);
+    public void mayRebind(Predicate<String> names) {
+        named = named.mayReplace(names);
     }
 
     /** Takes the bindings as they are when the statement is executed or batched. */
     public void complete() {
+        // A library may read a parameter source only now.
+        sources.forEach((source, prefix) -> source.entries().all().forEach((name, value) -> {
+            if (named.find(prefix + name)
+                    .map(bound -> bound.source() instanceof Bindings.Source.Claim)
+                    .orElse(true)) {
+                bind(prefix + name, value);
+            }
+        }));
         positional.complete();
         rebinding.execute();
     }
 
-    public void bindAll(NamedValues values) {
-        if (values.hasOthers()) {
-            rebinding.open();
-            named.mayReplace(
-                    name -> !values.isDefinite(name)
-                            && values.other(name)
-                                    .filter(other -> !(other.source() instanceof Bindings.Source.Claim))
-                                    .isPresent(),
-                    new Bound(new Bindings.Source.Unknown(), at));
-        }
-        named.putAll(values);
+    public void bindAll(Value.Keyed source) {
+        bindAll(source, "");
     }
 
-    public void bindOthers(NamedValues.Others values) {
-        named.others(values);
+    public void bindAll(Value.Keyed source, String prefix) {
+        sources.put(source, prefix);
+        Entries values = source.entries().withPrefix(prefix);
+        if (values.hasOthers()) {
+            rebinding.open();
+            mayRebind(name -> values.find(name)
+                    .filter(other -> !(other.source() instanceof Bindings.Source.Claim))
+                    .isPresent());
+        }
+        named = named.merge(values);
+    }
+
+    public void bindOthers(Entries.Others values) {
+        named = named.withOthers(values);
     }
 
     /** Notes an execution whose API returns no update count. */
@@ -236,7 +252,8 @@ public final class SqlUse {
 
     /** Returns the binding of a parameter; see {@link Bindings#boundTo}. */
     public Optional<Bound> bound(String written, int ordinal, int parameters) {
-        return find(written, ordinal, parameters).map(found -> rebinding.isUnproved() ? found.unproved() : found);
+        return find(written, ordinal, parameters)
+                .map(found -> rebinding.isUnproved() || is(Trait.REBOUND) ? found.unproved() : found);
     }
 
     private Optional<Bound> find(String written, int ordinal, int parameters) {
@@ -248,7 +265,7 @@ public final class SqlUse {
             if (byName.isPresent()) {
                 return byName;
             }
-            return isNumber(name) ? positional.get(Integer.parseInt(name), parameters) : named.other(name);
+            return isNumber(name) ? positional.get(Integer.parseInt(name), parameters) : named.find(name);
         }
         return positional.get(ordinal + 1, parameters);
     }

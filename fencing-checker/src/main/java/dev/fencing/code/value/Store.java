@@ -75,4 +75,9 @@ public final class Store {
         }
         return new Store(merged, even.merge(other.even, merge), odd.merge(other.odd, merge));
     }
+
+    /** Adds the variables that only the other store has. */
+    public Store withNew(Store other) {
+        return merge(other, (left, right, variable) -> left);
+    }
 }

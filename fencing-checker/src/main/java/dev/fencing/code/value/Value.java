@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /** The abstract value of an expression. */
 public sealed interface Value {
@@ -79,11 +80,53 @@ public sealed interface Value {
     /** The rows of a query. */
     record Read(TextExpression query) implements Value {}
 
-    /** An object that is tracked since its creation, with its properties. */
-    record Bean(NamedValues values) implements Value {}
+    /** A reference to an object with named entries. */
+    sealed interface Keyed extends Value {
+        default Entries entries() {
+            return cells().stream()
+                    .map(cell -> Contents.of(cell.value()))
+                    .reduce(Entries::join)
+                    .orElseThrow();
+        }
 
-    /** Values by name: a map, a parameter source. */
-    record Named(NamedValues values) implements Value {}
+        default void change(UnaryOperator<Entries> change) {
+            update(new Contents(change.apply(entries())));
+        }
+
+        @Override
+        default Value current() {
+            return this;
+        }
+
+        @Override
+        default Value copy() {
+            Variable cell = cells().get(0);
+            return in(cell.memory.allocate(entries(), cell.type()));
+        }
+    }
+
+    /** An object whose properties are tracked. */
+    record Bean(List<Variable> cells) implements Keyed {
+        @Override
+        public Value in(List<Variable> heap) {
+            return heap.isEmpty() ? this : new Bean(heap);
+        }
+    }
+
+    /** A map or parameter source. */
+    record Named(List<Variable> cells) implements Keyed {
+        @Override
+        public Value in(List<Variable> heap) {
+            return heap.isEmpty() ? this : new Named(heap);
+        }
+    }
+
+    /** What the cell of a {@link Keyed} object holds. */
+    record Contents(Entries entries) implements Value {
+        static Entries of(Value held) {
+            return held instanceof Contents contents ? contents.entries : Entries.NONE.unproved();
+        }
+    }
 
     /** An array or list of known length, or the distinct rows of a batch. */
     record Row(List<Value> elements, List<Variable> cells) implements Value {
@@ -313,8 +356,7 @@ public sealed interface Value {
         if (this instanceof Fragment part) {
             return Optional.of(call.map(at -> part.from(helper, at)).orElse(part));
         }
-        boolean kept = this instanceof Named
-                || this instanceof Bean
+        boolean kept = this instanceof Keyed
                 || this instanceof Sequence
                 || this instanceof Prepared
                 || (call.isEmpty() && this instanceof Wrapped);
@@ -364,5 +406,23 @@ public sealed interface Value {
             cell.set(weak ? Lattice.join(cell.value(), next, cell.declared()) : next);
         }
         return next.in(cells());
+    }
+
+    /** Returns a new object with the same contents. */
+    default Value copy() {
+        return in(List.of());
+    }
+
+    /** Accounts for code that is not evaluated and may change the referenced objects now. */
+    default void escape() {
+        Mutable.in(this).forEach(Mutable::escape);
+    }
+
+    /** Accounts for this reference being stored where it is not followed. */
+    default void share() {
+        for (Mutable object : Mutable.in(this)) {
+            object.escape();
+            object.share();
+        }
     }
 }

@@ -2,6 +2,7 @@ package dev.fencing.code.value;
 
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Trees;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The variables that exist at the point being evaluated. Each method, lambda and local class opens a frame. */
 public final class Variables {
@@ -60,5 +62,10 @@ public final class Variables {
         return latest.isEmpty()
                 ? Optional.empty()
                 : declarations.apply(expression).map(latest::get);
+    }
+
+    /** Returns the existing variables that some code names. */
+    public Stream<Variable> usedIn(Object code) {
+        return Trees.find(code, Expression.Name.class).flatMap(name -> find(name).stream());
     }
 }

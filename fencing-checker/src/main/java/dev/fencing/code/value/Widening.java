@@ -51,6 +51,12 @@ public final class Widening {
                 && next instanceof Value.StringList after) {
             return new Value.StringList(widen(before.text(), after.text()), List.of(), before.around());
         }
+        if (previous instanceof Value.Contents before && joined instanceof Value.Contents both) {
+            changed |= !before.entries().signature().equals(both.entries().signature());
+            return joined;
+        }
+        // A later iteration may execute a builder with the steps of this one.
+        changed |= pass == 1 && next instanceof Value.Definite;
         changed |= previous.getClass() != joined.getClass()
                 || (isScalar(joined)
                         ? !joined.equals(previous)

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /**
  * Conditions and assignments that are collected before their table is known. {@code AND} binds tighter than {@code OR}.
  */
-public final class Wrapper {
+public final class Wrapper implements Mutable {
 
     /** A part of the statement, and what replaces it unless every path adds it. */
     private record Part(Object change, Fragment definite, Optional<Fragment> otherwise) {}
@@ -51,7 +51,8 @@ public final class Wrapper {
     }
 
     /** Accounts for an unknown operation, which may select any rows. */
-    public void widen() {
+    @Override
+    public void escape() {
         nextGroup();
         narrow();
     }
@@ -70,6 +71,9 @@ public final class Wrapper {
         BuiltStatement statement = new BuiltStatement(run, memory, verb, table, library, Operation.Language.SQL);
         resolve(assignments).forEach(each -> statement.change(parts -> parts.assign(each)));
         condition().ifPresent(all -> statement.restrict(List.of(all), "AND"));
+        if (mutations.isShared()) {
+            statement.escape();
+        }
         return statement;
     }
 
@@ -83,5 +87,10 @@ public final class Wrapper {
         return parts.stream()
                 .flatMap(part ->
                         mutations.isDefinite(part.change()) ? Stream.of(part.definite()) : part.otherwise().stream());
+    }
+
+    @Override
+    public void share() {
+        mutations.share();
     }
 }

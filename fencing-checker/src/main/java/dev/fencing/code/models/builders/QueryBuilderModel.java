@@ -11,7 +11,8 @@ import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
-import dev.fencing.code.value.NamedValues;
+import dev.fencing.code.value.BuiltStatement;
+import dev.fencing.code.value.Entries;
 import dev.fencing.code.value.StatementParts;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Value.Fragment;
@@ -104,7 +105,8 @@ public record QueryBuilderModel(MethodState body, Evaluator evaluator) implement
             } else if (step instanceof Operation.BeginsRow) {
                 building.change(each -> each.nextRow());
             } else if (step instanceof Operation.Batches) {
-                building.statements().forEach(each -> each.batch(body.uses()::add));
+                building.statements().forEach(evaluator::use);
+                building.statements().forEach(BuiltStatement::batch);
             } else if (step instanceof Operation.Restricts restricts) {
                 restricted(arguments, restricts.joiner(), building);
             } else if (step instanceof Operation.Joins) {
@@ -144,14 +146,14 @@ public record QueryBuilderModel(MethodState body, Evaluator evaluator) implement
                 assign(building, fragment(columns.get(i)), value(values.get(i)), true);
             }
         } else if (arguments.size() == 1 && evaluator.read(arguments.get(0)) instanceof Value.Named named) {
-            assigned(named.values(), building, at);
+            assigned(named.entries(), building, at);
         } else {
             arguments.forEach(evaluator::read);
             building.change(StatementParts::leaveOpen);
         }
     }
 
-    private void assigned(NamedValues values, Value.Building building, Span at) {
+    private void assigned(Entries values, Value.Building building, Span at) {
         values.all().forEach((name, value) -> {
             if (values.isDefinite(name)) {
                 assign(building, Fragment.of(name, at), Fragment.parameter(parameter(name), value), true);

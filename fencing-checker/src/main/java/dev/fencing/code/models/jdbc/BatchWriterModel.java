@@ -74,7 +74,7 @@ public final class BatchWriterModel implements LibraryModel {
                     use.rebinding().share();
                 } else if (evaluator.closures().once(lambda, List.of(Value.other("the item"), new Value.Prepared(use)))
                         instanceof Value.Named source) {
-                    use.bindAll(source.values());
+                    use.bindAll(source);
                 }
                 use.complete();
             }

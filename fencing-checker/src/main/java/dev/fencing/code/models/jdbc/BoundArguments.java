@@ -14,7 +14,6 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.Indexes;
-import dev.fencing.code.value.NamedValues;
 import dev.fencing.code.value.PositionalBindings;
 import dev.fencing.code.value.Sequences;
 import dev.fencing.code.value.SqlUse;
@@ -101,7 +100,7 @@ record BoundArguments(MethodState body, Evaluator evaluator, NamedParameterModel
         if (value instanceof Value.Row row) {
             row.elements().forEach(each -> use.positions().add(evaluator.bound(each, argument.span())));
         } else if (value instanceof Value.Named named) {
-            use.bindAll(named.values());
+            use.bindAll(named);
         } else if (value instanceof Value.Sequence || isMany(argument)) {
             use.positions()
                     .addAll(value, evaluator.bound(value, argument.span()).at());
@@ -194,9 +193,7 @@ record BoundArguments(MethodState body, Evaluator evaluator, NamedParameterModel
                 NamedParameterModel.name(place)
                         .ifPresentOrElse(
                                 name -> use.bind(name, bound),
-                                () -> use.mayRebind(
-                                        NamedParameterModel.mayEqual(evaluator.text(place, call.span())),
-                                        evaluator.bound(Value.unknown(), call.span())));
+                                () -> use.mayRebind(NamedParameterModel.mayEqual(evaluator.text(place, call.span()))));
             } else {
                 bindAt(arguments.get(0), place, values instanceof Values.One ? 0 : 1, use.positions(), bound);
             }
@@ -213,11 +210,11 @@ record BoundArguments(MethodState body, Evaluator evaluator, NamedParameterModel
         }
         if (values instanceof Values.ByName && !arguments.isEmpty()) {
             Expression object = arguments.get(arguments.size() - 1);
-            NamedValues held = given.named(object, evaluator.read(object));
+            Value.Keyed held = given.named(object, evaluator.read(object));
             Optional<String> prefix = arguments.size() == 2
                     ? NamedParameterModel.name(evaluator.read(arguments.get(0))).map(name -> name + ".")
                     : Optional.empty();
-            use.bindAll(prefix.map(held::withPrefix).orElse(held));
+            use.bindAll(held, prefix.orElse(""));
             return true;
         }
         return false;

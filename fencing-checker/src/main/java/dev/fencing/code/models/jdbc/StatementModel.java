@@ -18,14 +18,11 @@ import dev.fencing.code.spi.LibraryModel;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Trees;
-import dev.fencing.code.value.Lattice;
 import dev.fencing.code.value.SqlUse;
-import dev.fencing.code.value.Store;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Variable;
 import dev.fencing.rule.Bindings.Source;
 import dev.fencing.text.TextExpression;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -63,19 +60,9 @@ public final class StatementModel implements LibraryModel {
         List<SqlUse> uses = receiver instanceof Value.Building building
                 ? building.statements().stream().map(evaluator::use).toList()
                 : receiver instanceof Value.Prepared prepared ? prepared.uses() : List.of();
-        if (uses.isEmpty()) {
-            return Optional.empty();
-        }
-        Store before = body.memory().store();
-        List<Value> results = new ArrayList<>();
-        List<Store> after = new ArrayList<>();
-        for (SqlUse use : uses) {
-            body.memory().restore(before);
-            results.add(onPrepared(call, use));
-            after.add(body.memory().store());
-        }
-        after.stream().reduce(Store::join).ifPresent(body.memory()::restore);
-        return Optional.of(Lattice.joinAll(results, call.span()));
+        return uses.isEmpty()
+                ? Optional.empty()
+                : Optional.of(body.memory().anyOf(uses, use -> onPrepared(call, use), call.span()));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.fencing.code.models.jdk;
 
 import dev.fencing.code.heuristics.MessageNames;
+import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.Libraries;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.generated.BuilderNames;
@@ -11,9 +12,11 @@ import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
-import dev.fencing.code.value.NamedValues;
+import dev.fencing.code.value.Entries;
+import dev.fencing.code.value.Sequences;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
+import dev.fencing.code.value.Variable;
 import dev.fencing.rule.Bindings.Source;
 import dev.fencing.sql.SqlText;
 import dev.fencing.text.Expansion;
@@ -34,10 +37,9 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
             "java.util.concurrent.ConcurrentHashMap",
             "org.springframework.jdbc.core.namedparam.MapSqlParameterSource");
 
+    private static final Set<String> FACTORIES = Set.of(
+            "java.util.Map.of", "java.util.Map.entry", "java.util.Map.ofEntries", "java.util.Collections.singletonMap");
     private static final Set<String> PUTTING = Set.of("addValue", "put", "putIfAbsent", "replace");
-
-    private static final Set<String> COMPUTING =
-            Set.of("merge", "compute", "computeIfPresent", "replaceAll", "entrySet");
 
     /** A value with its SQL type before it. */
     private static final String TYPED = "org.springframework.jdbc.core.SqlParameterValue";
@@ -59,23 +61,22 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
     }
 
     /** Returns the entries of a map, or the properties of any other object. */
-    public NamedValues named(Expression object, Value value) {
-        if (value instanceof Value.Named named) {
-            return named.values();
+    public Value.Keyed named(Expression object, Value value) {
+        if (value instanceof Value.Keyed keyed) {
+            return keyed;
         }
-        if (value instanceof Value.Bean made) {
-            return made.values();
-        }
-        NamedValues values = new NamedValues(body.memory());
         if (value instanceof Value.Row rows) {
-            return rows.elements().stream()
+            List<Variable> cells = rows.elements().stream()
                     .filter(row -> !(row instanceof Value.Row))
-                    .map(row -> named(object, row))
-                    .reduce(NamedValues::or)
-                    .orElse(values);
+                    .flatMap(row -> named(object, row).cells().stream())
+                    .toList();
+            return cells.isEmpty() ? create(Entries.NONE) : new Value.Named(cells);
         }
         Span at = evaluator.bound(value, object.span()).at();
-        String written = evaluator.written(object.span());
+        // The input of a method reference has no name in the source.
+        String written = object instanceof Expression.Name input && input.name().isEmpty()
+                ? "item"
+                : evaluator.written(object.span());
         Source itself = value.origin(written);
         String type = body.types().elements(object).stream()
                 .reduce((first, last) -> last)
@@ -88,7 +89,7 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
                         call.getValue().passesClaim() && call.getValue().owner().equals(type))
                 .map(call -> Names.property(Trees.methodOf(call.getKey())))
                 .collect(Collectors.toSet());
-        values.others(name -> itself instanceof Source.Other
+        return create(Entries.NONE.withOthers(name -> itself instanceof Source.Other
                 ? evaluator
                         .property(type, name, written + "." + name)
                         .map(source -> new SqlUse.Bound(
@@ -96,8 +97,16 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
                                         ? new Source.Unknown()
                                         : source,
                                 at))
-                : Optional.of(new SqlUse.Bound(itself, at)));
-        return values;
+                : Optional.of(new SqlUse.Bound(
+                        evaluator
+                                .property(type, name, written)
+                                .filter(Source.Claim.class::isInstance)
+                                .orElse(itself),
+                        at))));
+    }
+
+    private Value.Named create(Entries entries) {
+        return new Value.Named(body.memory().allocate(entries, ""));
     }
 
     /** A call on a map or parameter source. */
@@ -105,8 +114,9 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
         List<Expression> arguments = call.arguments();
         if (puts(call)) {
             int first = body.uses().size();
-            Runnable put = () -> put(named.values(), arguments.get(0), arguments.get(1));
-            if (call.name().equals("putIfAbsent") && named.values().hasOthers()) {
+            Runnable put = () -> put(
+                    named, arguments.get(0), arguments.get(call.name().equals("replace") ? arguments.size() - 1 : 1));
+            if (call.name().equals("putIfAbsent") || call.name().equals("replace")) {
                 body.memory().optionally(put);
             } else {
                 put.run();
@@ -116,29 +126,31 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
             }
             return named;
         }
-        Optional<Value> text = text(call, named.values());
+        Optional<Value> text = text(call, named.entries());
         if (text.isPresent()) {
             return text.get();
         }
-        Optional<SqlUse.Bound> asked = asked(call, named.values());
+        Optional<SqlUse.Bound> asked = asked(call, named.entries());
         if (asked.isPresent()) {
             return new Value.Plain(asked.get().source());
         }
         if (call.name().startsWith("add") || call.name().equals("putAll")) {
-            arguments.forEach(argument -> take(named.values(), argument));
+            arguments.forEach(argument -> take(named, argument));
             return named;
         }
         List<Value> values = arguments.stream().map(evaluator::read).toList();
-        if (COMPUTING.contains(call.name())) {
-            SqlUse.Bound unknown = evaluator.bound(Value.unknown(), call.span());
-            values.stream()
-                    .findFirst()
-                    .flatMap(NamedParameterModel::name)
+        values.forEach(Value::share);
+        if (call.name().equals("entrySet")) {
+            named.share();
+        } else if (call.name().equals("clear") || call.name().equals("remove")) {
+            named.change(entries -> entries.join(Entries.NONE));
+        } else if (Containers.mutates(call.name()) && !values.isEmpty()) {
+            name(values.get(0))
                     .ifPresentOrElse(
-                            name -> named.values().put(name, unknown),
-                            () -> named.values().mayReplace(any -> true, unknown));
+                            name -> named.change(
+                                    entries -> entries.merge(name, evaluator.bound(Value.unknown(), call.span()))),
+                            named::escape);
         }
-        named.values().open();
         return evaluator.opaque(call);
     }
 
@@ -154,13 +166,16 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
             return Optional.empty();
         }
         Expression given = call.receiver().get();
-        Value.Named named = new Value.Named(named(given, receiver));
+        Value.Named named = new Value.Named(named(given, receiver).cells());
+        if (body.types().syntax().isCopied(given)) {
+            named.share();
+        }
         body.variables().find(given).ifPresent(variable -> variable.set(named));
         return Optional.of(named);
     }
 
     /** Returns the string under a key, or any string if the key is unknown. It is checked where it was put. */
-    private Optional<Value> text(Expression.Call call, NamedValues values) {
+    private Optional<Value> text(Expression.Call call, Entries values) {
         List<Expression> arguments = call.arguments();
         if (!call.name().equals("get")
                 || arguments.size() != 1
@@ -181,7 +196,7 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
     }
 
     /** The value that is asked for by its name: {@code values.get("epoch")}, or {@code change.epoch()} of a record. */
-    private Optional<SqlUse.Bound> asked(Expression.Call call, NamedValues values) {
+    private Optional<SqlUse.Bound> asked(Expression.Call call, Entries values) {
         List<Expression> arguments = call.arguments();
 
         if (!Set.of("get", "getValue").contains(call.name()) || arguments.size() != 1) {
@@ -193,7 +208,7 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
                 : name.flatMap(values::get);
     }
 
-    private void put(NamedValues values, Expression key, Expression value) {
+    private void put(Value.Named values, Expression key, Expression value) {
         Value what = evaluator.read(value);
         Value keyValue = evaluator.read(key);
         Optional<String> name = name(key, keyValue);
@@ -204,46 +219,35 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
         }
         SqlUse.Bound bound =
                 evaluator.bound(what, new Span(key.span().start(), value.span().end()));
-        if (what instanceof Value.Text text) {
-            name.ifPresent(each -> values.keep(each, text.text()));
-        }
-        name.ifPresentOrElse(each -> values.put(each, bound), () -> {
-            values.mayReplace(
-                    mayEqual(evaluator.text(keyValue, key.span())), evaluator.bound(Value.unknown(), key.span()));
-            values.put(bound);
-        });
+        what.share();
+        Predicate<String> names = mayEqual(evaluator.text(keyValue, key.span()));
+        values.change(entries -> name.map(each -> what.current() instanceof Value.Text text
+                        ? entries.put(each, bound).withText(each, text.text())
+                        : entries.put(each, bound))
+                .orElseGet(() -> entries.mayReplace(names).put(names, bound)));
     }
 
     /** Evaluates the factory methods of maps and lists. */
     public Optional<Value> call(Expression.Call call, String owner) {
         List<Expression> arguments = call.arguments();
-        if ((owner.equals("java.util.Map") && call.name().equals("of"))
-                || (owner.equals("java.util.Collections") && call.name().equals("singletonMap"))) {
-            NamedValues values = new NamedValues(body.memory());
+        if (!FACTORIES.contains(owner + "." + call.name())) {
+            return new ValueListModel(body, evaluator).call(call, owner);
+        }
+        Value.Named values = create(Entries.NONE);
+        if (call.name().equals("ofEntries")) {
+            arguments.forEach(entry -> take(values, entry));
+        } else {
             for (int i = 0; i + 1 < arguments.size(); i += 2) {
                 put(values, arguments.get(i), arguments.get(i + 1));
             }
-            return Optional.of(new Value.Named(values.freeze(any -> true)));
         }
-        if (owner.equals("java.util.Map")
-                && (call.name().equals("entry") || call.name().equals("ofEntries"))) {
-            NamedValues values = new NamedValues(body.memory());
-            if (call.name().equals("entry") && arguments.size() == 2) {
-                put(values, arguments.get(0), arguments.get(1));
-            } else {
-                arguments.forEach(entry -> take(values, entry));
-            }
-            return Optional.of(new Value.Named(values.freeze(any -> true)));
-        }
-        return new ValueListModel(body, evaluator).call(call, owner);
+        values.change(entries -> entries.freeze(any -> true));
+        return Optional.of(values);
     }
 
-    private void take(NamedValues values, Expression other) {
-        NamedValues added = named(other, evaluator.read(other));
-        if (added.hasOthers()) {
-            values.mayReplace(any -> true, evaluator.bound(Value.unknown(), other.span()));
-        }
-        values.putAll(added);
+    private void take(Value.Named values, Expression other) {
+        Entries added = named(other, evaluator.read(other)).entries();
+        values.change(entries -> entries.putAll(added));
     }
 
     /** Returns a constant key, which is a string or a builder's column. */
@@ -277,21 +281,21 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
         if (!isMap(type)) {
             return Optional.empty();
         }
-        NamedValues values = new NamedValues(body.memory());
+        Value.Named values = create(Entries.NONE);
         if (arguments.size() == 2) {
             put(values, arguments.get(0), arguments.get(1));
-        } else if (arguments.size() == 1) {
+        } else if (arguments.size() == 1 && !new ValueListModel(body, evaluator).isCapacity(arguments.get(0))) {
             take(values, arguments.get(0));
         }
-        return Optional.of(new Value.Named(values));
+        return Optional.of(values);
     }
 
     /** Evaluates the argument of a wrapper such as {@code new BeanPropertySqlParameterSource(change)}. */
     public Value unwrap(Expression argument) {
         Value value = evaluator.read(argument);
         boolean inOrder =
-                value instanceof Value.Row row && row.elements().stream().noneMatch(ValueListModel::isRow);
-        return inOrder ? value : new Value.Named(named(argument, value));
+                value instanceof Value.Row row && row.elements().stream().noneMatch(Sequences::isRow);
+        return inOrder ? value : new Value.Named(named(argument, value).cells());
     }
 
     /** Returns a test for the names that a computed key may have, going by its known prefix. */

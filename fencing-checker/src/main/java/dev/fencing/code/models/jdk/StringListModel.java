@@ -9,7 +9,6 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Variable;
-import dev.fencing.text.Alternative;
 import dev.fencing.text.Expansion;
 import dev.fencing.text.Formats;
 import dev.fencing.text.TextExpression;
@@ -86,6 +85,9 @@ public final class StringListModel implements LibraryModel {
         if (joining.isPresent()) {
             return Optional.of(joined(listed, joining.get().arguments(), call));
         }
+        if (Containers.returnsView(call.name())) {
+            listed.share();
+        }
         boolean removes = Containers.mutates(call.name()) && !call.name().startsWith("add");
         grow(
                 listed,
@@ -112,10 +114,11 @@ public final class StringListModel implements LibraryModel {
 
     /** Returns a placeholder for an element if all are known, because each is checked where it was added. */
     public static Optional<Value> element(Value.StringList listed) {
-        List<Alternative> all = Expansion.of(listed.text());
-        return all.stream()
-                        .anyMatch(
-                                each -> each.atUse().hasHoles() || each.atUse().length() == 0)
+        Expansion.Values all = Expansion.all(listed.text());
+        return !all.complete()
+                        || all.alternatives().stream()
+                                .anyMatch(each ->
+                                        each.atUse().hasHoles() || each.atUse().length() == 0)
                 ? Optional.empty()
                 : Optional.of(new Value.DeclaredText(new TextExpression.Nothing()));
     }

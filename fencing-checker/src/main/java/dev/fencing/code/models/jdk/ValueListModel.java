@@ -5,7 +5,9 @@ import dev.fencing.code.spi.Evaluator;
 import dev.fencing.code.spi.LibraryModel;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Lattice;
+import dev.fencing.code.value.Mutable;
 import dev.fencing.code.value.Sequences;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Variable;
@@ -13,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Models lists, arrays and tuples of bind values. */
 public record ValueListModel(MethodState body, Evaluator evaluator) implements LibraryModel {
@@ -48,21 +51,24 @@ public record ValueListModel(MethodState body, Evaluator evaluator) implements L
     /** {@code new ArrayList<>()}, {@code new ArrayList<>(others)} */
     Value made(List<Expression> arguments) {
         Value others = arguments.isEmpty() ? Value.unknown() : evaluator.read(arguments.get(0));
-        boolean sized = arguments.isEmpty()
-                || others.number().isPresent()
-                || arguments.get(0) instanceof Expression.Concatenation
-                || arguments.get(0) instanceof Expression.Operation
-                || (arguments.get(0) instanceof Expression.Call size
-                        && size.name().equals("size"))
-                || body.types().of(arguments.get(0)).equals(Optional.of("int"));
-        return sized ? new Value.Row(List.of()) : others.in(List.of());
+        return arguments.isEmpty() || isCapacity(arguments.get(0)) ? new Value.Row(List.of()) : others.in(List.of());
+    }
+
+    /** Whether the argument of a collection's constructor is a number rather than its contents. */
+    boolean isCapacity(Expression argument) {
+        return argument instanceof Expression.Value
+                || argument instanceof Expression.Concatenation
+                || argument instanceof Expression.Operation
+                || Trees.methodOf(argument).equals("size")
+                || body.types().of(argument).equals(Optional.of("int"));
     }
 
     /** Evaluates a call that creates or extends a list. */
     Optional<Value> call(Expression.Call call, String owner) {
         String method = owner + "." + call.name();
         if (call.arguments().size() == 1 && SAME.matcher(method).matches()) {
-            return Optional.of(evaluator.read(call.arguments().get(0)));
+            Value same = evaluator.read(call.arguments().get(0));
+            return Optional.of(call.name().equals("copyOf") && Sequences.isRow(same) ? same.copy() : same);
         }
         if (method.equals("java.util.Collections.addAll") && call.arguments().size() > 1) {
             Value list = evaluator.read(call.arguments().get(0));
@@ -111,17 +117,13 @@ public record ValueListModel(MethodState body, Evaluator evaluator) implements L
         Expression argument = call.arguments().get(0);
         Value value = evaluator.read(argument);
         evaluator.consume(value, argument.span(), false);
-        Value element = isRow(value)
-                ? evaluator.kept(value, list.get())
-                : new Value.Plain(value.origin(evaluator.written(argument.span())));
+        Value element = Sequences.asElement(value, body.memory(), argument.span());
+        if (Mutable.in(element).isEmpty()) {
+            element = new Value.Plain(evaluator.origin(value, argument));
+        }
         Value before = list.get().value();
         list.get().set(before.update(Sequences.concat(before, new Value.Row(List.of(element)))));
         return Optional.of(evaluator.opaque(call));
-    }
-
-    /** Whether a value holds the parameters of one execution. */
-    public static boolean isRow(Value value) {
-        return Sequences.isList(value) || value instanceof Value.Named || value instanceof Value.Bean;
     }
 
     /** Evaluates {@code stream.map(sku -> new Object[] {…})}. */
@@ -136,7 +138,13 @@ public record ValueListModel(MethodState body, Evaluator evaluator) implements L
         }
         return values.get(0).isClaim()
                 ? Optional.of(Value.claim())
-                : Optional.of(values).filter(all -> isRow(all.get(0))).map(Value.Row::new);
+                : Optional.of(values.get(0))
+                        .filter(Sequences::isRow)
+                        // Two rows stand for any number, so that a change to one of them is not taken for a change to
+                        // all.
+                        .map(row -> new Value.Row(Stream.of(row, row.copy())
+                                .map(each -> Sequences.asElement(each, body.memory(), call.span()))
+                                .toList()));
     }
 
     /** Evaluates a call on a list or stream whose elements are known. */
@@ -148,7 +156,7 @@ public record ValueListModel(MethodState body, Evaluator evaluator) implements L
         if (call.name().equals("flatMap")
                 && call.arguments().get(0) instanceof Expression.Reference flatten
                 && flatten.name().equals("stream")) {
-            return row.elements().stream().reduce(Sequences::concat);
+            return row.elements().stream().map(Value::current).reduce(Sequences::concat);
         }
         if (isTupleAdding(call)) {
             Expression argument = call.arguments().get(0);
@@ -165,12 +173,22 @@ public record ValueListModel(MethodState body, Evaluator evaluator) implements L
             return Optional.of(index.map(row.elements()::get)
                     .orElseGet(() -> Sequences.isBatch(row)
                             ? Lattice.joinAll(row.elements(), call.span())
-                            : new Value.Plain(Sequences.of(row).any())));
+                            : new Value.Plain(Sequences.withoutObjects(row).any()))
+                    .current());
         }
-        if (!CONVERSIONS.contains(call.name()) && !(SELECTIONS.contains(call.name()) && Sequences.isBatch(row))) {
+        if (!CONVERSIONS.contains(call.name())
+                && !(SELECTIONS.contains(call.name())
+                        && Sequences.isBatch(row)
+                        && !row.elements().isEmpty())) {
             return Optional.empty();
         }
-        call.arguments().forEach(evaluator::read);
+        for (Expression argument : call.arguments()) {
+            if (argument instanceof Expression.Lambda lambda && SELECTIONS.contains(call.name())) {
+                evaluator.closures().lambda(lambda, Sequences.element(row, call.span()));
+            } else {
+                evaluator.read(argument);
+            }
+        }
         return Optional.of(row.in(List.of()));
     }
 
@@ -228,7 +246,9 @@ public record ValueListModel(MethodState body, Evaluator evaluator) implements L
             list.update(arguments);
         } else if (call.name().equals("addAll") && arguments.elements().size() == 1) {
             list.update(Sequences.concat(list, arguments.elements().get(0)));
-        } else {
+        } else if (!(list instanceof Value.Row rows
+                && Sequences.isBatch(rows)
+                && call.name().equals("sort"))) {
             list.update(Sequences.shuffled(Sequences.concat(list, arguments)));
         }
         return Optional.of(Value.unknown());

@@ -71,10 +71,10 @@ public final class WrapperArguments {
     private void bind(SqlUse use, int first, boolean many) {
         Value next = values.get(first);
         if (next instanceof Value.Bean bean) {
-            bean.values().all().forEach(use::bind);
+            bean.entries().all().forEach(use::bind);
         }
         if (next instanceof Value.Named named) {
-            use.bindAll(named.values());
+            use.bindAll(named);
         } else if (next instanceof Value.Sequence) {
             use.positions().addAll(next, body.seen(arguments.get(first).span()));
         } else if (next instanceof Value.Row row && takes(use, row.elements().size())) {

@@ -133,9 +133,9 @@ public record WrapperModel(MethodState body, Evaluator evaluator, QueryBuilderMo
         Span at = entity.span();
         if (value instanceof Value.Bean made) {
             String type = body.types().of(entity).orElse("");
-            made.values().all().forEach((name, bound) -> {
+            made.entries().all().forEach((name, bound) -> {
                 Fragment column = Fragment.of(Entities.of(body.module()).column(type, name), at);
-                boolean sure = made.values().isDefinite(name);
+                boolean sure = made.entries().isDefinite(name);
                 statements.forEach(each -> each.assign(column, Fragment.parameter("value_" + name, bound), sure));
             });
         } else if (!value.isNull()) {
@@ -149,7 +149,7 @@ public record WrapperModel(MethodState body, Evaluator evaluator, QueryBuilderMo
         List<Operation> steps = LIBRARY.ofSteps(call.name());
         if (steps.isEmpty()) {
             call.arguments().forEach(evaluator::read);
-            wrapper.widen();
+            wrapper.escape();
             return collected;
         }
         Operation step = steps.get(0);

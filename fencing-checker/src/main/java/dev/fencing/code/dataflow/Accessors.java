@@ -1,0 +1,152 @@
+package dev.fencing.code.dataflow;
+
+import dev.fencing.code.library.LibraryTypes;
+import dev.fencing.code.models.jdk.NamedParameterModel;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.value.Callee;
+import dev.fencing.code.value.Entries;
+import dev.fencing.code.value.Mutable;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.code.value.Value;
+import dev.fencing.rule.Bindings.Source;
+import java.util.List;
+import java.util.Optional;
+
+/** Applies the conventions of setters, getters and builders to a call on a tracked object. */
+record Accessors(MethodState body, ExpressionEvaluator evaluator, Value.Bean object, Expression.Call call) {
+
+    /**
+     * Returns the result of the call. If the method was {@code evaluated}, what it did and {@code returned} takes
+     * precedence.
+     */
+    Optional<Value> apply(List<Value> arguments, boolean evaluated, Optional<Value> returned) {
+        Optional<Callee> callee = body.callees().of(call);
+        if (!evaluated
+                && returned.map(value -> value instanceof Value.Plain && !value.isClaim())
+                        .orElse(callee.isEmpty() && !isBuilder())
+                && hasSource()) {
+            object.share();
+        }
+        if (arguments.isEmpty()) {
+            boolean decides = returned.filter(value -> value.isClaim()
+                            || (value instanceof Value.Keyed keyed
+                                    && (keyed instanceof Value.Bean
+                                            || keyed.entries().hasClaim()
+                                            || Mutable.overlap(keyed, object)))
+                            || EpochFields.LONGS.contains(
+                                    callee.map(Callee::result).orElse("")))
+                    .isPresent();
+            if (!evaluated && !body.types().syntax().isUsed(call)) {
+                object.escape();
+            }
+            return decides ? returned : get(callee);
+        }
+        boolean sets = arguments.size() <= 2
+                && callee.filter(known -> !known.isVoid() && !known.result().equals(known.owner()))
+                        .isEmpty();
+        if (!sets) {
+            if (!evaluated) {
+                object.escape();
+            }
+            return Optional.empty();
+        }
+        if (evaluated) {
+            // The property may be named differently from the field that the method assigned.
+            if (body.module()
+                    .field(callee.orElseThrow().owner(), Names.property(call.name()))
+                    .isEmpty()) {
+                set(returned.orElse(object) instanceof Value.Bean result ? result : object, arguments, false);
+            }
+            if (returned.orElse(null) instanceof Value.Bean either && skipsEqualCopy(callee.orElseThrow())) {
+                return Optional.of(either.in(either.cells().stream()
+                        .filter(cell -> !object.cells().contains(cell))
+                        .toList()));
+            }
+            return returned.or(() -> Optional.of(object));
+        }
+        // A generated wither returns a copy, but a method of that name without source may also change its receiver.
+        boolean copies =
+                call.name().startsWith("with") && (body.types().syntax().isUsed(call) || field().isPresent());
+        Value.Bean target = copies ? (Value.Bean) object.copy() : object;
+        if (copies) {
+            object.change(entries -> entries.mayReplace(Names.property(call.name())::equals));
+        }
+        set(target, arguments, true);
+        return Optional.of(target);
+    }
+
+    /** Evaluates {@code setEpoch(epoch)} or {@code with("epoch", epoch)}. */
+    private void set(Value.Bean target, List<Value> arguments, boolean replaces) {
+        int last = arguments.size() - 1;
+        SqlUse.Bound value =
+                evaluator.bound(arguments.get(last), call.arguments().get(last).span());
+        Optional<String> name =
+                last == 0 ? Optional.of(Names.property(call.name())) : NamedParameterModel.name(arguments.get(0));
+        if (name.isEmpty()) {
+            target.change(entries -> entries.put(any -> true, value));
+            return;
+        }
+        new BeanProperties(body.module()).store(target, name.get(), value, replaces);
+    }
+
+    private Optional<Value> get(Optional<Callee> callee) {
+        if (call.name().equals("build") || call.name().equals("toBuilder")) {
+            return Optional.of(object.copy());
+        }
+        Entries entries = object.entries();
+        return entries.get(Names.property(call.name()))
+                .or(() -> entries.get(call.name()))
+                .filter(bound -> !(bound.source() instanceof Source.Unknown)
+                        || field().filter(EpochFields.of(body.module())::holdsEpoch)
+                                .isEmpty())
+                .<Value>map(bound -> new Value.Plain(bound.source()))
+                .or(() -> callee.filter(known -> LibraryTypes.PARAMETER_SOURCES.contains(known.result()))
+                        .map(any -> object));
+    }
+
+    private Optional<ProgramIndex.KnownField> field() {
+        return body.module().fieldSignature(body.callees().receiverType(call), Names.property(call.name()));
+    }
+
+    /** Whether the class of the object declares the method, even if the type of the receiver could not be resolved. */
+    private boolean hasSource() {
+        return object.cells().stream()
+                .flatMap(cell ->
+                        body
+                                .module()
+                                .methods()
+                                .method(
+                                        cell.type(),
+                                        call.name(),
+                                        call.arguments().size())
+                                .stream())
+                .anyMatch(callee -> body.module()
+                        .methods()
+                        .declaration(callee)
+                        .flatMap(Method::body)
+                        .isPresent());
+    }
+
+    /** In {@code return this.epoch == epoch ? this : new Command(sku, epoch)}, the copy describes both results. */
+    private boolean skipsEqualCopy(Callee wither) {
+        return body.module()
+                                .methods()
+                                .declaration(wither)
+                                .flatMap(Trees::onlyResult)
+                                .orElse(null)
+                        instanceof Expression.Conditional choice
+                && Trees.isThis(choice.whenTrue())
+                && choice.condition() instanceof Expression.Operation test
+                && test.operator().equals("==")
+                && test.operands().stream().map(Trees::nameOf).allMatch(Names.property(call.name())::equals);
+    }
+
+    private boolean isBuilder() {
+        return call.receiver().flatMap(body.types()::builtBy).isPresent();
+    }
+}
