@@ -9,6 +9,7 @@ import dev.fencing.code.state.Permissions;
 import dev.fencing.code.summary.ClaimContext;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.TypeDeclaration;
+import dev.fencing.code.value.Placeholders;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.Bindings.Source;
 import dev.fencing.rule.JavaPlace;
@@ -49,7 +50,10 @@ public final class MapperMethods {
                 rights.claims(),
                 module.hasClaims(),
                 true,
-                (name, ordinal) -> use.bound(name, ordinal, method.parameters().size())
+                (name, ordinal) -> use.bound(
+                                name,
+                                ordinal,
+                                new Placeholders(method.parameters().size()))
                         .map(SqlUse.Bound::source)
                         .orElseGet(Source.Unknown::new),
                 Optional.of(StatementParameters.named(known, method, epochs)),

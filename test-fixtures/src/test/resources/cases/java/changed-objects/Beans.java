@@ -352,7 +352,7 @@ class Beans {
         return named.update(BY_NAME, src(new Sub(sku, epoch)));
     }
 
-    // expect: UnverifiableEpoch
+    // expect: EpochNotFromClaim
     @FencedWrite("inventory")
     Object next(@FencingEpoch long epoch) {
         return named.update(BY_NAME, src(new Next(epoch)));

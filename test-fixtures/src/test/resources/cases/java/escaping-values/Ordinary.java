@@ -55,7 +55,7 @@ class Ordinary {
         return client.sql(DELETE).paramSource(row).update();
     }
 
-    // expect: UnverifiableEpoch
+    // expect: none
     @FencedWrite("inventory")
     int[] stampedInALoop(List<Row> rows, @FencingEpoch long epoch) {
         rows.forEach(row -> row.setEpoch(epoch));

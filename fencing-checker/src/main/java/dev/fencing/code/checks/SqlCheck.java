@@ -2,7 +2,6 @@ package dev.fencing.code.checks;
 
 import dev.fencing.code.library.Library;
 import dev.fencing.code.models.builders.BuilderAdvice;
-import dev.fencing.code.models.jdk.WrapperArguments;
 import dev.fencing.code.models.orm.EntityQueries;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -11,6 +10,7 @@ import dev.fencing.code.state.MethodState;
 import dev.fencing.code.state.Permissions;
 import dev.fencing.code.summary.ClaimContext;
 import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.value.Placeholders;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.Bindings;
 import dev.fencing.rule.Bindings.Source;
@@ -64,7 +64,7 @@ record SqlCheck(
         List<SqlUse.Bound> others = new ArrayList<>();
         Set<Integer> unknown = new HashSet<>();
         Bindings bindings = (name, ordinal) -> {
-            Optional<SqlUse.Bound> bound = use.bound(name, ordinal, WrapperArguments.parameters(text.atUse()));
+            Optional<SqlUse.Bound> bound = use.bound(name, ordinal, Placeholders.in(text.atUse()));
             if (bound.isEmpty() || bound.get().source() instanceof Source.Unknown) {
                 unknown.add(ordinal);
             }

@@ -44,6 +44,9 @@ record Arguments(MethodState body, ExpressionEvaluator evaluator) {
         if (argument instanceof Expression.Reference reference) {
             return new MethodReferences(body, evaluator).read(reference, first);
         }
+        if (body.variables().valueOf(argument) instanceof Value.Closure closure) {
+            return closure.repeatedly(first);
+        }
         Value value = evaluator.read(argument);
         if (value instanceof Value.Fragment) {
             // The callee may add to a mutable condition.

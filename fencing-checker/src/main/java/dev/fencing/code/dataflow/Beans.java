@@ -6,6 +6,7 @@ import dev.fencing.code.models.jdk.NamedParameterModel;
 import dev.fencing.code.resolve.Methods;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.spi.LibraryModel;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.state.Receiver;
 import dev.fencing.code.tree.Annotation;
@@ -20,8 +21,8 @@ import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.Entries;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
-import dev.fencing.code.value.Variable;
 import dev.fencing.rule.Bindings.Source;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -39,11 +40,12 @@ record Beans(MethodState body, ExpressionEvaluator evaluator) {
             return Optional.empty();
         }
         Value.Bean object = create(made, type, values.stream().anyMatch(Value::isClaim));
-        boolean evaluated =
-                constructor.filter(known -> run(made, known, object, values)).isPresent()
-                        && declaration(made)
-                                .filter(each -> each.kind() == TypeDeclaration.Kind.RECORD)
-                                .isEmpty();
+        boolean evaluated = constructor
+                        .filter(known -> construct(LibraryModel.asCall(made), known, object, values))
+                        .isPresent()
+                && declaration(made)
+                        .filter(each -> each.kind() == TypeDeclaration.Kind.RECORD)
+                        .isEmpty();
         List<String> names = parameterNames(made, constructor);
         for (int i = 0; i < Math.min(names.size(), values.size()); i++) {
             if (!evaluated || body.module().field(type, names.get(i)).isEmpty()) {
@@ -90,33 +92,48 @@ record Beans(MethodState body, ExpressionEvaluator evaluator) {
     }
 
     /** Evaluates a constructor that receives the epoch, because its parameter names do not prove what it stores. */
-    boolean run(Expression call, Callee callee, Value.Bean object, List<Value> arguments) {
+    boolean construct(Expression.Call call, Callee callee, Value.Bean object, List<Value> arguments) {
         Optional<Method> method = body.module()
                 .methods()
                 .declaration(callee)
                 .filter(each -> each.body().isPresent() && each.parameters().size() == arguments.size());
         if (method.isEmpty()
-                || arguments.stream()
-                        .noneMatch(each -> each.isClaim()
-                                || (each instanceof Value.Bean bean
-                                        && (bean.entries().hasClaim()
-                                                || body.receiver().fields().isPresent())))) {
+                || !(receivesClaim(call.arguments(), arguments)
+                        || body.receiver().fields().isPresent()
+                        || arguments.stream()
+                                .anyMatch(each -> each instanceof Value.Bean bean
+                                        && bean.entries().hasClaim()))) {
             return false;
         }
-        if (body.isWithin(method.get()) || !body.mayInline()) {
-            return true;
+        if (!body.isWithin(method.get()) && body.mayInline()) {
+            // The other arguments are shared, and their SQL is checked at the call.
+            List<Value> scalars = new ArrayList<>();
+            for (Value each : arguments) {
+                scalars.add(
+                        each instanceof Value.Plain plain
+                                ? plain.passedAt(body.seen(
+                                        call.arguments().get(scalars.size()).span()))
+                                : each instanceof Value.Bean ? each : Value.unknown());
+            }
+            new Invocations(body, evaluator, new Receiver(Optional.empty(), Optional.of(object)))
+                    .evaluate(
+                            body.module().type(callee.owner()).orElseThrow(),
+                            method.get(),
+                            scalars,
+                            Optional.of(call.span()));
         }
-        // The mutable arguments are shared, and their SQL is checked at the call.
-        List<Value> scalars = arguments.stream()
-                .map(each -> each instanceof Value.Plain || each instanceof Value.Bean ? each : Value.unknown())
-                .toList();
-        new Invocations(body, evaluator, new Receiver(Optional.empty(), Optional.of(object)))
-                .evaluate(
-                        body.module().type(callee.owner()).orElseThrow(),
-                        method.get(),
-                        scalars,
-                        Optional.of(call.span()));
         return true;
+    }
+
+    /** Whether an argument is the epoch, or an object from elsewhere whose type holds it. */
+    boolean receivesClaim(List<Expression> arguments, List<Value> values) {
+        return IntStream.range(0, values.size())
+                .anyMatch(i -> values.get(i).isClaim()
+                        || (values.get(i) instanceof Value.Plain
+                                && body.types()
+                                        .of(arguments.get(i))
+                                        .filter(EpochFields.of(body.module())::holdsClaim)
+                                        .isPresent()));
     }
 
     /** Evaluates the object whose field an expression denotes, and returns it if it is tracked. */
@@ -132,42 +149,45 @@ record Beans(MethodState body, ExpressionEvaluator evaluator) {
                 .filter(any -> body.types().ownField(field).isPresent());
     }
 
-    /** Starts tracking an object from elsewhere when a setter stores the epoch in it. */
+    /** Starts tracking an object from elsewhere when the epoch is stored in it, or may be stored in its copy. */
     Value stamped(Expression.Call call, Value object, List<Value> values) {
-        return call.name().startsWith("set")
-                        && values.size() == 1
-                        && values.get(0).isClaim()
-                        && body.types()
-                                .property(call, body.types().owners(call).stream())
-                                .isPresent()
-                ? track(body.types().receiver(call), object)
-                : object;
+        boolean stores = values.size() == 1
+                && values.get(0).isClaim()
+                && call.name().matches("(set|with).+")
+                && body.module()
+                        .fieldSignature(body.callees().receiverType(call), Names.property(call.name()))
+                        .isPresent();
+        return stores || call.name().equals("toBuilder") ? track(body.types().receiver(call), object) : object;
     }
 
     /** Starts tracking the arguments in which a helper may store the epoch that it also receives. */
     List<Value> stamped(Expression.Call call, Callee helper, List<Value> values) {
-        if (helper.isFencedWrite()
-                || !body.callees().hasSource(call)
-                || values.stream().noneMatch(Value::isClaim)) {
+        if (helper.isFencedWrite() || !body.callees().hasSource(call) || !receivesClaim(call.arguments(), values)) {
             return values;
         }
         return IntStream.range(0, values.size())
-                .mapToObj(i -> body.types().of(call.arguments().get(i)).flatMap(body.module()::type).stream()
-                                .flatMap(type -> body.module().hierarchy(type).stream())
-                                .anyMatch(in -> in.type().fields().stream()
-                                        .anyMatch(
-                                                field -> field.type().equalsIgnoreCase("long") && !isFinal(in, field)))
+                .mapToObj(i -> body.types()
+                                .of(call.arguments().get(i))
+                                .filter(this::hasMutableLong)
+                                .isPresent()
                         ? track(call.arguments().get(i), values.get(i))
                         : values.get(i))
                 .toList();
     }
 
+    boolean hasMutableLong(String type) {
+        return body.module().type(type).stream()
+                .flatMap(known -> body.module().hierarchy(known).stream())
+                .anyMatch(in -> in.type().fields().stream()
+                        .anyMatch(field -> field.type().equalsIgnoreCase("long") && !isFinal(in, field)));
+    }
+
     private Value track(Expression name, Value object) {
-        Optional<Variable> variable = body.variables().find(name);
-        if (!(object instanceof Value.Plain) || object.isClaim() || variable.isEmpty()) {
+
+        if (!(object instanceof Value.Plain) || object.isClaim()) {
             return object;
         }
-        String type = variable.get().type();
+        String type = body.types().type(name).name();
         Entries properties = evaluator
                 .model(NamedParameterModel.class)
                 .named(name, object)
@@ -178,7 +198,7 @@ record Beans(MethodState body, ExpressionEvaluator evaluator) {
         if (body.types().syntax().isCopied(name)) {
             bean.share();
         }
-        variable.get().set(bean);
+        body.variables().find(name).ifPresent(variable -> variable.set(bean));
         return bean;
     }
 
@@ -194,7 +214,7 @@ record Beans(MethodState body, ExpressionEvaluator evaluator) {
     }
 
     /** {@code claim} is whether the constructor receives an epoch, which any property may then hold. */
-    private Value.Bean create(Expression made, String type, boolean claim) {
+    Value.Bean create(Expression made, String type, boolean claim) {
         String written = evaluator.written(made.span());
         return new Value.Bean(body.memory()
                 .allocate(

@@ -1,8 +1,12 @@
 package dev.fencing.code.dataflow;
 
 import dev.fencing.code.heuristics.SqlShapes;
+import dev.fencing.code.library.LibraryTypes;
+import dev.fencing.code.models.jdk.ValueListModel;
 import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Methods;
 import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.state.Permissions;
 import dev.fencing.code.state.Receiver;
@@ -101,7 +105,12 @@ final class CallInliner {
                         .anyMatch(value -> value instanceof Value.Prepared
                                 || (value instanceof Value.Text
                                         && !value.cells().isEmpty()));
-        if (!text && !checkedHere && !mutates && (callee.isFencedWrite() || callee.claims() || !matters(values))) {
+        if (!text
+                && !checkedHere
+                && !mutates
+                && (callee.isFencedWrite()
+                        || callee.claims()
+                        || !(matters(values) || copiesClaim(call, callee, values)))) {
             return Optional.empty();
         }
         boolean here = in.filter(known -> known.file().path().equals(body.file().path()))
@@ -116,22 +125,10 @@ final class CallInliner {
             return ofReceiver;
         }
         if (method.isEmpty()) {
-            List<Member> implementations = !text && (mutates || values.stream().anyMatch(Sequences::isRow))
-                    ? body.module().implementations().of(callee)
-                    : List.of();
-            if (implementations.size() == 1) {
-                Callee only = body.module()
-                        .methods()
-                        .callee(
-                                implementations.get(0).in(),
-                                implementations.get(0).method());
-                return body.module()
-                        .methods()
-                        .declaration(only)
-                        .flatMap(Method::body)
-                        .flatMap(any -> evaluate(call, only, values));
-            }
-            return text ? new Overrides(body, evaluator).read(callee, call.span()) : Optional.empty();
+            return text
+                    ? new Overrides(body, evaluator).read(callee, call.span())
+                    : implemented(
+                            call, callee, values, mutates || values.stream().anyMatch(Sequences::isRow));
         }
         // A string that is built recursively has no finite description.
         boolean buildsString = text || values.stream().anyMatch(Value.Text.class::isInstance);
@@ -145,7 +142,12 @@ final class CallInliner {
         if (given.size() != method.get().parameters().size()) {
             return Optional.empty();
         }
-        Optional<Span> instead = here ? Optional.empty() : Optional.of(call.span());
+        // Generated code has no position at which to report, and the accessor of a bean is not where the mistake is.
+        boolean reportsThere = here
+                && (text
+                        || ((object.isEmpty() || Overrides.isOnThis(call))
+                                && body.file().written(method.get().span()).endsWith("}")));
+        Optional<Span> instead = reportsThere ? Optional.empty() : Optional.of(call.span());
         Receiver receiver = Overrides.isOnThis(call) ? body.receiver() : new Receiver(Optional.empty(), object);
         Value result = new Overrides(body, evaluator).join(call, callee, receiver, given, () -> {
             Invocation invocation =
@@ -169,6 +171,37 @@ final class CallInliner {
         return callee.isVoid() ? Optional.empty() : result.returnedFrom(callee.name(), instead);
     }
 
+    /**
+     * Evaluates the implementations of an abstract method that may change its arguments or copy the epoch into its
+     * result.
+     */
+    private Optional<Value> implemented(Expression.Call call, Callee callee, List<Value> values, boolean mutates) {
+        boolean maps = !callee.isFencedWrite() && !callee.claims() && copiesClaim(call, callee, values);
+        Methods methods = body.module().methods();
+        List<Callee> targets = mutates || maps
+                ? body.module().implementations().of(callee).stream()
+                        .map(each -> methods.callee(each.in(), each.method()))
+                        .toList()
+                : List.of();
+        if (targets.isEmpty()
+                || (targets.size() > 1 && !maps)
+                || targets.stream()
+                        .anyMatch(each ->
+                                methods.declaration(each).flatMap(Method::body).isEmpty())) {
+            return maps && object.isEmpty()
+                    ? Optional.of(new Beans(body, evaluator).create(call, callee.result(), true))
+                    : Optional.empty();
+        }
+        if (targets.size() == 1) {
+            return evaluate(call, targets.get(0), values);
+        }
+        Value result = body.memory()
+                .anyOf(targets, each -> evaluate(call, each, values).orElseGet(Value::unknown), call.span());
+        // A limit may have stopped one of them.
+        evaluated = false;
+        return Optional.of(result);
+    }
+
     /** A string that is returned from another file is checked in that file. */
     private static Optional<Value> kept(Callee callee, Value value, Span call) {
         if (!(value instanceof Value.Text text)) {
@@ -190,6 +223,13 @@ final class CallInliner {
         return (object.isPresent() || values.stream().anyMatch(Sequences::isRow)) && hasClaim();
     }
 
+    /** Whether the callee receives the claim and returns a bean or bind values. */
+    private boolean copiesClaim(Expression.Call call, Callee callee, List<Value> values) {
+        Beans beans = new Beans(body, evaluator);
+        return (LibraryTypes.PARAMETER_SOURCES.contains(callee.result()) || beans.hasMutableLong(callee.result()))
+                && beans.receivesClaim(call.arguments(), values);
+    }
+
     private boolean hasClaim() {
         EpochFields epochs = EpochFields.of(body.module());
         return body.place().claims()
@@ -204,11 +244,24 @@ final class CallInliner {
     private List<Value> passed(Expression.Call call, Callee callee, List<Value> values) {
         List<Value> given = new ArrayList<>();
         for (int i = 0; i < values.size(); i++) {
-            Span at = body.seen(call.arguments().get(i).span());
-            Value value = values.get(i) instanceof Value.Plain plain ? plain.passedAt(at) : values.get(i);
+            Expression argument = call.arguments().get(i);
+            Value value = new PassedClosures(body, evaluator).asValue(argument, values.get(i));
+            if (value instanceof Value.Plain plain) {
+                value = plain.passedAs(describe(argument));
+            }
             given.add(callee.epochs().contains(i) ? Value.claim() : value);
         }
         return given;
+    }
+
+    private Value.Argument describe(Expression argument) {
+        StaticType type = body.types().type(argument);
+        boolean many = ValueListModel.isList(type.name()) || type.name().equals("java.util.Set");
+        Optional<String> holder = Optional.of(many ? type.element() : type)
+                .filter(each -> !each.guessed())
+                .map(StaticType::name)
+                .filter(EpochFields.of(body.module())::leadsToClaim);
+        return new Value.Argument(body.seen(argument.span()), holder, many && holder.isPresent());
     }
 
     /** The arguments as the method's parameters: those of a parameter that takes many are one array. */

@@ -55,6 +55,7 @@ record Escapes(MethodState body) {
     boolean isClosure(Expression argument) {
         BodySyntax syntax = body.types().syntax();
         return argument instanceof Expression.Reference
+                || body.variables().valueOf(argument) instanceof Value.Closure
                 || (syntax.initialValue(argument).orElse(argument) instanceof Expression.Lambda
                         && !syntax.isReassigned(argument));
     }

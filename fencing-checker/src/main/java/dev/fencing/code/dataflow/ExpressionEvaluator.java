@@ -149,7 +149,8 @@ public final class ExpressionEvaluator implements Evaluator {
 
     @Override
     public SqlUse.Bound bound(Value value, Span at) {
-        Optional<Span> passed = value instanceof Value.Plain plain ? plain.passed() : Optional.empty();
+        Optional<Span> passed =
+                value instanceof Value.Plain plain ? plain.passed().map(Value.Argument::at) : Optional.empty();
         return new SqlUse.Bound(value.origin(written(at)), passed.orElseGet(() -> body.seen(at)));
     }
 

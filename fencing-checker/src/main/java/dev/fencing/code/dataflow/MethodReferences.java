@@ -1,5 +1,6 @@
 package dev.fencing.code.dataflow;
 
+import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.jdbc.StatementModel;
 import dev.fencing.code.models.jdk.NamedParameterModel;
@@ -11,6 +12,7 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Facts;
 import dev.fencing.code.types.LambdaParameters;
 import dev.fencing.code.value.Callee;
+import dev.fencing.code.value.Mutable;
 import dev.fencing.code.value.Sequences;
 import dev.fencing.code.value.Store;
 import dev.fencing.code.value.Value;
@@ -69,6 +71,9 @@ record MethodReferences(MethodState body, ExpressionEvaluator evaluator) {
                 && operations.stream().anyMatch(MethodReferences::runsFirst)) {
             body.use(TextExpression.hole(reference.span().start()), reference.span(), true);
         }
+        if (bound) {
+            new GeneratedSetters(body, evaluator).check(call, referenced, List.of(first.orElseGet(Value::unknown)));
+        }
         boolean ofToken = target.isClaim() || owner.filter(Names::isToken).isPresent();
         if (ofToken && reference.name().equals("epoch")) {
             return Value.claim();
@@ -102,6 +107,10 @@ record MethodReferences(MethodState body, ExpressionEvaluator evaluator) {
                 && body.callees().operations(reference).stream().noneMatch(Operation.Logs.class::isInstance)) {
             first.ifPresent(Value::share);
             change(reference, receiver);
+            body.variables()
+                    .find(reference.target())
+                    .filter(variable -> LibraryTypes.isMutableCondition(variable.type()) && !name.startsWith("and"))
+                    .ifPresent(variable -> variable.set(Value.Fragment.unknown(reference.span())));
         }
         return result.orElseGet(Value::unknown);
     }
@@ -131,7 +140,8 @@ record MethodReferences(MethodState body, ExpressionEvaluator evaluator) {
                 Collections.nCopies(callee.parameters(), shape.arguments().get(0)),
                 Facts.NONE);
         List<Value> arguments = IntStream.range(0, callee.parameters())
-                .mapToObj(i -> first.filter(value -> i == 0 && (value.isClaim() || Sequences.isRow(value)))
+                .mapToObj(i -> first.filter(value ->
+                                i == 0 && (value.isClaim() || !Mutable.in(value).isEmpty()))
                         .orElseGet(Value::unknown))
                 .toList();
         return inliner.read(call, callee, arguments).filter(value -> Sequences.isRow(value) || value.isClaim());

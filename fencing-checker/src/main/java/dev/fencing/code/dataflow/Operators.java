@@ -1,7 +1,10 @@
 package dev.fencing.code.dataflow;
 
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.scope.LocalVariable;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Lattice;
 import dev.fencing.code.value.Sequences;
@@ -19,6 +22,10 @@ record Operators(MethodState body, ExpressionEvaluator evaluator) {
         evaluator.read(conditional.condition());
         Expression one = conditional.whenTrue();
         Expression other = conditional.whenFalse();
+        Optional<Boolean> known = truth(conditional.condition());
+        if (known.isPresent()) {
+            return evaluator.read(known.get() ? one : other);
+        }
         Store before = body.memory().store();
         Value left = evaluator.read(one);
         Store afterLeft = body.memory().store();
@@ -32,6 +39,20 @@ record Operators(MethodState body, ExpressionEvaluator evaluator) {
                     TextExpression.either(evaluator.text(left, one.span()), evaluator.text(right, other.span())));
         }
         return Lattice.join(left, right, other.span());
+    }
+
+    /** Returns the value of a flag for which the call being evaluated passes a literal. */
+    Optional<Boolean> truth(Expression condition) {
+        BodySyntax syntax = body.types().syntax();
+        return body.isInlined()
+                        && syntax.variable(condition)
+                                        .map(LocalVariable::declaration)
+                                        .orElse(null)
+                                instanceof Parameter
+                        && syntax.inputOf(condition).isEmpty()
+                        && body.variables().valueOf(condition) instanceof Value.Plain flag
+                ? flag.literal().map(Boolean::parseBoolean)
+                : Optional.empty();
     }
 
     Value concatenation(Expression.Concatenation concatenation) {

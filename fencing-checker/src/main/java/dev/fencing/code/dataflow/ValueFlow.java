@@ -97,6 +97,10 @@ final class ValueFlow implements Analysis<Store> {
             execute(execute.statement());
         } else if (instruction instanceof Instruction.Branch branch) {
             evaluator.read(branch.condition());
+            Optional<Boolean> known = new Operators(body, evaluator).truth(branch.condition());
+            if (known.isPresent()) {
+                return List.of(known.get() ? Kind.TRUE : Kind.FALSE);
+            }
             return unrolled.containsKey(branch.owner()) ? List.of(Kind.TRUE) : List.of(Kind.TRUE, Kind.FALSE);
         } else if (instruction instanceof Instruction.Select select) {
             // A pattern binds the selector to a variable that is not followed.
@@ -159,11 +163,8 @@ final class ValueFlow implements Analysis<Store> {
             return;
         }
         Expression initializer = local.initializer().get();
-        Value value = evaluator.read(initializer);
+        Value value = evaluator.model(StringListModel.class).begun(local).orElseGet(() -> evaluator.read(initializer));
         Variable variable = evaluator.code().declare(local, value);
-        StringListModel.begun(
-                        initializer, body.types().type(body.types().syntax().declaredBy(local)))
-                .ifPresent(list -> variable.set(evaluator.kept(list, variable)));
         evaluator.closures().remember(variable, initializer);
         if (!(value instanceof Value.Text) && MessageNames.isOne(local.name())) {
             MessageLists.markMessage(value, body.uses());
@@ -173,7 +174,10 @@ final class ValueFlow implements Analysis<Store> {
     private void returns(Expression expression) {
         Optional<Method> method = body.place().method();
         Value result = evaluator.read(expression);
-        results.add(result);
+        results.add(
+                outermost && body.isInlined()
+                        ? new PassedClosures(body, evaluator).asValue(expression, result)
+                        : result);
         if (!result.cells().isEmpty() || result instanceof Value.Row) {
             exits.add(body.memory().store());
         }
@@ -189,6 +193,9 @@ final class ValueFlow implements Analysis<Store> {
     }
 
     private void enter(Statement.Loop loop) {
+        loop.over()
+                .ifPresent(over -> new SetterLoops(body, evaluator)
+                        .apply(over, loop.before().get(0), loop.body()));
         loop.over().ifPresent(over -> iterables.put(loop, evaluator.read(over)));
         // Nested unrolled loops would multiply.
         List<Value> elements = unrolled.isEmpty() ? new BindingLoops(body, evaluator).elements(loop) : List.of();
@@ -221,6 +228,7 @@ final class ValueFlow implements Analysis<Store> {
             return StringListModel.element(list).orElse(Value.other(local.name()));
         }
         Source origin = Sequences.of(iterable).any();
-        return origin instanceof Source.Other ? Value.other(local.name()) : new Value.Plain(origin);
+        return Sequences.element(iterable, local.span())
+                .orElse(origin instanceof Source.Other ? Value.other(local.name()) : new Value.Plain(origin));
     }
 }

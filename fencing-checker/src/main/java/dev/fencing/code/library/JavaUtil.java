@@ -26,6 +26,8 @@ final class JavaUtil {
                     UTIL + "Collections",
                     UTIL + "Arrays",
                     UTIL + "Objects",
+                    UTIL + "Optional",
+                    UTIL + "OptionalLong",
                     UTIL + "StringJoiner",
                     UTIL + "stream.Stream")
             .method(new Returns("java.lang.Object[]"), "toArray")

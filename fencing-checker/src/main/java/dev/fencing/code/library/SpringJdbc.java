@@ -54,6 +54,7 @@ public final class SpringJdbc {
             .types(
                     "org.springframework.jdbc.datasource.SingleConnectionDataSource",
                     CORE + "BatchPreparedStatementSetter",
+                    CORE + "SqlParameterValue",
                     CORE + "namedparam.SqlParameterSource",
                     CORE + "namedparam.MapSqlParameterSource")
             .types(

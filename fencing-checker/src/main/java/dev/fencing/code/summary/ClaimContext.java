@@ -1,6 +1,5 @@
 package dev.fencing.code.summary;
 
-import dev.fencing.code.models.jdk.WrapperArguments;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
@@ -8,6 +7,7 @@ import dev.fencing.code.state.MethodState;
 import dev.fencing.code.transaction.LockedValues;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
+import dev.fencing.code.value.Placeholders;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.WriteContext;
 import dev.fencing.sql.BoundValue;
@@ -50,7 +50,7 @@ public final class ClaimContext {
 
     private static Optional<BoundValue> value(MethodState body, SqlUse use, String name, int ordinal) {
         List<Integer> counts = Expansion.of(use.text()).stream()
-                .map(each -> WrapperArguments.parameters(each.atUse()))
+                .map(each -> Placeholders.in(each.atUse()).count())
                 .distinct()
                 .toList();
         Optional<Method> method =
@@ -59,9 +59,9 @@ public final class ClaimContext {
             return Optional.empty();
         }
         // An array, list or bean binds several parameters at one position in the source.
-        return use.bound(name, ordinal, counts.get(0))
+        return use.bound(name, ordinal, new Placeholders(counts.get(0)))
                 .filter(bound -> IntStream.range(0, counts.get(0))
-                                .filter(other -> use.bound("", other, counts.get(0))
+                                .filter(other -> use.bound("", other, new Placeholders(counts.get(0)))
                                         .filter(each -> each.at().equals(bound.at()))
                                         .isPresent())
                                 .count()

@@ -1,7 +1,7 @@
 package dev.fencing.code.summary;
 
-import dev.fencing.code.models.jdk.WrapperArguments;
 import dev.fencing.code.tree.Span;
+import dev.fencing.code.value.Placeholders;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.Bindings.Source;
 import dev.fencing.sql.Dialects;
@@ -38,8 +38,7 @@ public record RowAccess(TableName table, boolean locks, List<Span> stored, List<
             Tokens tokens = Lexer.tokens(sql.atUse(), Dialects.detect(sql.atUse()));
             if (tokens.is(0, "UPDATE")) {
                 table(tokens, 1, declarations)
-                        .ifPresent(table ->
-                                accesses.add(update(table, tokens, use, WrapperArguments.parameters(sql.atUse()))));
+                        .ifPresent(table -> accesses.add(update(table, tokens, use, Placeholders.in(sql.atUse()))));
             } else if (tokens.is(0, "SELECT")) {
                 boolean locks = tokens.list().stream()
                         .anyMatch(token -> LOCKING.stream().anyMatch(token::is));
@@ -63,7 +62,7 @@ public record RowAccess(TableName table, boolean locks, List<Span> stored, List<
                         .map(FencedTable::name);
     }
 
-    private static RowAccess update(TableName table, Tokens tokens, SqlUse use, int parameters) {
+    private static RowAccess update(TableName table, Tokens tokens, SqlUse use, Placeholders parameters) {
         List<Span> keys = new ArrayList<>();
         List<Span> stored = new ArrayList<>();
         List<Span> compared = new ArrayList<>();

@@ -37,7 +37,8 @@ public record LambdaParameters(BodyTypes types) {
                 // The type arguments of a function list its parameters first.
                 .orElseGet(() -> Names.simple(target.name()).matches(index == 0 ? "Long\\w+" : "ObjLong\\w+")
                         ? StaticType.of("long")
-                        : target.argument(target.name().endsWith("BinaryOperator") ? 0 : index));
+                        : target.argument(
+                                target.name().endsWith("BinaryOperator") ? 0 : index - fixedParameters(target)));
         return declared.isAny()
                 ? types.syntax()
                         .consumer(closure)
@@ -118,6 +119,13 @@ public record LambdaParameters(BodyTypes types) {
                                 || (index == 0 && Callbacks.flow(call.name()) != Callbacks.Flow.AGGREGATE)
                         ? receiver.argument(index)
                         : receiver.element().guess();
+    }
+
+    /** Returns how many leading parameters of a library's callback have a fixed type rather than a type argument. */
+    private static int fixedParameters(StaticType callback) {
+        return (int) Libraries.ALL.operations(callback.name(), "").stream()
+                .filter(Operation.Passes.class::isInstance)
+                .count();
     }
 
     private static Optional<StaticType> passed(List<Operation> operations, int index) {

@@ -49,7 +49,8 @@ public final class Entries {
         if (values.containsKey(name)) {
             return get(name);
         }
-        if (nameless.values().stream().anyMatch(each -> !(each.source() instanceof Source.Other))) {
+        if (!constant.test(name)
+                && nameless.values().stream().anyMatch(each -> !(each.source() instanceof Source.Other))) {
             return Optional.of(UNKNOWN);
         }
         return Stream.concat(

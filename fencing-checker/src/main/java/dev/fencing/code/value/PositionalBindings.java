@@ -85,17 +85,32 @@ public final class PositionalBindings {
                 .ifPresent(sequence -> setFrom(firstCounted, sequence.value(), sequence.declared()));
     }
 
-    Optional<Bound> get(int position, int parameters) {
-        Bound trailing = afterList.isEmpty() ? null : afterList.get(afterList.lastKey() - (parameters - position));
+    Optional<Bound> get(int position, Placeholders placeholders) {
+        int parameters = placeholders.count();
+        boolean fromStart = position <= placeholders.beforeGaps();
+        boolean fromEnd = parameters - position < placeholders.afterGaps();
+        Bound trailing =
+                afterList.isEmpty() || !fromEnd ? null : afterList.get(afterList.lastKey() - (parameters - position));
         if (trailing != null && !exact.containsKey(position)) {
             return Optional.of(trailing);
         }
         Optional<Bound> fromRuns = runs.stream()
                 .filter(run -> run.first() <= position)
                 .map(run -> new Bound(
-                        Sequences.get(run.values(), position - run.first(), parameters + 1 - run.first()), run.at()))
+                        Sequences.get(
+                                new Value.Sequence(
+                                        fromStart ? run.values().front() : List.of(),
+                                        fromEnd ? run.values().back() : List.of(),
+                                        run.values().any(),
+                                        List.of()),
+                                position - run.first(),
+                                parameters + 1 - run.first()),
+                        run.at()))
                 .reduce(Bound::or);
-        Optional<Bound> known = Optional.ofNullable(exact.get(position));
+        Optional<Bound> known = Optional.ofNullable(exact.get(position))
+                .map(value -> fromStart || (runs.isEmpty() && unplaced.isEmpty() && exact.size() <= parameters)
+                        ? value
+                        : value.unproved());
         if (fromRuns.isPresent()) {
             return known.map(fromRuns.get()::or).or(() -> fromRuns);
         }

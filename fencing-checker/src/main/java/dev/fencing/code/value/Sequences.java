@@ -137,10 +137,21 @@ public final class Sequences {
 
     /** Returns what a callback receives from a container of the epoch, or from the rows of a batch. */
     public static Optional<Value> element(Value container, Span at) {
+        if (container instanceof Value.Plain plain && !plain.isClaim()) {
+            return plain.passed()
+                    .filter(Value.Argument::many)
+                    .map(all ->
+                            new Value.Plain(plain.origin()).passedAs(new Value.Argument(all.at(), all.type(), false)));
+        }
         return container instanceof Row rows
                         && isBatch(rows)
                         && !rows.elements().isEmpty()
                 ? Optional.of(Lattice.joinAll(rows.elements(), at).current())
                 : Optional.of(container).filter(Value::isClaim);
+    }
+
+    /** Returns any number of such rows. It holds two, so that a change to one is not taken for a change to all. */
+    public static Value batchOf(Value row, Memory memory, Span at) {
+        return new Row(List.of(asElement(row, memory, at), asElement(row.copy(), memory, at)));
     }
 }

@@ -251,12 +251,12 @@ public final class SqlUse {
     }
 
     /** Returns the binding of a parameter; see {@link Bindings#boundTo}. */
-    public Optional<Bound> bound(String written, int ordinal, int parameters) {
+    public Optional<Bound> bound(String written, int ordinal, Placeholders parameters) {
         return find(written, ordinal, parameters)
                 .map(found -> rebinding.isUnproved() || is(Trait.REBOUND) ? found.unproved() : found);
     }
 
-    private Optional<Bound> find(String written, int ordinal, int parameters) {
+    private Optional<Bound> find(String written, int ordinal, Placeholders parameters) {
         // An expression may call an accessor instead of naming a property: :#{#token.epoch()}
         String name = written.replace("(", "").replace(")", "");
         if (!name.isEmpty()) {

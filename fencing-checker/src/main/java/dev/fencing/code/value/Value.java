@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
@@ -291,7 +292,7 @@ public sealed interface Value {
      * @param parameter its index, if it is a parameter of the method
      * @param passed where it was passed to the inlined callee
      */
-    record Plain(Source origin, Optional<String> literal, Optional<Integer> parameter, Optional<Span> passed)
+    record Plain(Source origin, Optional<String> literal, Optional<Integer> parameter, Optional<Argument> passed)
             implements Value {
         public Plain(Source origin) {
             this(origin, Optional.empty(), Optional.empty());
@@ -302,7 +303,35 @@ public sealed interface Value {
         }
 
         public Plain passedAt(Span at) {
-            return new Plain(origin, literal, parameter, passed.or(() -> Optional.of(at)));
+            return passedAs(new Argument(at, Optional.empty(), false));
+        }
+
+        public Plain passedAs(Argument argument) {
+            return new Plain(origin, literal, parameter, passed.or(() -> Optional.of(argument)));
+        }
+    }
+
+    /**
+     * What a call site knows about a value that it passes.
+     *
+     * @param type its class if that holds the epoch, which a generic callee cannot tell
+     * @param many whether it is a collection of that class
+     */
+    record Argument(Span at, Optional<String> type, boolean many) {}
+
+    /** A lambda or method reference that a helper receives or returns. It is evaluated in the method that wrote it. */
+    record Closure(BiFunction<List<Value>, Boolean, Value> evaluation) implements Value {
+        public Value once(List<Value> arguments) {
+            return evaluation.apply(arguments, true);
+        }
+
+        public Value repeatedly(Optional<Value> first) {
+            return evaluation.apply(first.stream().toList(), false);
+        }
+
+        @Override
+        public Source origin(String written) {
+            return new Source.Unknown();
         }
     }
 
@@ -357,6 +386,7 @@ public sealed interface Value {
             return Optional.of(call.map(at -> part.from(helper, at)).orElse(part));
         }
         boolean kept = this instanceof Keyed
+                || this instanceof Closure
                 || this instanceof Sequence
                 || this instanceof Prepared
                 || (call.isEmpty() && this instanceof Wrapped);

@@ -68,4 +68,9 @@ public final class Variables {
     public Stream<Variable> usedIn(Object code) {
         return Trees.find(code, Expression.Name.class).flatMap(name -> find(name).stream());
     }
+
+    /** Returns the value of the variable that an expression names, and an unknown value for any other expression. */
+    public Value valueOf(Expression expression) {
+        return find(expression).map(Variable::value).orElseGet(Value::unknown);
+    }
 }

@@ -47,6 +47,8 @@ record BoundArguments(MethodState body, Evaluator evaluator, NamedParameterModel
                                     Stream.concat(Stream.of(new Value.Prepared(use)), item.stream())
                                             .toList());
                     use.complete();
+                } else if (each && body.variables().valueOf(argument) instanceof Value.Closure) {
+                    bindNext(use, argument, true);
                 } else if (!binder(argument, use) && !(rows && i == inOrder.from() && isMapper(argument)) && !each) {
                     bindNext(use, argument, batch);
                 }
@@ -88,6 +90,10 @@ record BoundArguments(MethodState body, Evaluator evaluator, NamedParameterModel
 
     private void bindNext(SqlUse use, Expression argument, boolean batch) {
         Value value = evaluator.read(argument);
+        if (value instanceof Value.Closure setter) {
+            setter.once(List.of(new Value.Prepared(use)));
+            return;
+        }
         if (batch) {
             evaluator.consume(value, argument.span(), true);
             if (value instanceof Value.Sequence || (value instanceof Value.Plain && isMany(argument))) {

@@ -309,9 +309,20 @@ public final class StatementModel implements LibraryModel {
             body.execute(call, use, runs.outcome());
         }
         // The result of a claim statement holds the new epoch.
-        return rows && body.place().claims() && !call.name().equals("executeQuery")
+        return rows
+                        && (body.place().claims() || mapsClaim(call))
+                        && !call.name().equals("executeQuery")
                 ? Value.unknown()
                 : outcome(call, use);
+    }
+
+    /** Whether a row mapper builds a list from the claim, which may then be a batch. */
+    private boolean mapsClaim(Expression.Call call) {
+        return call.name().equals("query")
+                && call.arguments().stream()
+                        .filter(Expression.Lambda.class::isInstance)
+                        .flatMap(body.variables()::usedIn)
+                        .anyMatch(each -> each.value().isClaim() || evaluator.holdsEpoch(each.type()));
     }
 
     /** Outside a claim method, an epoch that is mapped from a row may belong to a newer claim. */

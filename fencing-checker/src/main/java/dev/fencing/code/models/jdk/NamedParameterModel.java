@@ -6,10 +6,12 @@ import dev.fencing.code.library.Libraries;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.generated.BuilderNames;
 import dev.fencing.code.resolve.Names;
+import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.spi.Evaluator;
 import dev.fencing.code.spi.LibraryModel;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.value.Entries;
@@ -39,6 +41,7 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
 
     private static final Set<String> FACTORIES = Set.of(
             "java.util.Map.of", "java.util.Map.entry", "java.util.Map.ofEntries", "java.util.Collections.singletonMap");
+    private static final Set<String> COPYING = Set.of("setParameter", "param", "addValue", "put");
     private static final Set<String> PUTTING = Set.of("addValue", "put", "putIfAbsent", "replace");
 
     /** A value with its SQL type before it. */
@@ -78,9 +81,16 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
                 ? "item"
                 : evaluator.written(object.span());
         Source itself = value.origin(written);
-        String type = body.types().elements(object).stream()
-                .reduce((first, last) -> last)
-                .filter(held -> body.module().type(held).isPresent())
+        String type = (value instanceof Value.Plain plain
+                        ? plain.passed().flatMap(Value.Argument::type)
+                        : Optional.<String>empty())
+                .or(() -> body.types().elements(object).stream()
+                        .reduce((first, last) -> last)
+                        .filter(held -> body.module().type(held).isPresent())
+                        .filter(any -> body.types()
+                                .of(object)
+                                .flatMap(body.module()::type)
+                                .isEmpty()))
                 .or(() -> body.types().of(object))
                 .orElse("");
         // A loop may have stored the epoch in each element of a collection.
@@ -138,6 +148,12 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
             arguments.forEach(argument -> take(named, argument));
             return named;
         }
+        if (call.name().equals("getValues")) {
+            return named;
+        }
+        if (call.name().equals("forEach") && arguments.size() == 1 && copies(named, arguments.get(0))) {
+            return Value.unknown();
+        }
         List<Value> values = arguments.stream().map(evaluator::read).toList();
         values.forEach(Value::share);
         if (call.name().equals("entrySet")) {
@@ -151,7 +167,40 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
                                     entries -> entries.merge(name, evaluator.bound(Value.unknown(), call.span()))),
                             named::escape);
         }
-        return evaluator.opaque(call);
+        return call.name().equals("values") ? Value.unknown() : evaluator.opaque(call);
+    }
+
+    /**
+     * Evaluates {@code forEach(query::setParameter)}, or the same as a lambda, and returns whether the action has that
+     * form.
+     */
+    private boolean copies(Value.Named source, Expression action) {
+        BodySyntax syntax = body.types().syntax();
+        Expression step = action instanceof Expression.Lambda lambda
+                        && lambda.expression()
+                        && syntax.results(lambda).get(0) instanceof Expression.Call call
+                        && call.arguments().stream()
+                                .map(each -> syntax.inputOf(each).isPresent() ? Trees.nameOf(each) : "")
+                                .toList()
+                                .equals(lambda.parameters().stream()
+                                        .map(Parameter::name)
+                                        .toList())
+                ? call
+                : action;
+        if (!COPYING.contains(Trees.methodOf(step))) {
+            return false;
+        }
+        Value target = syntax.asCall(step)
+                .receiver()
+                .flatMap(body.variables()::find)
+                .map(Variable::value)
+                .orElseGet(Value::unknown);
+        if (target instanceof Value.Prepared statement) {
+            statement.uses().forEach(use -> use.bindAll((Value.Named) source.copy()));
+        } else if (target instanceof Value.Named map) {
+            map.change(entries -> entries.putAll(source.entries()));
+        }
+        return target instanceof Value.Prepared || target instanceof Value.Named;
     }
 
     private static boolean puts(Expression.Call call) {

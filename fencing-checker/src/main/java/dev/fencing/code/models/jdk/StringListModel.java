@@ -2,10 +2,12 @@ package dev.fencing.code.models.jdk;
 
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.spi.Evaluator;
 import dev.fencing.code.spi.LibraryModel;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Statement;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Variable;
@@ -42,18 +44,41 @@ public final class StringListModel implements LibraryModel {
         return receiver instanceof Value.StringList list ? on(call, list) : Optional.empty();
     }
 
-    /** Starts tracking {@code List<String> conditions = new ArrayList<>()} or a {@code StringJoiner}. */
-    public static Optional<Value> begun(Expression initializer, StaticType type) {
-        if (!(initializer instanceof Expression.New made) || made.body().isPresent()) {
+    /**
+     * Evaluates the initializer of a {@code StringJoiner}, or of a list of strings that starts empty or is later
+     * joined.
+     */
+    public Optional<Value> begun(Statement.Local local) {
+        if (!(local.initializer().orElse(null) instanceof Expression.New made)
+                || made.body().isPresent()) {
             return Optional.empty();
         }
-        boolean joiner = type.name().equals("java.util.StringJoiner");
-        boolean list = made.arguments().isEmpty()
-                && type.name().startsWith("java.util.")
+        BodySyntax syntax = body.types().syntax();
+        StaticType type = body.types().type(syntax.declaredBy(local));
+        boolean list = type.name().startsWith("java.util.")
                 && type.arguments().equals(List.of(StaticType.of("java.lang.String")));
-        return joiner || list
-                ? Optional.of(new Value.StringList(literal("", made), List.of(), made.arguments()))
-                : Optional.empty();
+        if (type.name().equals("java.util.StringJoiner")
+                || (list && made.arguments().isEmpty())) {
+            return Optional.of(new Value.StringList(literal("", made), List.of(), made.arguments()));
+        }
+        if (syntax.uses(local).stream()
+                .flatMap(use -> syntax.consumer(use).stream())
+                .noneMatch(call -> call.name().equals("join"))) {
+            return Optional.empty();
+        }
+        Value initial = evaluator.read(made);
+        if (!(initial instanceof Value.Row row)) {
+            return Optional.of(initial);
+        }
+        Value empty = new Value.StringList(literal("", made), List.of(), List.of());
+        Value tracked = empty.in(List.of(body.memory().allocate(empty, local.span())));
+        for (Value each : row.elements()) {
+            TextExpression text = evaluator.text(each, made.span());
+            pieces.computeIfAbsent(tracked.cells(), key -> new ArrayList<>())
+                    .addAll(elements.getOrDefault(text, List.of()));
+            grow((Value.StringList) tracked.current(), text, made);
+        }
+        return Optional.of(tracked.current());
     }
 
     /** Evaluates a call on a tracked list, if the method is modelled. */

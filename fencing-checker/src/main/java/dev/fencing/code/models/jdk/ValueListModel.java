@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Models lists, arrays and tuples of bind values. */
 public record ValueListModel(MethodState body, Evaluator evaluator) implements LibraryModel {
@@ -128,6 +127,12 @@ public record ValueListModel(MethodState body, Evaluator evaluator) implements L
 
     /** Evaluates {@code stream.map(sku -> new Object[] {…})}. */
     public Optional<Value> mapped(Expression.Call call, List<Value> values) {
+        if (call.name().equals("flatMap")
+                && values.size() == 1
+                && values.get(0) instanceof Value.Row rows
+                && Sequences.isBatch(rows)) {
+            return Optional.of(rows.copy());
+        }
         boolean maps = MAPPING.contains(call.name())
                 || (Callbacks.flow(call.name()) == Callbacks.Flow.MAP
                         && !body.callees().hasSource(call)
@@ -140,11 +145,7 @@ public record ValueListModel(MethodState body, Evaluator evaluator) implements L
                 ? Optional.of(Value.claim())
                 : Optional.of(values.get(0))
                         .filter(Sequences::isRow)
-                        // Two rows stand for any number, so that a change to one of them is not taken for a change to
-                        // all.
-                        .map(row -> new Value.Row(Stream.of(row, row.copy())
-                                .map(each -> Sequences.asElement(each, body.memory(), call.span()))
-                                .toList()));
+                        .map(row -> Sequences.batchOf(row, body.memory(), call.span()));
     }
 
     /** Evaluates a call on a list or stream whose elements are known. */

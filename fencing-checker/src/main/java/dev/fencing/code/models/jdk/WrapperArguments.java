@@ -5,13 +5,9 @@ import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.value.Callee;
+import dev.fencing.code.value.Placeholders;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
-import dev.fencing.sql.Dialects;
-import dev.fencing.sql.Lexer;
-import dev.fencing.sql.SqlText;
-import dev.fencing.sql.Token;
-import dev.fencing.sql.TokenKind;
 import dev.fencing.text.Alternative;
 import dev.fencing.text.Expansion;
 import java.util.ArrayList;
@@ -90,19 +86,8 @@ public final class WrapperArguments {
     }
 
     private static boolean takes(SqlUse use, int values) {
-        return Expansion.of(use.text()).stream().map(Alternative::atUse).allMatch(text -> parameters(text) == values);
-    }
-
-    /** How many values a statement takes: one for each {@code ?}, and one for each name or number. */
-    public static int parameters(SqlText statement) {
-        List<String> names = Lexer.tokens(statement, Dialects.detect(statement)).list().stream()
-                .filter(token -> token.kind() == TokenKind.PARAMETER)
-                .map(Token::value)
-                .toList();
-        return (int) names.stream().filter(String::isEmpty).count()
-                + (int) names.stream()
-                        .filter(name -> !name.isEmpty())
-                        .distinct()
-                        .count();
+        return Expansion.of(use.text()).stream()
+                .map(Alternative::atUse)
+                .allMatch(text -> Placeholders.in(text).count() == values);
     }
 }
