@@ -9,6 +9,7 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -160,6 +161,7 @@ final class LimitsTest {
     }
 
     @Test
+    @Tag("long")
     void statementLength() {
         String atLimit = "DELETE" + " ".repeat(Limit.STATEMENT_LENGTH.value() - DELETE.length()) + " FROM inventory";
         assertThat(rules(POSTGRESQL, atLimit)).containsExactly(Rule.MissingEpochPredicate);
