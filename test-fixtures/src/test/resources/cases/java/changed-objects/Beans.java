@@ -450,4 +450,38 @@ class Beans {
         return this::wide;
     }
 
+
+
+    static class Renamed {
+        long stored;
+
+        public long getEpoch() {
+            return stored;
+        }
+
+        void accept(long value) {
+            stored = value;
+        }
+    }
+
+    static class Hook {
+        void before(Renamed bean) {}
+    }
+
+    Hook hook = new Hook() {
+        @Override
+        void before(Renamed bean) {
+            Optional.of(System.nanoTime()).ifPresent(bean::accept);
+        }
+    };
+
+    // expect: UnverifiableEpoch
+    @FencedWrite("inventory")
+    Object changedByAnAnonymousOverride(@FencingEpoch long epoch) {
+        Renamed bean = new Renamed();
+        bean.accept(epoch);
+        hook.before(bean);
+        return named.update(BY_NAME, src(bean));
+    }
+
 }

@@ -220,6 +220,16 @@ public final class MemberChecker {
             WriteContext context = findings.context(body, use);
             counts |= classifier.matters(use, each, context, queries.inEntities(context));
         }
+        if (accepted
+                && use.isRun()
+                && use.is(SqlUse.Trait.INCOMPLETE)
+                && !use.is(SqlUse.Trait.CHECKED_ELSEWHERE)
+                && texts.stream().noneMatch(each -> each.atUse().hasHoles() || SqlShapes.hasTarget(each))) {
+            unknown(
+                    body,
+                    use,
+                    Expansion.of(TextExpression.hole(use.at().start())).get(0));
+        }
         if (accepted && counts) {
             use.discardedCounts().forEach(at -> body.problems().add(Problem.resultIgnored(at, "")));
         }

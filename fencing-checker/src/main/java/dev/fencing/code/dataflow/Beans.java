@@ -6,6 +6,7 @@ import dev.fencing.code.models.jdk.NamedParameterModel;
 import dev.fencing.code.resolve.Methods;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.spi.LibraryModel;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.state.Receiver;
@@ -157,7 +158,19 @@ record Beans(MethodState body, ExpressionEvaluator evaluator) {
                 && body.module()
                         .fieldSignature(body.callees().receiverType(call), Names.property(call.name()))
                         .isPresent();
-        return stores || call.name().equals("toBuilder") ? track(body.types().receiver(call), object) : object;
+        if (call.name().equals("toBuilder") && object instanceof Value.Plain original) {
+            // A wrong epoch is reported at the whole chain of calls that makes the copy.
+            BodySyntax syntax = body.types().syntax();
+            Expression chain = call;
+            while (syntax.consumer(chain).isEmpty()
+                    && syntax.parent(chain).orElse(null) instanceof Expression.Call next) {
+                chain = next;
+            }
+            return original.isClaim()
+                    ? object
+                    : describe(body.types().receiver(call), original.passedAt(body.seen(chain.span())));
+        }
+        return stores ? track(body.types().receiver(call), object) : object;
     }
 
     /** Starts tracking the arguments in which a helper may store the epoch that it also receives. */
@@ -182,18 +195,23 @@ record Beans(MethodState body, ExpressionEvaluator evaluator) {
                         .anyMatch(field -> field.type().equalsIgnoreCase("long") && !isFinal(in, field)));
     }
 
-    private Value track(Expression name, Value object) {
-
-        if (!(object instanceof Value.Plain) || object.isClaim()) {
-            return object;
-        }
+    /** Returns a bean with the properties that the type of an object from elsewhere declares. */
+    private Value describe(Expression name, Value object) {
         String type = body.types().type(name).name();
         Entries properties = evaluator
                 .model(NamedParameterModel.class)
                 .named(name, object)
                 .entries()
                 .freeze(each -> isConstant(type, each));
-        Value bean = new Value.Bean(body.memory().allocate(properties, type));
+        return new Value.Bean(body.memory().allocate(properties, type));
+    }
+
+    private Value track(Expression name, Value object) {
+
+        if (!(object instanceof Value.Plain) || object.isClaim()) {
+            return object;
+        }
+        Value bean = describe(name, object);
         // Another variable that was assigned the object would not see it change.
         if (body.types().syntax().isCopied(name)) {
             bean.share();

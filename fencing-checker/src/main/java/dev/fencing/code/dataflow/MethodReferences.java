@@ -78,7 +78,10 @@ record MethodReferences(MethodState body, ExpressionEvaluator evaluator) {
         if (ofToken && reference.name().equals("epoch")) {
             return Value.claim();
         }
-        if (operations.stream().anyMatch(Operation.WrapsValues.class::isInstance)) {
+        if (operations.stream().anyMatch(Operation.WrapsValues.class::isInstance)
+                && (first.isPresent()
+                        || EpochFields.of(body.module())
+                                .leadsToClaim(body.types().type(input).name()))) {
             return new Value.Named(evaluator
                     .model(NamedParameterModel.class)
                     .named(input, first.orElse(Value.other("the element")))
@@ -116,14 +119,21 @@ record MethodReferences(MethodState body, ExpressionEvaluator evaluator) {
     }
 
     /** Applies a method that was not evaluated to its receiver, with unknown arguments. */
-    private static void change(Expression.Reference reference, Value target) {
+    private void change(Expression.Reference reference, Value target) {
         if (target instanceof Value.Text text) {
             text.update(new Value.Text(
                     text.text().then(TextExpression.hole(reference.span().start()))));
         } else if (Sequences.isList(target) && reference.name().startsWith("add")) {
             target.update(Sequences.concat(target, Value.unknown()));
-        } else if (target instanceof Value.Bean bean) {
-            bean.change(entries -> entries.mayReplace(Names.property(reference.name())::equals));
+        } else if (target instanceof Value.Bean bean
+                && (reference.name().startsWith("set")
+                        || body.types().builtBy(reference.target()).isPresent())) {
+            new BeanProperties(body.module())
+                    .store(
+                            bean,
+                            Names.property(reference.name()),
+                            evaluator.bound(Value.unknown(), reference.span()),
+                            false);
         } else {
             target.escape();
         }

@@ -20,6 +20,8 @@ public final class SqlShapes {
     private static final Pattern VERB = Pattern.compile(
             "(INSERT|UPDATE|DELETE|MERGE|REPLACE)\\s+" + SqlText.HOLE + ".*",
             Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
+    private static final Pattern TARGET = Pattern.compile(
+            "(?is)(\\s*+/\\*.*?\\*/)?\\W*+(SELECT|FROM|(UPDATE|CALL|TRUNCATE)\\s+\\S|" + WHOLE.pattern() + ")");
     private static final Pattern CLAUSE =
             Pattern.compile("\\b(SET|VALUES|SELECT|WHERE|USING|RETURNING)\\b|[=?(]", Pattern.CASE_INSENSITIVE);
     private static final Pattern STATEMENT = Pattern.compile("(?i).*sql.*|statement|stmt");
@@ -45,6 +47,11 @@ public final class SqlShapes {
     public static boolean isUnknown(Value value) {
         return value instanceof Value.Text text
                 && Expansion.of(text.text()).stream().allMatch(Alternative::isUnknown);
+    }
+
+    /** Whether a string is a query or names its table, so that text added to it cannot choose what is written. */
+    public static boolean hasTarget(Alternative text) {
+        return TARGET.matcher(text.atUse().text()).lookingAt();
     }
 
     /** Whether a string contains a SQL clause, and so cannot be an English phrase. */
