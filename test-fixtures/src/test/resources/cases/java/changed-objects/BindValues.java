@@ -585,4 +585,28 @@ class BindValues {
         a.add(epoch);
         return jdbc.update(DELETE, a.toArray());
     }
+
+
+    private long choose(boolean first, boolean flag, long epoch, long other) {
+        return first ? (flag ? epoch : choose(false, flag, epoch, other)) : other;
+    }
+
+    // expect: EpochNotFromClaim
+    @FencedWrite("inventory")
+    Object flagChangedByRecursion(String sku, boolean flag, @FencingEpoch long epoch) {
+        return jdbc.update(DELETE, sku, choose(true, flag, epoch, now()));
+    }
+
+    interface Updater {
+        void update(Object[] row);
+    }
+
+    // expect: UnverifiableEpoch
+    @FencedWrite("inventory")
+    Object rowsPassedToAReference(Updater updater, @FencingEpoch long epoch) {
+        List<Object[]> rows = skus.stream().map(s -> new Object[] {s, epoch}).toList();
+        rows.forEach(updater::update);
+        return jdbc.batchUpdate(DELETE, rows);
+    }
+
 }

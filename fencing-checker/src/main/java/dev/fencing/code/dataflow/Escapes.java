@@ -104,6 +104,8 @@ record Escapes(MethodState body) {
         }
         int index = BodySyntax.position(call.arguments(), closure);
         if (index < 0) {
+            // A method such as andThen returns a closure that keeps this one.
+
             return !(types.type(call).equals(types.type(closure)) && syntax.isUsed(call));
         }
         return source(types, call)

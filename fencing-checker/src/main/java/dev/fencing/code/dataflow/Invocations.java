@@ -45,7 +45,9 @@ record Invocations(MethodState caller, ExpressionEvaluator evaluator, Receiver r
         List<?> context = List.of(
                 in.type().qualifiedName(),
                 method.span(),
-                arguments.stream().map(each -> each.origin("").getClass()).toList());
+                arguments.stream().map(each -> each.origin("").getClass()).toList(),
+                // A literal flag selects the branches that are evaluated.
+                arguments.stream().map(Value::truth).toList());
         Map<List<?>, Optional<Value>> active = caller.budget().activeCalls();
         if (scalar && active.containsKey(context)) {
             Value assumed = active.get(context).orElse(Value.nothing());

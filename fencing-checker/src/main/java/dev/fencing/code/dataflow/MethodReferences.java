@@ -105,7 +105,9 @@ record MethodReferences(MethodState body, ExpressionEvaluator evaluator) {
         body.memory().restore(body.memory().store().join(skipped));
         String name = reference.name();
         if (!inliner.hasEvaluated()
-                && !READS.matcher(name).matches()
+                && !(READS.matcher(name).matches()
+                        && (first.isEmpty()
+                                || body.types().named(reference.target()).isPresent()))
                 && !StringModel.compares(name)
                 && body.callees().operations(reference).stream().noneMatch(Operation.Logs.class::isInstance)) {
             first.ifPresent(Value::share);

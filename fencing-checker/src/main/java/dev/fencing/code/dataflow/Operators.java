@@ -50,8 +50,7 @@ record Operators(MethodState body, ExpressionEvaluator evaluator) {
                                         .orElse(null)
                                 instanceof Parameter
                         && syntax.inputOf(condition).isEmpty()
-                        && body.variables().valueOf(condition) instanceof Value.Plain flag
-                ? flag.literal().map(Boolean::parseBoolean)
+                ? body.variables().valueOf(condition).truth()
                 : Optional.empty();
     }
 

@@ -363,6 +363,15 @@ public sealed interface Value {
                 : Optional.empty();
     }
 
+    /** Returns its value if it is a boolean constant. */
+    default Optional<Boolean> truth() {
+        return this instanceof Plain plain
+                ? plain.literal()
+                        .filter(text -> text.equals("true") || text.equals("false"))
+                        .map(Boolean::valueOf)
+                : Optional.empty();
+    }
+
     /** Whether it is the epoch of the claim, or the token that holds it. */
     default boolean isClaim() {
         return this instanceof Plain plain && plain.origin() instanceof Source.Claim;
