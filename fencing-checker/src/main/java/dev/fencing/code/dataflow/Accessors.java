@@ -16,6 +16,7 @@ import dev.fencing.code.value.Value;
 import dev.fencing.rule.Bindings.Source;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Applies the conventions of setters, getters and builders to a call on a tracked object. */
 record Accessors(MethodState body, ExpressionEvaluator evaluator, Value.Bean object, Expression.Call call) {
@@ -88,7 +89,11 @@ record Accessors(MethodState body, ExpressionEvaluator evaluator, Value.Bean obj
         Optional<String> name =
                 last == 0 ? Optional.of(Names.property(call.name())) : NamedParameterModel.name(arguments.get(0));
         if (name.isEmpty()) {
-            target.change(entries -> entries.put(any -> true, value));
+            Expression key = call.arguments().get(0);
+            Predicate<String> names = NamedParameterModel.mayEqual(evaluator.text(arguments.get(0), key.span()));
+            boolean overwrites =
+                    replaces && body.types().of(key).map(Names::isTextType).orElse(true);
+            target.change(entries -> (overwrites ? entries.mayReplace(names) : entries).put(names, value));
             return;
         }
         new BeanProperties(body.module()).store(target, name.get(), value, replaces);

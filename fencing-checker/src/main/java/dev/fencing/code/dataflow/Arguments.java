@@ -58,6 +58,7 @@ record Arguments(MethodState body, ExpressionEvaluator evaluator) {
         if (value instanceof Value.Text
                 || value instanceof Value.Building
                 || value instanceof Value.Wrapped
+                || value instanceof Value.StringList
                 || value instanceof Value.Clauses) {
             boolean run = taking.run() || (taking.named() && SqlShapes.isVerb(value));
             int before = body.uses().size();

@@ -107,7 +107,7 @@ public record BeanProperties(ProgramIndex module) {
                 .findFirst();
     }
 
-    private boolean isAllKnown(String type) {
+    boolean isAllKnown(String type) {
         return module.withSupertypes(type).stream()
                 .allMatch(each -> module.type(each).isPresent());
     }

@@ -97,7 +97,7 @@ record Beans(MethodState body, ExpressionEvaluator evaluator) {
         Optional<Method> method = body.module()
                 .methods()
                 .declaration(callee)
-                .filter(each -> each.body().isPresent() && each.parameters().size() == arguments.size());
+                .filter(each -> each.body().isPresent());
         if (method.isEmpty()
                 || !(receivesClaim(call.arguments(), arguments)
                         || body.receiver().fields().isPresent()
@@ -109,7 +109,12 @@ record Beans(MethodState body, ExpressionEvaluator evaluator) {
         if (!body.isWithin(method.get()) && body.mayInline()) {
             // The other arguments are shared, and their SQL is checked at the call.
             List<Value> scalars = new ArrayList<>();
-            for (Value each : arguments) {
+            for (Parameter parameter : method.get().parameters()) {
+                if (parameter.many()) {
+                    scalars.add(Value.unknown());
+                    break;
+                }
+                Value each = arguments.get(scalars.size());
                 scalars.add(
                         each instanceof Value.Plain plain
                                 ? plain.passedAt(body.seen(
@@ -151,7 +156,7 @@ record Beans(MethodState body, ExpressionEvaluator evaluator) {
     }
 
     /** Starts tracking an object from elsewhere when the epoch is stored in it, or may be stored in its copy. */
-    Value stamped(Expression.Call call, Value object, List<Value> values) {
+    Value trackReceiver(Expression.Call call, Value object, List<Value> values) {
         boolean stores = values.size() == 1
                 && values.get(0).isClaim()
                 && call.name().matches("(set|with).+")
@@ -174,7 +179,7 @@ record Beans(MethodState body, ExpressionEvaluator evaluator) {
     }
 
     /** Starts tracking the arguments in which a helper may store the epoch that it also receives. */
-    List<Value> stamped(Expression.Call call, Callee helper, List<Value> values) {
+    List<Value> trackArguments(Expression.Call call, Callee helper, List<Value> values) {
         if (helper.isFencedWrite() || !body.callees().hasSource(call) || !receivesClaim(call.arguments(), values)) {
             return values;
         }
@@ -264,7 +269,7 @@ record Beans(MethodState body, ExpressionEvaluator evaluator) {
                 && (!Trees.nameOf(root).isEmpty() || root instanceof Expression.Value);
     }
 
-    /** A property without a field of its name is constant if all fields are. */
+    /** A property without a field of its name is constant if all fields, inherited ones too, are known to be final. */
     private boolean isConstant(String type, String property) {
         return EpochFields.of(body.module()).holdsEpoch(type, property)
                 || body.module()
@@ -272,6 +277,7 @@ record Beans(MethodState body, ExpressionEvaluator evaluator) {
                         .map(field -> isFinal(field.in(), field.field()))
                         .or(() -> body.module()
                                 .type(type)
+                                .filter(any -> new BeanProperties(body.module()).isAllKnown(type))
                                 .map(known -> body.module().hierarchy(known).stream()
                                         .allMatch(in ->
                                                 in.type().fields().stream().allMatch(field -> isFinal(in, field)))))

@@ -192,6 +192,8 @@ public final class ExpressionEvaluator implements Evaluator {
     public void consume(Value value, Span at, boolean run) {
         if (value instanceof Value.Text text) {
             body.use(text.text(), at, run);
+        } else if (value instanceof Value.StringList joiner && joiner.around().size() > 1) {
+            body.use(text(joiner, at), at, run);
         } else if (value instanceof Value.Building building) {
             building.statements().forEach(this::use);
         } else if (value instanceof Value.Wrapped wrapped) {

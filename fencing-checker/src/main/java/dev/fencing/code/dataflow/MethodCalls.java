@@ -46,11 +46,12 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
         Optional<Value> applied = receiver.orElse(null) instanceof Value.Closure closure
                 ? new PassedClosures(body, evaluator).invoke(call, closure, values)
                 : evaluator.closures().invoke(call, values);
-        Optional<Value> object = receiver.map(each -> beans.stamped(call, each, values));
+        Optional<Value> object = receiver.map(each -> beans.trackReceiver(call, each, values));
         CallInliner inliner = new CallInliner(body, evaluator, object);
         Optional<Value> returned = applied.or(() -> beans.builder(call))
                 .or(() -> new ValueListModel(body, evaluator).mapped(call, values))
-                .or(() -> callee.flatMap(known -> inliner.read(call, known, beans.stamped(call, known, values))));
+                .or(() ->
+                        callee.flatMap(known -> inliner.read(call, known, beans.trackArguments(call, known, values))));
         Optional<Value> inside = object.or(() -> body.receiver()
                         .fields()
                         .filter(any -> !inliner.hasEvaluated() && Containers.mutates(call.name())))

@@ -108,9 +108,9 @@ record Operators(MethodState body, ExpressionEvaluator evaluator) {
     Value element(Expression.Element element) {
         Value array = evaluator.read(element.array());
         Value index = evaluator.read(element.index());
-        if (array instanceof Value.Row
-                && Sequences.element(array, element.span()).isPresent()) {
-            return Sequences.element(array, element.span()).orElseThrow();
+        Optional<Value> anyRow = Sequences.element(array, element.span());
+        if (array instanceof Value.Row && anyRow.isPresent()) {
+            return anyRow.get();
         }
         if (array instanceof Value.Row row
                 && index.number().filter(at -> at < row.elements().size()).isPresent()) {

@@ -113,6 +113,7 @@ record Overrides(MethodState body, ExpressionEvaluator evaluator) {
     private Value evaluate(Member target, Expression.Call call, Receiver receiver, List<Value> arguments) {
         if (body.isWithin(target.method()) || !body.mayInline()) {
             arguments.forEach(Value::share);
+            receiver.fields().ifPresent(Value::share);
             return Value.unknown();
         }
         return new Invocations(body, evaluator, receiver)

@@ -135,6 +135,8 @@ public final class Lattice {
     static Value unproved(Value contents) {
         if (contents instanceof Value.Text text) {
             return new Value.Text(text.text().then(new TextExpression.Incomplete()));
+        } else if (contents instanceof Value.DeclaredText text) {
+            return new Value.DeclaredText(text.text().then(new TextExpression.Incomplete()), text.ofSubclasses());
         } else if (contents instanceof Value.StringList list) {
             return new Value.StringList(list.text().then(new TextExpression.Incomplete()), List.of(), list.around());
         } else if (contents instanceof Value.Clauses builder) {

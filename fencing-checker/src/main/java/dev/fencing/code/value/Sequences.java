@@ -45,11 +45,11 @@ public final class Sequences {
         return new Sequence(List.of(), List.of(), withoutObjects(list).any(), List.of());
     }
 
-    /** Returns the list after an unknown change. Strings that are SQL themselves are checked where they were added. */
+    /** Returns the list after an unknown change. Its strings still show violations. */
     static Value unproved(Value list) {
         return list instanceof Row row
                         && Value.DeclaredText.anyOf(row.elements()).isPresent()
-                ? list
+                ? new Row(row.elements().stream().map(Lattice::unproved).toList())
                 : new Sequence(List.of(), List.of(), new Source.Unknown(), List.of());
     }
 
