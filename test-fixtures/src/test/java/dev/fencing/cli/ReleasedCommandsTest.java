@@ -1,0 +1,43 @@
+package dev.fencing.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fencing.fixtures.compatibility.Release;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.util.FileSystemUtils;
+
+/** Command lines that a release accepted still run, and end with the same exit code. */
+final class ReleasedCommandsTest {
+
+    /** Each line is an exit code and the arguments. The commands run in order, in a copy of the release's project. */
+    @Test
+    void everyCommandEndsAsItDid(@TempDir Path folder) throws IOException {
+        FileSystemUtils.copyRecursively(Release.SECOND.file("project"), folder);
+
+        for (String line : Release.SECOND.lines("commands.txt")) {
+            StringWriter output = new StringWriter();
+            PrintWriter printed = new PrintWriter(output, true);
+            int exit = Main.run(
+                    folder, new Terminal(printed, printed), line.substring(2).split(" ", -1));
+
+            assertThat(exit).as("%s%n%s", line, output).isEqualTo(Integer.parseInt(line.substring(0, 1)));
+        }
+    }
+
+    @Test
+    void theCommandsUseEveryReleasedOption() throws IOException {
+        List<String> commands = Release.SECOND.lines("commands.txt");
+
+        assertThat(Release.SECOND.lines("options.txt")).allSatisfy(line -> {
+            String[] words = line.split("[ =]", -1);
+            assertThat(commands)
+                    .anyMatch(command -> command.matches(". " + words[0] + "( .*)? " + words[1] + "( .*)?"));
+        });
+    }
+}
