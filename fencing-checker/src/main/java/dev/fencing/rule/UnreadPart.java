@@ -24,6 +24,8 @@ public record UnreadPart(
     public enum Kind {
         /** It may hold anything, and is reported only if its content looks like a write. */
         UNKNOWN,
+        /** It runs against the tables that it names, and is reported only if one of them is protected. */
+        TARGETED,
         /** It runs against the database. */
         EXECUTED,
         /** It is a migration, mapper or script that cannot be opened, decoded or parsed. Always an error. */

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.MatchResult;
@@ -35,6 +36,8 @@ public final class UnreadPartCheck {
     private static final int SAMPLE = 400;
 
     private static final Pattern WORD = Pattern.compile("\\S{1,1000}");
+
+    private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}_$]++");
 
     private final Guards tables;
     private final LocalDate today;
@@ -69,7 +72,9 @@ public final class UnreadPartCheck {
 
     private void check(UnreadPart part) {
         Set<TableName> named = new LinkedHashSet<>();
-        boolean mayWrite = part.kind() != UnreadPart.Kind.UNKNOWN;
+        boolean mayWrite = part.kind() == UnreadPart.Kind.TARGETED
+                ? namesProtectedTable(part.content())
+                : part.kind() != UnreadPart.Kind.UNKNOWN;
         Matcher write = WRITE.matcher(part.content());
         while (write.find()) {
             CharSequence head = part.content().subSequence(write.start(), Math.max(write.end(), write.end("joined")));
@@ -93,6 +98,12 @@ public final class UnreadPartCheck {
             named.forEach(table ->
                     report(part, Rule.UnparsableSql, Optional.of(table), " It appears to write " + table + "."));
         }
+    }
+
+    private boolean namesProtectedTable(CharSequence content) {
+        return NAME.matcher(content)
+                .results()
+                .anyMatch(name -> tables.names().contains(name.group().toLowerCase(Locale.ROOT)));
     }
 
     /**

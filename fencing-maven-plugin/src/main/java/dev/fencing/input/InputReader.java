@@ -6,6 +6,7 @@ import dev.fencing.input.config.Setting;
 import dev.fencing.input.file.FileTree;
 import dev.fencing.input.file.InputLedger;
 import dev.fencing.input.file.Location;
+import dev.fencing.input.file.MappingIncludes;
 import dev.fencing.input.file.Project;
 import dev.fencing.input.file.ResourceDirectory;
 import dev.fencing.input.file.Step;
@@ -136,7 +137,7 @@ public final class InputReader {
         List<SqlSource> entityWrites = new ArrayList<>();
         List<MappedClass> mapped = new ArrayList<>();
         for (TextFile file : of(FileKind.MAPPING)) {
-            ledger.xml(file).ifPresent(root -> {
+            ledger.xml(file, MappingIncludes.expand(file, ledger)).ifPresent(root -> {
                 statements.addAll(MappingFiles.statements(file, root, dialects));
                 entityWrites.addAll(MappingFiles.entityWrites(file, root, dialects));
                 mapped.addAll(MappedClasses.in(file, root));

@@ -6,9 +6,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/** Expands the entities that an XML file declares in its own document type. External entities are never opened. */
+/** Expands the entities that an XML file declares in its own document type. It opens no file itself. */
 public final class XmlEntities {
 
     private static final int MAX_DEPTH = 16;
@@ -16,16 +17,30 @@ public final class XmlEntities {
 
     private static final String LITERAL = "(?s)<!--.*?(?:-->|\\z)|<!\\[CDATA\\[.*?(?:]]>|\\z)";
     private static final Pattern MARKUP = Pattern.compile(LITERAL
-            + "|<!ENTITY\\s++([\\w.:-]++)\\s++(\"[^\"]*+\"|'[^']*+')|&(?!(?:lt|gt|amp|quot|apos);)([\\w.:-]++);");
+            + "|<!ENTITY\\s++([\\w.:-]++)\\s++(SYSTEM\\s++)?(\"[^\"]*+\"|'[^']*+')"
+            + "|&(?!(?:lt|gt|amp|quot|apos);)([\\w.:-]++);");
 
-    private final Map<String, String> declared = new HashMap<>();
+    private static final int NAME = 1;
+    private static final int EXTERNAL = 2;
+    private static final int VALUE = 3;
+    private static final int REFERENCE = 4;
+
+    private final Function<String, Optional<String>> external;
+    private final Map<String, Optional<String>> declared = new HashMap<>();
     private int budget = MAX_CHARACTERS;
 
-    private XmlEntities() {}
+    private XmlEntities(Function<String, Optional<String>> external) {
+        this.external = external;
+    }
 
-    /** Returns the file with its entities expanded. References past a limit remain. */
+    /** Returns the file with its internal entities expanded. References past a limit remain. */
     public static SqlText expand(String file) {
-        return file.contains("<!ENTITY") ? new XmlEntities().expand(file, 0) : SqlText.of(file);
+        return expand(file, location -> Optional.empty());
+    }
+
+    /** Also expands the external entities whose text a function returns for their location. */
+    public static SqlText expand(String file, Function<String, Optional<String>> external) {
+        return file.contains("<!ENTITY") ? new XmlEntities(external).expand(file, 0) : SqlText.of(file);
     }
 
     /** Returns the entity references that remain in a text, one per position. */
@@ -33,7 +48,7 @@ public final class XmlEntities {
         Map<Integer, SqlText> references = new TreeMap<>();
         MARKUP.matcher(expanded.text())
                 .results()
-                .filter(match -> match.group(3) != null)
+                .filter(match -> match.group(REFERENCE) != null)
                 .forEach(match -> references.putIfAbsent(
                         expanded.sourceOffset(match.start()), expanded.slice(match.start(), match.end())));
         return references.values();
@@ -41,17 +56,17 @@ public final class XmlEntities {
 
     private SqlText expand(String text, int depth) {
         return SqlText.of(text).replace(MARKUP, match -> {
-            if (match.group(1) != null) {
-                declared.putIfAbsent(
-                        match.group(1),
-                        match.group(2).substring(1, match.group(2).length() - 1));
+            if (match.group(NAME) != null) {
+                String quoted = match.group(VALUE);
+                String given = quoted.substring(1, quoted.length() - 1);
+                declared.computeIfAbsent(
+                        match.group(NAME),
+                        name -> match.group(EXTERNAL) == null ? Optional.of(given) : external.apply(given));
             }
-            String value = declared.get(match.group(3));
-            if (value == null || depth >= MAX_DEPTH || value.length() > budget) {
-                return Optional.empty();
-            }
-            budget -= value.length();
-            return Optional.of(expand(value, depth + 1).text());
+            Optional<String> value = declared.getOrDefault(match.group(REFERENCE), Optional.empty())
+                    .filter(each -> depth < MAX_DEPTH && each.length() <= budget);
+            value.ifPresent(each -> budget -= each.length());
+            return value.map(each -> expand(each, depth + 1).text());
         });
     }
 }

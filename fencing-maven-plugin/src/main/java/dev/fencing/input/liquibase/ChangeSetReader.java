@@ -200,7 +200,7 @@ final class ChangeSetReader {
                 : described.of(change);
         if (statements.isEmpty()) {
             if (javaSource(change).isEmpty()) {
-                unread.add(unknown(set, change));
+                unread.add(UnknownChanges.describe(set, change));
             }
             return List.of();
         }
@@ -279,26 +279,11 @@ final class ChangeSetReader {
 
     /** Returns the source of a custom change, which the Java analysis checks. */
     private Optional<String> javaSource(DocumentNode change) {
-        return className(change)
+        return UnknownChanges.className(change)
                 .map(name -> "/" + name.replaceFirst("\\$.*", "").replace('.', '/') + ".java")
                 .flatMap(ending -> javaSources.stream()
                         .map(TextFile::path)
                         .filter(path -> ("/" + path).endsWith(ending))
                         .findFirst());
-    }
-
-    private static Optional<String> className(DocumentNode change) {
-        return change.value("class").or(() -> change.value("className"));
-    }
-
-    private static UnreadPart unknown(ChangeSet set, DocumentNode change) {
-        Optional<String> type = className(change);
-        return set.region(change)
-                .unread(
-                        UnreadPart.Kind.EXECUTED,
-                        type.map(name -> "The source of the " + change.name() + " " + name + " was not found.")
-                                .orElse("The change " + change.name() + " cannot be analysed."),
-                        (type.isPresent() ? "Add its folder to fencing.sources" : "Write it as SQL")
-                                + ", or review it and add the comment: fencing:allow <table> because <reason>");
     }
 }

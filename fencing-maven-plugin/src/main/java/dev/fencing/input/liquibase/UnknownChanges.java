@@ -1,0 +1,71 @@
+package dev.fencing.input.liquibase;
+
+import dev.fencing.input.file.Region;
+import dev.fencing.input.format.DocumentNode;
+import dev.fencing.rule.UnreadPart;
+import dev.fencing.sql.SqlText;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Describes the changes whose SQL is not known: extensions, commands, and custom changes without source. */
+final class UnknownChanges {
+    private static final Pattern TABLE = Pattern.compile("[\\p{L}\\p{N}_.]++");
+
+    /** The keys under which a change may hold or load code of its own. */
+    private static final Pattern CODE = Pattern.compile("(?i)class(name)?|executable|.*(sql|script|path|file).*");
+
+    private UnknownChanges() {}
+
+    static UnreadPart describe(ChangeSet set, DocumentNode change) {
+        Optional<String> type = className(change);
+        String reason = type.map(name -> "The source of the " + change.name() + " " + name + " was not found.")
+                .orElse("The change " + change.name() + " cannot be analysed.");
+        String remedy = (type.isPresent() ? "Add its folder to fencing.sources" : "Write it as SQL")
+                + ", or review it and add the comment: fencing:allow <table> because <reason>";
+        Region region = set.region(change);
+        UnreadPart part = region.unread(UnreadPart.Kind.EXECUTED, reason, remedy);
+        List<String> tables = tables(set, change);
+        if (tables.isEmpty() || !tables.stream().allMatch(TABLE.asMatchPredicate()) || hasCode(change)) {
+            return part;
+        }
+        // A property or a YAML alias gives a name that the text of the change lacks.
+        String written = part.content().toString();
+        String others = tables.stream()
+                .filter(table -> !written.contains(table))
+                .map(" "::concat)
+                .collect(Collectors.joining());
+        return region.unread(UnreadPart.Kind.TARGETED, written + others, reason, remedy);
+    }
+
+    static Optional<String> className(DocumentNode change) {
+        return change.value("class").or(() -> change.value("className"));
+    }
+
+    /** Returns the values of {@code tableName}, {@code baseTableName} and the like, if the change itself has one. */
+    private static List<String> tables(ChangeSet set, DocumentNode change) {
+        return change.attributes().keySet().stream().noneMatch(UnknownChanges::isTable)
+                ? List.of()
+                : change.descendants()
+                        .flatMap(node -> node.attributes().entrySet().stream())
+                        .filter(attribute -> isTable(attribute.getKey()))
+                        .map(Map.Entry::getValue)
+                        .map(set.properties()::expand)
+                        .map(SqlText::text)
+                        .map(String::strip)
+                        .toList();
+    }
+
+    private static boolean isTable(String key) {
+        return key.toLowerCase(Locale.ROOT).endsWith("tablename");
+    }
+
+    private static boolean hasCode(DocumentNode change) {
+        return change.descendants()
+                .anyMatch(node -> CODE.matcher(node.name()).matches()
+                        || node.attributes().keySet().stream().anyMatch(CODE.asMatchPredicate()));
+    }
+}
