@@ -22,6 +22,7 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.TypeDeclaration;
+import dev.fencing.code.types.Repositories;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.Rule;
 import dev.fencing.table.Declarations;
@@ -173,7 +174,9 @@ public final class EntityCheck {
         boolean derived = known.type().kind() == TypeDeclaration.Kind.INTERFACE
                 && method.body().isEmpty()
                 && LibraryTypes.isDerivedWrite(
-                        module.withSupertypes(known.type().qualifiedName()), method.name())
+                        module.withSupertypes(known.type().qualifiedName()),
+                        method.name(),
+                        new Repositories(module).isAssumed(known.type().qualifiedName()))
                 && method.annotations().stream()
                         .noneMatch(
                                 each -> SqlAnnotations.holding(evaluator.body().qualified(each.type()), false)

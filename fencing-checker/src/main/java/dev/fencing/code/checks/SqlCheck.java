@@ -224,7 +224,8 @@ record SqlCheck(
 
     private Finding generated(Finding finding, String by, WriteContext context) {
         String table = finding.table()
-                .map(name -> "The fenced table " + name + " is written by ")
+                .map(name -> "The fenced table " + name + (finding.rule() == Rule.UnverifiableWrite ? " may be" : " is")
+                        + " written by ")
                 .orElse("A fenced table may be written by ");
         Optional<FencedTable> declared = finding.table().map(Names::table).flatMap(declarations::fenced);
         if (declared.filter(each -> !each.hasEpochColumn()).isPresent()) {

@@ -42,11 +42,11 @@ record TemplateSites(ProgramIndex module, FenceChecker checker) {
     List<SqlUse> at(MethodState.EvaluatedCall call, Method callee) {
         List<TextExpression> arguments = new ArrayList<>();
         for (Value argument : call.arguments()) {
-            arguments.add(
-                    argument instanceof Value.Text text
-                            ? text.text()
-                            : TextExpression.hole(
-                                    call.spans().get(arguments.size()).start()));
+            TextExpression unknown =
+                    TextExpression.hole(call.spans().get(arguments.size()).start());
+            arguments.add(Value.DeclaredText.textOf(argument)
+                    .map(text -> Expansion.all(text).complete() ? text : TextExpression.either(text, unknown))
+                    .orElse(unknown));
         }
         Known owner = module.type(call.callee().owner()).orElseThrow();
         return StringTemplates.of(module, call.callee()).templates().stream()

@@ -14,12 +14,20 @@ import dev.fencing.code.library.Operation.WritesRow;
 /** {@code java.sql} */
 final class Jdbc {
 
+    static final String ROWS = "java.sql.ResultSet";
+
     static final Library LIBRARY = Library.named("JDBC")
             .types("javax.sql.DataSource", "java.sql.DriverManager")
             .method(new Returns("java.sql.Connection"), "getConnection")
             .types("java.sql.Connection")
             .method(new Prepares(0), "prepareStatement", "prepareCall")
             .method(new Returns("java.sql.Statement"), "createStatement")
+            .method(new Returns("java.sql.PreparedStatement"), "prepareStatement")
+            .method(new Returns("java.sql.CallableStatement"), "prepareCall")
+            .types("javax.sql.rowset.RowSetProvider")
+            .method(new Returns("javax.sql.rowset.RowSetFactory"), "newFactory")
+            .types("javax.sql.rowset.RowSetFactory")
+            .method(new Returns("javax.sql.RowSet"), "create*")
             .types("java.sql.Statement", "java.sql.PreparedStatement", "java.sql.CallableStatement")
             .method(new Runs(0, new Values.None(), Outcome.COUNT), "executeUpdate", "executeLargeUpdate")
             .method(
@@ -36,11 +44,9 @@ final class Jdbc {
             .method(new Batches(), "addBatch")
             .method(new FetchesResult(), "getUpdateCount", "getLargeUpdateCount", "getResultSet", "getMoreResults")
             .method(new Binds(new Values.One()), "set*")
-            .types(
-                    "java.sql.ResultSet",
-                    "javax.sql.RowSet",
-                    "javax.sql.rowset.JdbcRowSet",
-                    "javax.sql.rowset.CachedRowSet")
+            .method(new Returns(ROWS), "executeQuery", "getResultSet")
+            .method(new Returns("java.sql.Connection"), "getConnection")
+            .types(ROWS, "javax.sql.RowSet", "javax.sql.rowset.JdbcRowSet", "javax.sql.rowset.CachedRowSet")
             .method(new WritesRow(), "updateRow", "insertRow", "deleteRow", "acceptChanges")
             .build();
 

@@ -12,6 +12,9 @@ public final class LibraryTypes {
     /** The type whose methods a repository is assumed to have if its base cannot be resolved. */
     public static final String DEFAULT_REPOSITORY = SpringData.CRUD_REPOSITORY;
 
+    /** The type whose methods write the current row of a query. */
+    public static final String RESULT_SET = Jdbc.ROWS;
+
     /** The types in which a claim method can return an epoch. */
     public static final Set<String> EPOCHS = Set.of(
             "long",
@@ -100,8 +103,14 @@ public final class LibraryTypes {
         return SpringData.isLifecycleAnnotation(type);
     }
 
-    /** Whether a repository with these supertypes derives a write from the name of an abstract method. */
-    public static boolean isDerivedWrite(List<String> supertypes, String method) {
+    /**
+     * Whether a repository with these supertypes derives a write from the name of an abstract method. If its library is
+     * {@code unknown}, other names are taken for statements in a mapper file.
+     */
+    public static boolean isDerivedWrite(List<String> supertypes, String method, boolean unknown) {
+        if (unknown) {
+            return MyBatisPlus.writes(method) || SpringData.removes(method);
+        }
         return supertypes.stream().anyMatch(MyBatisPlus::isRepository)
                 ? MyBatisPlus.writes(method)
                 : SpringData.removes(method) || SpringData.writes(method);

@@ -91,8 +91,19 @@ public sealed interface Operation {
     /** Fetches the result of an executed statement. */
     record FetchesResult() implements Operation {}
 
-    /** Writes the table that an argument names, with generated SQL. */
-    record WritesTable(int table) implements Operation {}
+    /** Writes the table that an argument names, with generated SQL. {@code verb} names the statement in messages. */
+    record WritesTable(int table, Optional<String> verb) implements Operation {
+        WritesTable(int table) {
+            this(table, Optional.empty());
+        }
+
+        WritesTable(int table, String verb) {
+            this(table, Optional.of(verb));
+        }
+    }
+
+    /** Returns the name in an argument, perhaps quoted, qualified or in another case. */
+    record ReturnsName(int name) implements Operation {}
 
     /** Starts a builder for a table or entity. Later arguments are the columns of an insert. */
     record Builds(Verb verb, int table) implements Operation {

@@ -2,6 +2,7 @@ package dev.fencing.code.types;
 
 import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.Libraries;
+import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.mapping.StoredRecords;
 import dev.fencing.code.resolve.Generics;
@@ -204,8 +205,11 @@ public final class Callees {
                 return found;
             }
         }
+        // No other library has a method such as deleteRow() without arguments.
+        boolean mayBeRows = owner.isEmpty() && call.arguments().isEmpty();
         return StoredRecords.base(owner, module)
                 .or(() -> new Repositories(module).base(owner))
+                .or(() -> Optional.of(LibraryTypes.RESULT_SET).filter(any -> mayBeRows))
                 .map(base -> Libraries.ALL.operations(base, call.name()))
                 .orElse(List.of());
     }

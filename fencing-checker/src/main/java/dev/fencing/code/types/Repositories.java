@@ -6,6 +6,7 @@ import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.resolve.Generics;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.tree.TypeDeclaration;
 import java.util.Optional;
 import java.util.Set;
 
@@ -19,7 +20,17 @@ public record Repositories(ProgramIndex module) {
                 .map(base -> base.arguments().stream()
                         .filter(each -> !isMapper(each.name()))
                         .findFirst()
-                        .orElse(StaticType.ANY));
+                        .orElse(StaticType.ANY))
+                .or(() -> assumedEntity(repository));
+    }
+
+    /**
+     * Whether a type is only assumed to be a repository, because it passes an entity to a supertype that is neither
+     * among the sources nor on the class path.
+     */
+    public boolean isAssumed(String type) {
+        return module.withSupertypes(type).stream().noneMatch(this::isBase)
+                && assumedEntity(StaticType.of(type)).isPresent();
     }
 
     /** Returns the classes that the entity of a repository class may be. */
@@ -40,8 +51,37 @@ public record Repositories(ProgramIndex module) {
         return module.withSupertypes(type).stream()
                 .skip(1)
                 .filter(this::isBase)
-                .map(each -> LibraryTypes.DEFAULT_REPOSITORY)
-                .findFirst();
+                .findFirst()
+                .or(() -> assumedEntity(StaticType.of(type)).map(StaticType::name))
+                .map(each -> LibraryTypes.DEFAULT_REPOSITORY);
+    }
+
+    private Optional<StaticType> assumedEntity(StaticType repository) {
+        Generics generics = new Generics(module);
+        return module.type(repository.name())
+                .flatMap(in -> module.withSupertypes(repository.name()).stream()
+                        .filter(this::isMissing)
+                        .flatMap(missing -> generics.supertype(repository, missing::equals).stream())
+                        .flatMap(base -> base.arguments().stream())
+                        .filter(argument ->
+                                generics.possibleTypes(argument).stream().anyMatch(each -> isEntity(each, in)))
+                        .findFirst());
+    }
+
+    /** A mapper's entity needs no annotation. Classes pass too many other types to their supertypes to assume that. */
+    private boolean isEntity(String type, ProgramIndex.Known repository) {
+        return Entities.of(module).of(type).isPresent()
+                || (repository.type().kind() == TypeDeclaration.Kind.INTERFACE
+                        && module.type(type)
+                                .filter(each -> each.type().kind() == TypeDeclaration.Kind.CLASS)
+                                .isPresent());
+    }
+
+    private boolean isMissing(String type) {
+        return !type.startsWith("java.")
+                && module.type(type).isEmpty()
+                && !Libraries.ALL.knows(type)
+                && !module.outside().exists(type);
     }
 
     /** Whether a type is a library's repository, or a base repository of another module that cannot be resolved. */

@@ -128,10 +128,16 @@ public final class StatementModel implements LibraryModel {
                     return run;
                 }
             }
-            if (operation instanceof Operation.WritesTable inserts
-                    && call.arguments().size() > inserts.table()) {
-                generated.table(call, call.arguments().get(inserts.table()));
+            if (operation instanceof Operation.WritesTable writes
+                    && call.arguments().size() > writes.table()) {
+                generated.table(call, owner, writes);
                 return Optional.of(evaluator.opaque(call));
+            }
+            if (operation instanceof Operation.ReturnsName returns
+                    && call.arguments().size() > returns.name()) {
+                others(call, returns.name());
+                return Optional.of(
+                        new Value.Text(evaluator.text(call.arguments().get(returns.name()))));
             }
         }
         if (operations.stream().anyMatch(Operation.WrapsValues.class::isInstance)

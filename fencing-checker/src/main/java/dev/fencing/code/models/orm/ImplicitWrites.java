@@ -1,5 +1,6 @@
 package dev.fencing.code.models.orm;
 
+import dev.fencing.code.library.Libraries;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.generated.BuilderNames;
 import dev.fencing.code.models.mapping.Entities;
@@ -8,6 +9,7 @@ import dev.fencing.code.models.mapping.StoredRecords;
 import dev.fencing.code.resolve.Generics;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.StaticType;
+import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.spi.Evaluator;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.state.Problem;
@@ -130,12 +132,28 @@ public record ImplicitWrites(MethodState body, Evaluator evaluator) {
     public void own(StaticType type, Span at, String method) {
         Optional<StaticType> rows = new Repositories(body.module()).entity(type);
         Optional<Entity> entity = Entities.of(body.module()).of(type.name());
-        if (rows.isPresent()) {
+        if (rows.isPresent() && new Repositories(body.module()).isAssumed(type.name())) {
+            assumed(rows.get(), at, method);
+        } else if (rows.isPresent()) {
             rows(rows.get(), at, method);
         } else if (entity.isPresent()) {
             add(body, entity.get(), at, method);
         } else {
             StoredRecords.of(type.name(), body.module()).ifPresent(record -> add(body, record, at, method));
+        }
+    }
+
+    /** Records a call that only its name shows to be a write, so that it is a warning. */
+    private void assumed(StaticType rows, Span at, String method) {
+        Entities entities = Entities.of(body.module());
+        List<TableName> tables = new Generics(body.module())
+                .possibleTypes(rows).stream()
+                        .flatMap(type -> entities.ofRows(type).stream())
+                        .flatMap(entity ->
+                                Stream.concat(entity.tables().stream(), entities.ofSubclasses(entity).stream()))
+                        .toList();
+        if (!tables.isEmpty()) {
+            add(body, TextExpression.hole(at.start()), at, method).among(tables);
         }
     }
 
@@ -175,20 +193,33 @@ public record ImplicitWrites(MethodState body, Evaluator evaluator) {
     }
 
     /** Records a write of the table that an argument names. */
-    public void table(Expression.Call call, Expression table) {
+    public void table(Expression.Call call, String owner, Operation.WritesTable writes) {
+        Expression table = call.arguments().get(writes.table());
         Value named = evaluator.read(table);
-        Optional<TextExpression> name = named instanceof Value.Text text
-                ? Optional.of(text.text())
-                : new BuilderNames(body, evaluator).table(table).map(Value.Fragment::text);
-        if (name.isPresent()) {
-            add(body, name.get(), table.span(), call.name());
-        } else {
-            TextExpression unknown = literal(PLACEHOLDER, table.span())
-                    .then(TextExpression.hole(table.span().start()));
-            SqlUse use = new SqlUse(unknown, table.span(), true, Optional.empty());
-            use.kind(call.name() + "()");
-            body.uses().add(use);
+        TextExpression name = Value.DeclaredText.textOf(named)
+                .or(() -> new BuilderNames(body, evaluator).table(table).map(Value.Fragment::text))
+                .orElseGet(() -> evaluator.text(named, table.span()));
+        String method = call.name().equals(BodySyntax.CONSTRUCTOR) ? "new " + Names.simple(owner) : call.name();
+        SqlUse use = named(name, table.span(), method);
+        writes.verb().ifPresent(verb -> {
+            use.generated("the " + verb + " of " + method + "()");
+            use.kind(verb);
+        });
+    }
+
+    /** A name that is computed may be that of any table, not only of an entity's. */
+    private SqlUse named(TextExpression table, Span at, String method) {
+        Expansion.Values names = Expansion.all(table);
+        SqlUse use = add(
+                body,
+                names.complete() ? table : TextExpression.either(table, TextExpression.hole(at.start())),
+                at,
+                method);
+        if (!names.complete()
+                || names.alternatives().stream().anyMatch(each -> each.atUse().hasHoles())) {
+            use.amongAll();
         }
+        return use;
     }
 
     /** Records a generated statement, which has no epoch predicate. */
@@ -241,9 +272,20 @@ public record ImplicitWrites(MethodState body, Evaluator evaluator) {
         while (types.syntax().parent(whole).isPresent()) {
             whole = types.syntax().parent(whole).orElseThrow();
         }
-        StaticType type = types.type(created).arguments().isEmpty()
-                ? new LambdaParameters(types).target(whole)
-                : types.type(created);
-        rows(type.argument(0), created.span(), "write");
+        StaticType own = written(types.type(created));
+        boolean inferred = types.type(created).arguments().isEmpty() && (own.isVariable() || !own.isKnown());
+        rows(inferred ? written(new LambdaParameters(types).target(whole)) : own, created.span(), "write");
+    }
+
+    /** Returns what a writer, or a subclass of one, passes to the library as its entity. */
+    private StaticType written(StaticType writer) {
+        return new Generics(body.module())
+                .supertype(writer, ImplicitWrites::writesTypeArgument)
+                .orElse(writer)
+                .argument(0);
+    }
+
+    private static boolean writesTypeArgument(String type) {
+        return Libraries.ALL.operations(type, BodySyntax.CONSTRUCTOR).contains(new Operation.WritesTypeArgument());
     }
 }
