@@ -2,14 +2,12 @@ package dev.fencing.rule;
 
 import dev.fencing.table.TableName;
 import java.time.LocalDate;
-import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * A deliberate way round the fence: which tables may be written without it, why, and until when. It is the same thing
- * in a comment of SQL and in an annotation of Java.
+ * What an allowance comment in SQL states: which tables may be written without the fence, why, and until when.
  *
  * @param tables the tables it names
  * @param reason why
@@ -20,17 +18,6 @@ public record Allowance(List<TableName> tables, String reason, Optional<LocalDat
     public Allowance {
         tables = List.copyOf(tables);
         reason = reason.strip();
-    }
-
-    /**
-     * An allowance as it is written in an annotation.
-     *
-     * @param until an ISO date, or empty
-     * @throws DateTimeParseException if {@code until} is neither
-     */
-    public static Allowance of(List<TableName> tables, String reason, String until) {
-        return new Allowance(
-                tables, reason, until.isBlank() ? Optional.empty() : Optional.of(LocalDate.parse(until.strip())));
     }
 
     /**

@@ -2,8 +2,6 @@ package dev.fencing.rule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.table.TableName;
-import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -112,21 +110,5 @@ final class AllowancesTest {
     void textInAStringIsNoAllowance() {
         assertThat(postgresql.script("INSERT INTO note VALUES ('-- fencing:allow inventory because x');\n" + WRITE))
                 .containsExactly("2 MissingEpochPredicate inventory");
-    }
-
-    @Test
-    void anAnnotationsAllowanceIsJudgedTheSameWay() {
-        LocalDate today = LocalDate.of(2026, 6, 1);
-        TableName inventory = TableName.of("inventory");
-        assertThat(Allowance.of(List.of(inventory), " ", "").fault(today, t -> true))
-                .hasValueSatisfying(why -> assertThat(why).contains("no reason"));
-        assertThat(Allowance.of(List.of(inventory), "why", "2020-01-31").fault(today, t -> true))
-                .hasValueSatisfying(why -> assertThat(why).contains("2020-01-31"));
-        assertThat(Allowance.of(List.of(inventory), "why", "2026-06-01").fault(today, t -> true))
-                .isEmpty();
-        assertThat(Allowance.of(List.of(inventory), "why", "").covers(List.of(TableName.of("app", "inventory"))))
-                .isTrue();
-        assertThat(Allowance.of(List.of(inventory), "why", "").covers(List.of(TableName.of("report_line"))))
-                .isFalse();
     }
 }
