@@ -30,6 +30,7 @@ MERGE INTO inventory d USING (SELECT :sku sku, :q q, :epoch epoch FROM dual) s O
 WHEN MATCHED THEN UPDATE SET d.quantity = s.q, d.writer_epoch = s.epoch
 WHEN NOT MATCHED THEN INSERT (sku, quantity, writer_epoch) VALUES (s.sku, s.q, s.epoch);
 
+-- expect in a script: UnfencedInsert
 MERGE INTO inventory d USING (SELECT :sku sku, :q q, :epoch epoch FROM dual) s ON (d.sku = s.sku)
 WHEN MATCHED THEN UPDATE SET d.quantity = s.q, d.writer_epoch = s.epoch WHERE d.writer_epoch < s.epoch
 WHEN NOT MATCHED THEN INSERT (sku, quantity, writer_epoch) VALUES (s.sku, s.q, s.epoch);

@@ -30,6 +30,7 @@ END;
 $function$;
 
 CREATE OR REPLACE FUNCTION write_ledger(p_id bigint, p_amount int, p_epoch bigint) RETURNS int LANGUAGE sql AS $$
+  -- expect: UnfencedInsert
   INSERT INTO app.ledger (id, amount, epoch) VALUES (p_id, p_amount, p_epoch)
   ON CONFLICT (id) DO UPDATE SET amount = excluded.amount, epoch = excluded.epoch WHERE ledger.epoch <= excluded.epoch;
   SELECT 1;

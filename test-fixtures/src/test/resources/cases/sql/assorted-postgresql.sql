@@ -48,6 +48,7 @@ $body$;
 -- expect: MissingEpochPredicate
 INSERT INTO inventory AS t (sku, quantity, writer_epoch) VALUES (:sku, :q, :epoch) ON CONFLICT ON CONSTRAINT inventory_pkey DO UPDATE SET quantity = EXCLUDED.quantity, writer_epoch = EXCLUDED.writer_epoch;
 
+-- expect in a script: UnfencedInsert
 INSERT INTO inventory AS t (sku, quantity, writer_epoch) VALUES (:sku, :q, :epoch) ON CONFLICT (sku) WHERE active DO UPDATE SET quantity = EXCLUDED.quantity, writer_epoch = EXCLUDED.writer_epoch WHERE t.writer_epoch < EXCLUDED.writer_epoch;
 
 -- expect: IndirectWrite

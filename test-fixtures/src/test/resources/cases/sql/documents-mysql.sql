@@ -14,6 +14,7 @@ UPDATE inventory i
 DELETE j FROM jobs j JOIN JSON_TABLE(?, '$[*]' COLUMNS (NESTED PATH '$.claims[*]' COLUMNS (id BIGINT PATH '$.id', epoch BIGINT PATH '$.epoch'))) d
     ON j.id = d.id AND j.lease_epoch = d.epoch;
 
+-- expect in a script: UnfencedInsert
 INSERT INTO inventory (sku, quantity, writer_epoch)
 SELECT d.sku, d.n, d.epoch
   FROM JSON_TABLE(?, '$[*]' COLUMNS (sku VARCHAR(40) PATH '$.sku', n INT PATH '$.n', epoch BIGINT PATH '$.epoch')) d;

@@ -2,6 +2,7 @@
 -- tables: inventory:writer_epoch:STRICT
 -- claimTables: jobs:lease_epoch:status
 
+-- expect in a script: UnfencedInsert
 MERGE INTO inventory t
 USING (SELECT d.sku, d.quantity, d.epoch
          FROM JSON_TABLE(:claims, '$[*]' COLUMNS (sku VARCHAR2(40) PATH '$.sku', quantity NUMBER PATH '$.n', epoch NUMBER PATH '$.epoch')) d) s

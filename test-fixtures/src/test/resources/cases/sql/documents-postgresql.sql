@@ -26,11 +26,13 @@ UPDATE jobs j SET status = 'done'
   FROM jsonb_each_text(:rows::jsonb) AS d
  WHERE j.id = d.key::bigint AND j.lease_epoch = d.value::bigint;
 
+-- expect in a script: UnfencedInsert
 INSERT INTO inventory (sku, quantity, writer_epoch)
 SELECT sku, quantity, epoch FROM jsonb_to_recordset(:rows::jsonb) AS d (sku text, quantity int, epoch bigint)
 ON CONFLICT (sku) DO UPDATE SET quantity = excluded.quantity, writer_epoch = excluded.writer_epoch
  WHERE inventory.writer_epoch < excluded.writer_epoch;
 
+-- expect in a script: UnfencedInsert
 INSERT INTO inventory (sku, quantity, writer_epoch)
 SELECT (r ->> 'sku'), (r ->> 'quantity')::int, (r ->> 'epoch')::bigint FROM jsonb_array_elements(:rows::jsonb) r
 ON CONFLICT (sku) DO UPDATE SET quantity = excluded.quantity, writer_epoch = excluded.writer_epoch
@@ -71,12 +73,15 @@ UPDATE inventory i SET quantity = d.quantity, writer_epoch = d.epoch
   FROM log l, jsonb_to_recordset(l.rows) AS d (sku text, quantity int, epoch bigint)
  WHERE i.sku = d.sku AND i.writer_epoch < d.epoch;
 
+-- expect in a script: UnfencedInsert
 INSERT INTO inventory (sku, quantity, writer_epoch)
 SELECT * FROM jsonb_to_recordset(:rows::jsonb) AS d (sku text, quantity int, epoch bigint);
 
+-- expect in a script: UnfencedInsert
 INSERT INTO inventory (sku, quantity, writer_epoch)
 SELECT d.* FROM jsonb_to_recordset(:rows::jsonb) AS d (sku text, quantity int, epoch bigint);
 
+-- expect in a script: UnfencedInsert
 INSERT INTO inventory (sku, quantity, writer_epoch)
 SELECT * FROM (VALUES (:a, :b, :epoch), (:c, :d, :epoch2)) AS d (sku, quantity, epoch);
 
@@ -91,6 +96,7 @@ SELECT * FROM (VALUES (:a, :b, :epoch), (:c, :d, 4)) AS d (sku, quantity, epoch)
 INSERT INTO inventory (sku, quantity)
 SELECT * FROM jsonb_to_recordset(:rows::jsonb) AS d (sku text, quantity int);
 
+-- expect in a script: UnfencedInsert
 MERGE INTO inventory AS t
 USING (SELECT * FROM json_to_recordset(:rows) AS r (sku text, quantity int, epoch bigint)) AS s ON t.sku = s.sku
 WHEN MATCHED AND t.writer_epoch < s.epoch THEN UPDATE SET quantity = s.quantity, writer_epoch = s.epoch

@@ -22,6 +22,7 @@ UPDATE j SET status = 'done'
   FROM jobs j JOIN @claims d ON j.id = d.id AND j.lease_epoch = d.epoch;
 GO
 
+-- expect in a script: UnfencedInsert
 MERGE inventory AS t
 USING (SELECT sku, quantity, epoch FROM OPENJSON(@rows) WITH (sku nvarchar(40), quantity int, epoch bigint)) AS s
    ON t.sku = s.sku

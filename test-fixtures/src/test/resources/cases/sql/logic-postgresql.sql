@@ -76,5 +76,6 @@ DELETE FROM seat USING jobs WHERE jobs.id = :job AND lease_epoch < :t AND seat.j
 INSERT INTO seat (row_no, wv)
 SELECT :row, :t WHERE EXISTS (SELECT 1 FROM jobs WHERE id = :job AND lease_epoch = :t FOR SHARE);
 
+-- expect in a script: UnfencedInsert
 INSERT INTO seat (row_no, wv)
 SELECT r, lease_epoch FROM generate_series(1, 5) r, jobs WHERE jobs.id = :job AND lease_epoch = :t;

@@ -14,6 +14,7 @@ CREATE OR REPLACE PACKAGE BODY stock AS
 
   FUNCTION put (p_sku VARCHAR2, p_n NUMBER, p_epoch NUMBER) RETURN BOOLEAN IS
   BEGIN
+    -- expect: UnfencedInsert
     MERGE INTO inventory t USING (SELECT p_sku sku, p_n n, p_epoch epoch FROM dual) s ON (t.sku = s.sku)
     WHEN MATCHED THEN UPDATE SET t.quantity = s.n, t.writer_epoch = s.epoch WHERE t.writer_epoch < s.epoch
     WHEN NOT MATCHED THEN INSERT (sku, quantity, writer_epoch) VALUES (s.sku, s.n, s.epoch);

@@ -15,6 +15,7 @@ BEGIN
 END;
 GO
 CREATE PROCEDURE dbo.b @claims dbo.claims READONLY AS
+  -- expect: UnfencedInsert
   MERGE dbo.inventory AS t USING @claims AS s ON s.sku = t.sku
   WHEN MATCHED AND t.writer_epoch < s.epoch THEN UPDATE SET quantity = s.quantity, writer_epoch = s.epoch
   WHEN NOT MATCHED THEN INSERT (sku, quantity, writer_epoch) VALUES (s.sku, s.quantity, s.epoch);

@@ -31,6 +31,7 @@ REPLACE INTO job (id, kind, state) VALUES (1, 'recount', 'READY');
 INSERT INTO stock (sku, quantity, writer_epoch) SELECT sku, SUM(n), ? FROM movement GROUP BY sku
 ON DUPLICATE KEY UPDATE quantity = quantity + VALUES(quantity), writer_epoch = VALUES(writer_epoch);
 
+-- expect in a script: UnfencedInsert
 INSERT INTO stock (sku, quantity, writer_epoch) SELECT sku, SUM(n), ? FROM movement GROUP BY sku
 ON DUPLICATE KEY UPDATE
   quantity = IF(stock.writer_epoch < VALUES(writer_epoch), stock.quantity + VALUES(quantity), stock.quantity),

@@ -58,6 +58,7 @@ BEGIN
 END;
 /
 
+-- expect in a script: UnfencedInsert
 MERGE INTO order_line t
 USING (SELECT * FROM order_line_stage WHERE batch_id = :batch) s
 ON (t.order_id = s.order_id AND t.line_no = s.line_no)

@@ -23,6 +23,7 @@ UPDATE inventory i SET quantity = d.n, writer_epoch = d.n
   FROM unnest(:skus::text[], :counts::int[], :epochs::bigint[]) AS d (sku, n, epoch)
  WHERE i.sku = d.sku AND i.writer_epoch < d.epoch;
 
+-- expect in a script: UnfencedInsert
 INSERT INTO inventory (sku, quantity, writer_epoch)
 SELECT * FROM unnest($1::text[], $2::int[], $3::bigint[])
 ON CONFLICT (sku) DO UPDATE SET quantity = excluded.quantity, writer_epoch = excluded.writer_epoch
