@@ -88,7 +88,7 @@ public final class NonJobWrite implements AutoCloseable {
         }
     }
 
-    /** Ends the declaration. It neither commits nor rolls back. */
+    /** Ends the declaration. It neither commits nor rolls back, but aborts a session that would keep it. */
     @Override
     public void close() throws SQLException {
         try {
@@ -102,7 +102,11 @@ public final class NonJobWrite implements AutoCloseable {
 
     private void clear() throws SQLException {
         if (ownsFlag) {
-            Jdbc.execute(connection, flag.clear());
+            if (flag.equals(SESSION_VARIABLE)) {
+                Discard.unless(connection, () -> Jdbc.execute(connection, flag.clear()));
+            } else {
+                Jdbc.execute(connection, flag.clear());
+            }
             ownsFlag = false;
         }
     }

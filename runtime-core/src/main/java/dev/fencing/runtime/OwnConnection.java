@@ -71,20 +71,24 @@ final class OwnConnection implements AutoCloseable {
         // On an interrupted virtual thread, the rollback would close the socket.
         boolean wasInterrupted = Thread.interrupted();
         try (connection) {
-            // First, because turning auto-commit on commits.
-            if (!autoCommit && !isCommitted) {
-                connection.rollback();
-            }
-            if (presented != null) {
-                presented.close();
-            }
-            if (originalAutoCommit != autoCommit) {
-                connection.setAutoCommit(originalAutoCommit);
-            }
+            Discard.unless(connection, this::reset);
         } finally {
             if (wasInterrupted) {
                 Thread.currentThread().interrupt();
             }
+        }
+    }
+
+    private void reset() throws SQLException {
+        // First, because turning auto-commit on commits.
+        if (!autoCommit && !isCommitted) {
+            connection.rollback();
+        }
+        if (presented != null) {
+            presented.close();
+        }
+        if (originalAutoCommit != autoCommit) {
+            connection.setAutoCommit(originalAutoCommit);
         }
     }
 }

@@ -63,10 +63,10 @@ public final class PresentedEpoch implements AutoCloseable {
             return new PresentedEpoch(() -> set(connection, locally.get(), ""));
         }
         set(connection, dialect.presentEpoch(), token.epoch());
-        return new PresentedEpoch(() -> withdrawFromSession(connection, dialect));
+        return new PresentedEpoch(() -> Discard.unless(connection, () -> withdrawFromSession(connection, dialect)));
     }
 
-    /** Withdraws the epoch. */
+    /** Withdraws the epoch. If it would stay on the session because that fails, the connection is aborted. */
     @Override
     public void close() throws SQLException {
         try {

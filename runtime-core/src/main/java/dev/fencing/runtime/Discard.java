@@ -1,0 +1,40 @@
+package dev.fencing.runtime;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+
+/**
+ * Ends the session of a connection that could not be reset, so that its next borrower inherits neither an open
+ * transaction nor a setting that guards accept. For framework integrations; applications do not need it.
+ */
+public final class Discard {
+
+    private Discard() {}
+
+    /** Aborts the connection. Its owner still closes it. A failure to abort is added to {@code cause}. */
+    public static void connection(Connection connection, Throwable cause) {
+        try {
+            // A closed handle may lead to a session that the pool has lent again.
+            if (!connection.isClosed()) {
+                connection.abort(Runnable::run);
+            }
+        } catch (SQLException | RuntimeException e) {
+            cause.addSuppressed(e);
+        }
+        try {
+            connection.rollback();
+        } catch (SQLException | RuntimeException expected) {
+            // A pool evicts a connection when it sees a call on it fail.
+        }
+    }
+
+    /** Runs a reset, and discards the connection if that fails. */
+    static void unless(Connection connection, Jdbc.Cleanup reset) throws SQLException {
+        try {
+            reset.close();
+        } catch (SQLException | RuntimeException failure) {
+            connection(connection, failure);
+            throw failure;
+        }
+    }
+}
