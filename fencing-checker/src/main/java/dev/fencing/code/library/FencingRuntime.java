@@ -41,6 +41,8 @@ public final class FencingRuntime {
 
     private static final String BOUND = "dev.fencing.runtime.BoundStatement";
     private static final String BATCH = "dev.fencing.runtime.FencedBatch";
+    private static final String JOBS = "dev.fencing.runtime.spring.FencedJobs";
+    private static final String TRANSACTIONS = "dev.fencing.runtime.spring.FencedTransactions";
 
     static final Library LIBRARY = Library.named("Fencing")
             .types(STATEMENT)
@@ -78,11 +80,13 @@ public final class FencingRuntime {
             .method(new Returns("dev.fencing.runtime.LeaseKeeper"), "of")
             .method(new BeginsExecution(), "run")
             .method(new Passes(EXECUTION), "run")
-            .types("dev.fencing.runtime.spring.FencedJobs")
+            .types(JOBS)
+            .method(new Returns(JOBS), "withIsolation", "withLease")
             .method(new BeginsExecution(), "runIfFree", "executeIfFree")
             .method(new Passes(TRANSACTION), "runIfFree")
             .method(new Passes(EXECUTION), "executeIfFree")
-            .types("dev.fencing.runtime.spring.FencedTransactions")
+            .types(TRANSACTIONS)
+            .method(new Returns(TRANSACTIONS), "withIsolation")
             .method(new Passes(TRANSACTION), "inTransaction", "runInTransaction")
             .types(EXECUTION)
             .method(new Passes(TRANSACTION), "joinTransaction")

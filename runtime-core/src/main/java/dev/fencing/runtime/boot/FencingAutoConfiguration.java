@@ -9,6 +9,7 @@ import dev.fencing.runtime.StartupFinding;
 import dev.fencing.runtime.micrometer.FencingMetrics;
 import dev.fencing.runtime.spring.FencedJobs;
 import dev.fencing.runtime.spring.FencedTransactions;
+import dev.fencing.runtime.spring.IsolationPostProcessor;
 import dev.fencing.runtime.spring.NonJobWriterPostProcessor;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.sql.SQLException;
@@ -101,6 +102,12 @@ public final class FencingAutoConfiguration {
     @ConditionalOnMissingBean
     static NonJobWriterPostProcessor fencingNonJobWriters(ObjectProvider<FencedTransactions> transactions) {
         return new NonJobWriterPostProcessor(transactions::getObject);
+    }
+
+    @Bean
+    @ConditionalOnMissingBean
+    static IsolationPostProcessor fencingIsolation() {
+        return new IsolationPostProcessor();
     }
 
     /** Claims and renewals must not join the caller's transaction. */

@@ -6,6 +6,7 @@ import dev.fencing.runtime.FencedTransaction;
 import dev.fencing.runtime.NamedLeases;
 import java.sql.SQLException;
 import java.time.Duration;
+import org.springframework.transaction.annotation.Isolation;
 
 /**
  * Runs the body of a scheduled method under a named lease, whichever scheduler calls it. Thread-safe.
@@ -39,6 +40,19 @@ public final class FencedJobs {
     }
 
     /**
+     * Returns a copy whose {@link #runIfFree} uses this isolation level instead of the pool's. The task of
+     * {@link #executeIfFree} chooses its own with {@link FencedTransactions#withIsolation}.
+     */
+    public FencedJobs withIsolation(Isolation isolation) {
+        return new FencedJobs(leases, transactions.withIsolation(isolation), worker, lease);
+    }
+
+    /** Returns a copy that keeps a name for this long without a renewal. */
+    public FencedJobs withLease(Duration duration) {
+        return new FencedJobs(leases, transactions, worker, duration);
+    }
+
+    /**
      * Acquires a name, runs the action in one fenced transaction, and frees the name.
      *
      * @return whether the action ran; false if the name is taken
@@ -69,7 +83,7 @@ public final class FencedJobs {
                     name,
                     worker,
                     lease,
-                    execution -> FencedTransactions.asJob(execution, () -> {
+                    execution -> JobThread.run(execution, () -> {
                         task.run(execution);
                         return true;
                     }));

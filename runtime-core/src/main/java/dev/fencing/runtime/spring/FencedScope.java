@@ -1,28 +1,65 @@
 package dev.fencing.runtime.spring;
 
 import dev.fencing.runtime.FencedTransaction;
-import org.springframework.core.Ordered;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Optional;
+import org.springframework.core.PriorityOrdered;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** Marks the current Spring transaction as fenced, and keeps its thread from leaving it. */
-record FencedScope(FencedTransaction transaction) implements TransactionSynchronization {
+/** Marks the current Spring transaction as fenced, and keeps its thread from leaving it before the commit. */
+final class FencedScope implements TransactionSynchronization, PriorityOrdered {
+
+    private final FencedTransaction transaction;
+    private final Connection connection;
+    private boolean isCommitted;
+
+    FencedScope(FencedTransaction transaction, Connection connection) {
+        this.transaction = transaction;
+        this.connection = connection;
+    }
+
+    /** Returns the scope of this thread's transaction, if that is fenced and still open. */
+    static Optional<FencedScope> current() {
+        if (!JobThread.isCurrent() || !TransactionSynchronizationManager.isSynchronizationActive()) {
+            return Optional.empty();
+        }
+        return TransactionSynchronizationManager.getSynchronizations().stream()
+                .filter(FencedScope.class::isInstance)
+                .map(FencedScope.class::cast)
+                .filter(scope -> !scope.isCommitted)
+                .findFirst();
+    }
 
     static boolean isCurrent(FencedTransaction transaction) {
-        return TransactionSynchronizationManager.isSynchronizationActive()
-                && TransactionSynchronizationManager.getSynchronizations().contains(new FencedScope(transaction));
+        return current().filter(scope -> scope.transaction.equals(transaction)).isPresent();
+    }
+
+    /** Returns the transaction's JDBC isolation level. */
+    int isolation() throws SQLException {
+        return connection.getTransactionIsolation();
     }
 
     /** First, so that no resource has been unbound when the suspension is refused. */
     @Override
     public int getOrder() {
-        return Ordered.HIGHEST_PRECEDENCE;
+        return HIGHEST_PRECEDENCE;
+    }
+
+    /** A transaction that begins from here on presents no epoch, so guards refuse its writes to fenced tables. */
+    @Override
+    public void afterCommit() {
+        isCommitted = true;
     }
 
     @Override
     public void suspend() {
-        throw new IllegalStateException("This call would leave the fenced transaction and commit without a claim check."
-                + " Replace REQUIRES_NEW, NOT_SUPPORTED or the second transaction manager, or move the call out of the"
-                + " transaction.");
+        if (!isCommitted) {
+            throw new IllegalStateException(
+                    "This call would leave the fenced transaction and commit without a claim check. Replace"
+                            + " REQUIRES_NEW, NOT_SUPPORTED or the second transaction manager, or move the call out of"
+                            + " the transaction.");
+        }
     }
 }

@@ -4,19 +4,17 @@ import dev.fencing.runtime.Execution;
 import dev.fencing.runtime.ExecutionCancelledException;
 import dev.fencing.runtime.FencedTransaction;
 import dev.fencing.runtime.NonJobWrite;
-import dev.fencing.runtime.PresentedEpoch;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Objects;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.UncategorizedSQLException;
-import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.support.SQLExceptionSubclassTranslator;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
-import org.springframework.transaction.TransactionDefinition;
-import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.annotation.Isolation;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -26,16 +24,12 @@ import org.springframework.transaction.support.TransactionTemplate;
  */
 public final class FencedTransactions {
 
-    /** Not a transaction resource, because it must also cover the listeners that run after the commit. */
-    private static final ThreadLocal<Execution> JOB = new ThreadLocal<>();
+    private final SpringTransaction transaction;
+    private final NonJobScope nonJobScope;
 
-    private final PlatformTransactionManager manager;
-    private final DataSource dataSource;
-    private final NonJobScope nonJobScope = new NonJobScope(this);
-
-    private FencedTransactions(PlatformTransactionManager manager, DataSource dataSource) {
-        this.manager = manager;
-        this.dataSource = dataSource;
+    private FencedTransactions(SpringTransaction transaction, @Nullable NonJobScope registered) {
+        this.transaction = transaction;
+        this.nonJobScope = registered != null ? registered : new NonJobScope(this);
     }
 
     /**
@@ -45,16 +39,26 @@ public final class FencedTransactions {
      * @throws IllegalStateException if the manager does not manage that pool
      */
     public static FencedTransactions of(PlatformTransactionManager manager, DataSource dataSource) {
-        FencedTransactions transactions = new FencedTransactions(manager, dataSource);
-        new TransactionTemplate(manager).executeWithoutResult(status -> transactions.connection());
+        FencedTransactions transactions =
+                new FencedTransactions(new SpringTransaction(manager, dataSource, Isolation.DEFAULT), null);
+        new TransactionTemplate(manager).executeWithoutResult(status -> transactions.transaction.connection());
         if (manager instanceof ConfigurableTransactionManager configurable) {
             configurable.addListener(transactions.nonJobScope);
         }
         return transactions;
     }
 
+    /** Returns a copy whose transactions run at this isolation level instead of the pool's. */
+    public FencedTransactions withIsolation(Isolation isolation) {
+        return new FencedTransactions(
+                new SpringTransaction(
+                        transaction.manager(), transaction.dataSource(), Objects.requireNonNull(isolation)),
+                nonJobScope);
+    }
+
     /**
-     * Begins a transaction, runs the work, flushes, checks the claim and commits. Any exception rolls back.
+     * Begins a transaction, runs the work, flushes, checks the claim and commits. Any exception rolls back. With JPA,
+     * the work gets a new persistence context that bypasses the second-level and query caches.
      *
      * @throws ExecutionCancelledException if the claim was lost
      * @throws IllegalStateException if a transaction is already open, or the work tries to suspend this one
@@ -64,19 +68,14 @@ public final class FencedTransactions {
             Execution execution, FencedTransaction.Work<T, X> work) throws X {
         requireNoTransaction();
         execution.throwIfCancelled();
-        try {
-            return asJob(execution, () -> run(execution, work));
-        } catch (DataAccessException failure) {
-            throwIfSuperseded(execution, failure);
-            throw failure;
-        }
+        return transaction.run(execution, work);
     }
 
     /** As {@link #inTransaction}, for work without a result. */
     public <X extends Exception> void runInTransaction(Execution execution, FencedTransaction.Action<X> action)
             throws X {
-        this.<Boolean, X>inTransaction(execution, transaction -> {
-            action.run(transaction);
+        this.<Boolean, X>inTransaction(execution, tx -> {
+            action.run(tx);
             return true;
         });
     }
@@ -88,42 +87,19 @@ public final class FencedTransactions {
      * @throws IllegalStateException if no transaction is open, or this thread is running a job
      */
     public void declareNonJobWrite() {
-        if (JOB.get() != null) {
+        if (JobThread.isCurrent()) {
             throw new IllegalStateException("A job called a non-job writer. Call a @FencedWrite method instead.");
         }
         if (!TransactionSynchronizationManager.isActualTransactionActive()) {
             throw new IllegalStateException(
                     "No transaction is open. Make the method @Transactional, and call it from another bean.");
         }
-        Connection connection = connection();
+        Connection connection = transaction.connection();
         try {
-            GuardSetting.clearAtEnd(manager, connection, NonJobWrite.inTransaction(connection)::close);
+            GuardSetting.clearAtEnd(transaction.manager(), connection, NonJobWrite.inTransaction(connection)::close);
         } catch (SQLException e) {
             throw translate(e);
         }
-    }
-
-    private <T extends @Nullable Object, X extends Exception> T run(
-            Execution execution, FencedTransaction.Work<T, X> work) throws SQLException, X {
-        TransactionStatus status = manager.getTransaction(TransactionDefinition.withDefaults());
-        T result;
-        try {
-            Connection connection = connection();
-            GuardSetting.clearAtEnd(
-                    manager, connection, PresentedEpoch.inTransaction(connection, execution.token())::close);
-            result = execution.<T, X>joinTransaction(connection, transaction -> {
-                TransactionSynchronizationManager.registerSynchronization(new FencedScope(transaction));
-                T value = work.run(transaction);
-                // A flush may wait for row locks. After the claim check, that would hold up renewals and takeovers.
-                status.flush();
-                return value;
-            });
-        } catch (Throwable failure) {
-            rollBack(status, failure);
-            throw failure;
-        }
-        manager.commit(status);
-        return result;
     }
 
     NonJobScope nonJobScope() {
@@ -131,46 +107,11 @@ public final class FencedTransactions {
     }
 
     boolean isWritableOutsideJob() {
-        return JOB.get() == null
+        return !JobThread.isCurrent()
                 && TransactionSynchronizationManager.isSynchronizationActive()
                 && TransactionSynchronizationManager.isActualTransactionActive()
                 && !TransactionSynchronizationManager.isCurrentTransactionReadOnly()
-                && TransactionSynchronizationManager.hasResource(dataSource);
-    }
-
-    private void rollBack(TransactionStatus status, Throwable failure) {
-        // On an interrupted virtual thread, the rollback would close the socket.
-        boolean wasInterrupted = Thread.interrupted();
-        try {
-            manager.rollback(status);
-        } catch (RuntimeException e) {
-            failure.addSuppressed(e);
-        } finally {
-            if (wasInterrupted) {
-                Thread.currentThread().interrupt();
-            }
-        }
-    }
-
-    /** A stale worker often fails on a version or a unique key first, and must not take that for a reason to retry. */
-    private void throwIfSuperseded(Execution execution, DataAccessException failure) {
-        try {
-            run(execution, transaction -> true);
-        } catch (ExecutionCancelledException lost) {
-            lost.addSuppressed(failure);
-            throw lost;
-        } catch (SQLException | RuntimeException e) {
-            failure.addSuppressed(e);
-        }
-    }
-
-    private Connection connection() {
-        if (TransactionSynchronizationManager.isSynchronizationActive()
-                && TransactionSynchronizationManager.getResource(dataSource) instanceof ConnectionHolder holder) {
-            return holder.getConnection();
-        }
-        throw new IllegalStateException("The transaction manager does not manage the job table's DataSource."
-                + " Use a JDBC or JPA transaction manager for that pool, with transaction synchronization enabled.");
+                && TransactionSynchronizationManager.hasResource(transaction.dataSource());
     }
 
     static void requireNoTransaction() {
@@ -180,24 +121,8 @@ public final class FencedTransactions {
         }
     }
 
-    static <T extends @Nullable Object, X extends Exception> T asJob(Execution execution, Body<T, X> body) throws X {
-        Execution outer = JOB.get();
-        JOB.set(execution);
-        try {
-            return body.run();
-        } catch (SQLException e) {
-            throw translate(e);
-        } finally {
-            JOB.set(outer);
-        }
-    }
-
     static DataAccessException translate(SQLException failure) {
         DataAccessException known = new SQLExceptionSubclassTranslator().translate("Fencing", null, failure);
         return known != null ? known : new UncategorizedSQLException("Fencing", null, failure);
-    }
-
-    interface Body<T extends @Nullable Object, X extends Exception> {
-        T run() throws SQLException, X;
     }
 }

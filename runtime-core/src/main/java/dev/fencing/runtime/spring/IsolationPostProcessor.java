@@ -1,0 +1,100 @@
+package dev.fencing.runtime.spring;
+
+import java.lang.reflect.Method;
+import java.sql.SQLException;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.Advisor;
+import org.springframework.aop.framework.Advised;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.annotation.Isolation;
+import org.springframework.transaction.interceptor.TransactionAspectSupport;
+import org.springframework.transaction.interceptor.TransactionAttribute;
+import org.springframework.transaction.interceptor.TransactionAttributeSource;
+
+/**
+ * Refuses a {@code @Transactional} method that would join a fenced transaction with a weaker isolation level than it
+ * declares. Spring would ignore the declared level. Other transactions are not affected. Boot's auto-configuration
+ * registers it.
+ */
+public final class IsolationPostProcessor implements BeanPostProcessor {
+
+    private static final Set<Integer> JOINING = Set.of(
+            TransactionDefinition.PROPAGATION_REQUIRED,
+            TransactionDefinition.PROPAGATION_SUPPORTS,
+            TransactionDefinition.PROPAGATION_MANDATORY,
+            TransactionDefinition.PROPAGATION_NESTED);
+
+    /** Creates the post-processor. */
+    public IsolationPostProcessor() {}
+
+    @Override
+    public Object postProcessAfterInitialization(Object bean, String name) {
+        check(bean);
+        // The interceptor of a Spring Data repository is not a bean.
+        if (bean instanceof Advised proxy) {
+            for (Advisor advisor : proxy.getAdvisors()) {
+                check(advisor.getAdvice());
+            }
+        }
+        return bean;
+    }
+
+    private static void check(Object advice) {
+        if (advice instanceof TransactionAspectSupport interceptor) {
+            TransactionAttributeSource source = interceptor.getTransactionAttributeSource();
+            if (source != null && !(source instanceof Checked)) {
+                interceptor.setTransactionAttributeSource(new Checked(source));
+            }
+        }
+    }
+
+    /** An interceptor asks its source at the start of every call. */
+    private record Checked(TransactionAttributeSource source) implements TransactionAttributeSource {
+
+        @Override
+        public boolean isCandidateClass(Class<?> type) {
+            return source.isCandidateClass(type);
+        }
+
+        @Override
+        public boolean hasTransactionAttribute(Method method, @Nullable Class<?> type) {
+            return source.hasTransactionAttribute(method, type);
+        }
+
+        @Override
+        public @Nullable TransactionAttribute getTransactionAttribute(Method method, @Nullable Class<?> type) {
+            TransactionAttribute attribute = source.getTransactionAttribute(method, type);
+            if (attribute != null
+                    && attribute.getIsolationLevel() != TransactionDefinition.ISOLATION_DEFAULT
+                    && JOINING.contains(attribute.getPropagationBehavior())) {
+                FencedScope.current().ifPresent(scope -> require(attribute.getIsolationLevel(), scope, method));
+            }
+            return attribute;
+        }
+    }
+
+    private static void require(int level, FencedScope scope, Method method) {
+        int actual;
+        try {
+            actual = scope.isolation();
+        } catch (SQLException e) {
+            throw FencedTransactions.translate(e);
+        }
+        if (actual < level) {
+            throw new IllegalStateException(method.getDeclaringClass().getName() + "." + method.getName() + " needs "
+                    + name(level) + ", but the fenced transaction runs at " + name(actual)
+                    + ". Start the job with withIsolation(Isolation." + name(level) + ").");
+        }
+    }
+
+    private static String name(int level) {
+        return Stream.of(Isolation.values())
+                .filter(isolation -> isolation.value() == level)
+                .map(Isolation::name)
+                .findFirst()
+                .orElse("level " + level);
+    }
+}

@@ -1,0 +1,87 @@
+package dev.fencing.runtime.spring;
+
+import jakarta.persistence.CacheRetrieveMode;
+import jakarta.persistence.CacheStoreMode;
+import jakarta.persistence.EntityManager;
+import java.util.HashMap;
+import java.util.Map;
+import org.hibernate.Session;
+import org.hibernate.SessionEventListener;
+import org.springframework.orm.jpa.EntityManagerHolder;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.ClassUtils;
+
+/** The entity managers that are bound to this thread. The nested classes load only if their library is present. */
+final class PersistenceContexts {
+
+    private static final boolean HAS_JPA = isPresent("jakarta.persistence.EntityManager")
+            && isPresent("org.springframework.orm.jpa.EntityManagerHolder");
+    private static final boolean HAS_HIBERNATE = isPresent("org.hibernate.Session");
+
+    private PersistenceContexts() {}
+
+    /** Returns a copy of the transaction resources that hold an entity manager. */
+    static Map<Object, Object> bound() {
+        Map<Object, Object> resources = new HashMap<>(TransactionSynchronizationManager.getResourceMap());
+        resources.values().removeIf(resource -> !HAS_JPA || !Jpa.isHolder(resource));
+        return resources;
+    }
+
+    /** Makes reads go to the database: a local cache misses what the job's last run wrote on another instance. */
+    static void bypassCaches() {
+        bound().values().forEach(holder -> Jpa.bypassCaches(holder));
+    }
+
+    /**
+     * Runs an action before the entity manager that holds the transaction's connection returns it to the pool, which
+     * may be part of the commit.
+     *
+     * @param factory the transaction manager's resource factory
+     * @return false if the JPA provider has no such callback
+     */
+    static boolean beforeRelease(Object factory, Runnable action) {
+        Object resource = TransactionSynchronizationManager.getResource(factory);
+        return resource == null
+                || !HAS_JPA
+                || !Jpa.isHolder(resource)
+                || (HAS_HIBERNATE && Hibernate.beforeRelease(resource, action));
+    }
+
+    private static boolean isPresent(String type) {
+        return ClassUtils.isPresent(type, PersistenceContexts.class.getClassLoader());
+    }
+
+    private static final class Jpa {
+
+        static boolean isHolder(Object resource) {
+            return resource instanceof EntityManagerHolder;
+        }
+
+        static EntityManager entityManager(Object holder) {
+            return ((EntityManagerHolder) holder).getEntityManager();
+        }
+
+        static void bypassCaches(Object holder) {
+            entityManager(holder).setProperty("jakarta.persistence.cache.retrieveMode", CacheRetrieveMode.BYPASS);
+            entityManager(holder).setProperty("jakarta.persistence.cache.storeMode", CacheStoreMode.BYPASS);
+        }
+    }
+
+    private static final class Hibernate {
+
+        static boolean beforeRelease(Object holder, Runnable action) {
+            if (Jpa.entityManager(holder).getDelegate() instanceof Session session) {
+                session.addEventListeners(new Release(action));
+                return true;
+            }
+            return false;
+        }
+    }
+
+    private record Release(Runnable action) implements SessionEventListener {
+        @Override
+        public void jdbcConnectionReleaseStart() {
+            action.run();
+        }
+    }
+}

@@ -1,0 +1,94 @@
+package dev.fencing.runtime.spring;
+
+import dev.fencing.runtime.Execution;
+import dev.fencing.runtime.ExecutionCancelledException;
+import dev.fencing.runtime.FencedTransaction;
+import dev.fencing.runtime.PresentedEpoch;
+import java.sql.Connection;
+import java.sql.SQLException;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.annotation.Isolation;
+import org.springframework.transaction.support.DefaultTransactionDefinition;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/** The steps of a fenced transaction on a Spring transaction manager. */
+record SpringTransaction(PlatformTransactionManager manager, DataSource dataSource, Isolation isolation) {
+
+    /** Begins a transaction, runs the work, flushes, checks the claim and commits. */
+    <T extends @Nullable Object, X extends Exception> T run(Execution execution, FencedTransaction.Work<T, X> work)
+            throws X {
+        try {
+            return JobThread.run(execution, () -> attempt(execution, work));
+        } catch (DataAccessException failure) {
+            throwIfSuperseded(execution, failure);
+            throw failure;
+        }
+    }
+
+    /** Returns the connection of this thread's transaction. */
+    Connection connection() {
+        if (TransactionSynchronizationManager.isSynchronizationActive()
+                && TransactionSynchronizationManager.getResource(dataSource) instanceof ConnectionHolder holder) {
+            return holder.getConnection();
+        }
+        throw new IllegalStateException("The transaction manager does not manage the job table's DataSource."
+                + " Use a JDBC or JPA transaction manager for that pool, with transaction synchronization enabled.");
+    }
+
+    private <T extends @Nullable Object, X extends Exception> T attempt(
+            Execution execution, FencedTransaction.Work<T, X> work) throws SQLException, X {
+        DefaultTransactionDefinition definition = new DefaultTransactionDefinition();
+        definition.setIsolationLevel(isolation.value());
+        TransactionStatus status = manager.getTransaction(definition);
+        T result;
+        try {
+            Connection connection = connection();
+            GuardSetting.clearAtEnd(
+                    manager, connection, PresentedEpoch.inTransaction(connection, execution.token())::close);
+            PersistenceContexts.bypassCaches();
+            result = execution.<T, X>joinTransaction(connection, transaction -> {
+                TransactionSynchronizationManager.registerSynchronization(new FencedScope(transaction, connection));
+                T value = work.run(transaction);
+                // A flush may wait for row locks. After the claim check, that would hold up renewals and takeovers.
+                status.flush();
+                return value;
+            });
+        } catch (Throwable failure) {
+            rollBack(status, failure);
+            throw failure;
+        }
+        manager.commit(status);
+        return result;
+    }
+
+    private void rollBack(TransactionStatus status, Throwable failure) {
+        // On an interrupted virtual thread, the rollback would close the socket.
+        boolean wasInterrupted = Thread.interrupted();
+        try {
+            manager.rollback(status);
+        } catch (RuntimeException e) {
+            failure.addSuppressed(e);
+        } finally {
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    /** A stale worker often fails on a version or a unique key first, and must not take that for a reason to retry. */
+    private void throwIfSuperseded(Execution execution, DataAccessException failure) {
+        try {
+            JobThread.run(execution, () -> attempt(execution, transaction -> true));
+        } catch (ExecutionCancelledException lost) {
+            lost.addSuppressed(failure);
+            throw lost;
+        } catch (RuntimeException e) {
+            failure.addSuppressed(e);
+        }
+    }
+}
