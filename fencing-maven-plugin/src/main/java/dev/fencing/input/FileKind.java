@@ -64,7 +64,7 @@ enum FileKind {
     /** Documentation, translations, data and leftovers, which may quote SQL and never run it. */
     private static final Set<String> INERT = Set.of("""
     md txt adoc rst html htm css map csv tsv lock log svg pdf puml iml po pot xlf xliff bak orig disabled
-    sarif license readme notice changelog""".split("\\s"));
+    xsd sarif license readme notice changelog""".split("\\s"));
 
     private static final Pattern SHEBANG =
             Pattern.compile("#![^\\n]*?\\b(?:((?:ba|k|z|da|a)?sh)|python[\\d.]*|ruby|perl)\\b");

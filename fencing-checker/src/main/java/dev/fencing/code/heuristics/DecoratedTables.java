@@ -1,5 +1,6 @@
 package dev.fencing.code.heuristics;
 
+import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Parameter;
@@ -34,9 +35,19 @@ public record DecoratedTables(ProgramIndex module) {
                         .isPresent())
                 .findFirst()
                 .or(() -> names.size() == 1 && isOfTable(call.name()) ? Optional.of(names.get(0)) : Optional.empty());
-        return table.map(values::get).map(value -> {
-            TextExpression name = ((Value.Text) value).text();
-            TextExpression prefix = TextExpression.hole(call.span().start());
+        int at = call.span().start();
+        // The name in a parameter is filled in at the call sites.
+        Optional<TextExpression> parameter = values.size() == 1
+                        && isOfTable(call.name())
+                        && values.get(0) instanceof Value.Plain plain
+                ? plain.parameter()
+                        .filter(any -> callee.flatMap(taker -> module.parameter(taker, 0))
+                                .filter(each -> Names.isTextType(each.type()))
+                                .isPresent())
+                        .map(index -> new TextExpression.Hole(at, Optional.of(index)))
+                : Optional.empty();
+        return table.map(i -> ((Value.Text) values.get(i)).text()).or(() -> parameter).map(name -> {
+            TextExpression prefix = TextExpression.hole(at);
             return new Value.Text(new TextExpression.Choice(name, prefix.then(name)));
         });
     }

@@ -102,6 +102,9 @@ public sealed interface Operation {
         }
     }
 
+    /** Returns a query that the library generates, and that writes nothing. */
+    record ReturnsQuery() implements Operation {}
+
     /** Returns the name in an argument, perhaps quoted, qualified or in another case. */
     record ReturnsName(int name) implements Operation {}
 

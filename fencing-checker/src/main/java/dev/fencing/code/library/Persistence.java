@@ -108,4 +108,14 @@ public final class Persistence {
             .build();
 
     private Persistence() {}
+
+    /** Whether a method of a query returns its rows, which fails for an update or delete in JPQL or HQL. */
+    public static boolean readsRows(String method) {
+        return method.matches("getResult(List|Stream)|getSingleResult\\w*|list|uniqueResult\\w*|stream|scroll");
+    }
+
+    /** Whether a method of a query only configures it, and returns it. */
+    public static boolean configures(String method) {
+        return method.startsWith("set") || method.startsWith("getParameter");
+    }
 }

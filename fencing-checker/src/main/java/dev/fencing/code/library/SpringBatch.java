@@ -4,7 +4,7 @@ import dev.fencing.code.library.Operation.Returns;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The item writers of Spring Batch. */
+/** The item writers and paging queries of Spring Batch. */
 public final class SpringBatch {
     private static final String[] JDBC_WRITERS =
             inEachVersion("database.builder.JdbcBatchItemWriterBuilder", "database.JdbcBatchItemWriter");
@@ -18,6 +18,8 @@ public final class SpringBatch {
                     "data.RepositoryItemWriter",
                     "data.builder.RepositoryItemWriterBuilder"))
             .method(new Operation.WritesTypeArgument(), "<init>")
+            .types(inEachVersion("database.PagingQueryProvider", "database.support.AbstractSqlPagingQueryProvider"))
+            .method(new Operation.ReturnsQuery(), "generate*")
             .types(JDBC_WRITERS)
             .method(new Operation.Prepares(0), "sql", "setSql")
             .method(new Returns(JDBC_WRITERS[0]), "sql", "*")

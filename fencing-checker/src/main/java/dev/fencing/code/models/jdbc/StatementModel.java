@@ -12,6 +12,7 @@ import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.mybatis.WrapperModel;
 import dev.fencing.code.models.orm.ImplicitWrites;
 import dev.fencing.code.models.orm.QueryParts;
+import dev.fencing.code.models.orm.ReadOnlyQueries;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.spi.Evaluator;
 import dev.fencing.code.spi.LibraryModel;
@@ -132,6 +133,12 @@ public final class StatementModel implements LibraryModel {
                     && call.arguments().size() > writes.table()) {
                 generated.table(call, owner, writes);
                 return Optional.of(evaluator.opaque(call));
+            }
+            if (operation instanceof Operation.ReturnsQuery) {
+                others(call, -1);
+                int at = body.seen(call.span()).start();
+                return Optional.of(
+                        new Value.Text(TextExpression.literal("SELECT * FROM ", at).then(TextExpression.hole(at))));
             }
             if (operation instanceof Operation.ReturnsName returns
                     && call.arguments().size() > returns.name()) {
@@ -283,7 +290,8 @@ public final class StatementModel implements LibraryModel {
         // A query with a result class can only read (Jakarta Persistence 3.1, EntityManager.createQuery).
         boolean reads = language == Operation.Language.ENTITIES
                 && (call.arguments().size() == 2
-                        || body.types().of(text).filter(QUERIES::contains).isPresent());
+                        || body.types().of(text).filter(QUERIES::contains).isPresent()
+                        || new ReadOnlyQueries(body.module()).isOne(body.types(), call));
         SqlUse use =
                 new SqlUse(evaluator.text(kept.orElse(value), text.span()), call.span(), !reads, library, language);
         kept.ifPresent(elsewhere -> use.mark(SqlUse.Trait.CHECKED_ELSEWHERE));

@@ -1,0 +1,77 @@
+package dev.fencing.code.models.orm;
+
+import dev.fencing.code.library.Persistence;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.types.BodyTypes;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Recognises a JPQL or HQL query that cannot write, whatever its text, because it never reaches {@code executeUpdate}.
+ */
+public record ReadOnlyQueries(ProgramIndex module) {
+    private record Use(BodyTypes in, Expression query) {}
+
+    /** Whether the query that a call creates is only configured and read, here and in private helpers. */
+    public boolean isOne(BodyTypes types, Expression.Call created) {
+        Set<Expression> visited = Collections.newSetFromMap(new IdentityHashMap<>());
+        Deque<Use> pending = new ArrayDeque<>(List.of(new Use(types, created)));
+        while (!pending.isEmpty()) {
+            Use use = pending.pop();
+            if (visited.add(use.query())) {
+                Optional<List<Use>> next = next(use);
+                if (next.isEmpty()) {
+                    return false;
+                }
+                pending.addAll(next.get());
+            }
+        }
+        return true;
+    }
+
+    /** Returns where the query goes from a use, or nothing if that is not known or may execute it as a write. */
+    private Optional<List<Use>> next(Use use) {
+        BodySyntax syntax = use.in().syntax();
+        Optional<Expression.Call> consumer = syntax.consumer(use.query());
+        if (consumer.isPresent()) {
+            return passed(use, consumer.get());
+        } else if (syntax.parent(use.query()).orElse(null) instanceof Expression.Call call) {
+            return Persistence.readsRows(call.name())
+                    ? Optional.of(List.of())
+                    : Optional.of(List.of(new Use(use.in(), call))).filter(any -> Persistence.configures(call.name()));
+        }
+        return syntax.isUsed(use.query())
+                ? syntax.initialized(use.query()).map(local -> uses(use.in(), local))
+                : Optional.of(List.of());
+    }
+
+    private Optional<List<Use>> passed(Use use, Expression.Call call) {
+        int position = BodySyntax.position(call.arguments(), use.query());
+        return use.in()
+                .callees()
+                .of(call)
+                .filter(callee -> use.in().callees().rivals(call, callee).findAny().isEmpty())
+                .flatMap(module.methods()::signature)
+                .filter(helper -> helper.method().isPrivate() && !helper.isCompiled())
+                .filter(helper -> position < helper.method().parameters().size())
+                .map(helper -> parameter(helper, position));
+    }
+
+    private List<Use> parameter(Member helper, int position) {
+        return uses(BodyTypes.in(module, helper), helper.method().parameters().get(position));
+    }
+
+    private static List<Use> uses(BodyTypes in, Object declaration) {
+        return in.syntax().uses(declaration).stream()
+                .map(each -> new Use(in, each))
+                .toList();
+    }
+}
