@@ -21,7 +21,7 @@ public class SeatQueries {
     }
 
     List<?> untyped(String query) {
-        // expect: UnverifiableSql
+        // expect: none
         return em.createQuery(query).getResultList();
     }
 

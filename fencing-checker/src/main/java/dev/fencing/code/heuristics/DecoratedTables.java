@@ -37,19 +37,20 @@ public record DecoratedTables(ProgramIndex module) {
                 .or(() -> names.size() == 1 && isOfTable(call.name()) ? Optional.of(names.get(0)) : Optional.empty());
         int at = call.span().start();
         // The name in a parameter is filled in at the call sites.
-        Optional<TextExpression> parameter = values.size() == 1
-                        && isOfTable(call.name())
-                        && values.get(0) instanceof Value.Plain plain
-                ? plain.parameter()
-                        .filter(any -> callee.flatMap(taker -> module.parameter(taker, 0))
-                                .filter(each -> Names.isTextType(each.type()))
-                                .isPresent())
-                        .map(index -> new TextExpression.Hole(at, Optional.of(index)))
-                : Optional.empty();
-        return table.map(i -> ((Value.Text) values.get(i)).text()).or(() -> parameter).map(name -> {
-            TextExpression prefix = TextExpression.hole(at);
-            return new Value.Text(new TextExpression.Choice(name, prefix.then(name)));
-        });
+        Optional<TextExpression> parameter =
+                values.size() == 1 && isOfTable(call.name()) && values.get(0) instanceof Value.Plain plain
+                        ? plain.parameter()
+                                .filter(any -> callee.flatMap(taker -> module.parameter(taker, 0))
+                                        .filter(each -> Names.isTextType(each.type()))
+                                        .isPresent())
+                                .map(index -> new TextExpression.Hole(at, Optional.of(index)))
+                        : Optional.empty();
+        return table.map(i -> ((Value.Text) values.get(i)).text())
+                .or(() -> parameter)
+                .map(name -> {
+                    TextExpression prefix = TextExpression.hole(at);
+                    return new Value.Text(new TextExpression.Choice(name, prefix.then(name)));
+                });
     }
 
     private static boolean isName(Value value) {

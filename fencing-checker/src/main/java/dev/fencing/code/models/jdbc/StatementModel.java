@@ -137,8 +137,8 @@ public final class StatementModel implements LibraryModel {
             if (operation instanceof Operation.ReturnsQuery) {
                 others(call, -1);
                 int at = body.seen(call.span()).start();
-                return Optional.of(
-                        new Value.Text(TextExpression.literal("SELECT * FROM ", at).then(TextExpression.hole(at))));
+                return Optional.of(new Value.Text(
+                        TextExpression.literal("SELECT * FROM ", at).then(TextExpression.hole(at))));
             }
             if (operation instanceof Operation.ReturnsName returns
                     && call.arguments().size() > returns.name()) {
