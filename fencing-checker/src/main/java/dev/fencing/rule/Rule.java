@@ -29,7 +29,8 @@ public enum Rule {
     UnreadInput(Severity.WARNING, "A file, or a part of one, may write and was not analysed"),
     UnverifiableEpoch(Severity.WARNING, "The origin of a bound epoch cannot be determined"),
     UnlockedRead(Severity.WARNING, "A fenced write stores a value from a read that neither locked nor stamped the row"),
-    BrokenGuard(Severity.WARNING, "The guards of a table in a live database are incomplete, disabled or changed");
+    BrokenGuard(Severity.WARNING, "The guards of a table in a live database are incomplete, disabled or changed"),
+    NonTransactionalTable(Severity.WARNING, "A declared table in a live database has an engine that cannot roll back");
 
     /** The command that prints a documentation page. Append the page's name. */
     public static final String EXPLAIN = "mvn fencing:explain -Dpage=";

@@ -37,6 +37,11 @@ sealed interface Catalogue permits PostgreSqlCatalogue, MySqlCatalogue, H2Catalo
         return List.of();
     }
 
+    /** Returns the name of a table's storage engine if that has no transactions. */
+    default Optional<String> nonTransactionalEngine(Connection connection, LiveTable table) throws SQLException {
+        return Optional.empty();
+    }
+
     /** Returns a table's triggers, or empty if the user may not read them. */
     Optional<List<GuardTrigger>> triggers(Connection connection, LiveTable table) throws SQLException;
 }

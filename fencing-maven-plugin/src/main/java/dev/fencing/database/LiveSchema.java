@@ -28,6 +28,7 @@ public final class LiveSchema {
     private final List<String> unread;
     private final InstalledGuards guards;
     private final List<Hidden> hidden;
+    private final List<StorageEngine> engines;
 
     private LiveSchema(
             Map<GuardedTable, List<LiveTable>> tables,
@@ -35,13 +36,15 @@ public final class LiveSchema {
             Dialect dialect,
             List<String> unread,
             InstalledGuards guards,
-            List<Hidden> hidden) {
+            List<Hidden> hidden,
+            List<StorageEngine> engines) {
         this.tables = tables;
         this.texts = texts;
         this.dialect = dialect;
         this.unread = List.copyOf(unread);
         this.guards = guards;
         this.hidden = List.copyOf(hidden);
+        this.engines = List.copyOf(engines);
     }
 
     /**
@@ -56,6 +59,7 @@ public final class LiveSchema {
         List<Definition> definitions = new ArrayList<>();
         InstalledGuards guards = new InstalledGuards();
         Set<String> schemas = new HashSet<>();
+        List<StorageEngine> engines = new ArrayList<>();
         for (GuardedTable declared : GuardedTable.of(declarations)) {
             List<LiveTable> found = reader.tables(declared);
             tables.put(declared, found);
@@ -63,6 +67,9 @@ public final class LiveSchema {
                 definitions.add(table.definition());
                 schemas.add(table.schema());
                 guards.compare(declared, table, catalogue.dialect().id(), catalogue.triggers(connection, table));
+                catalogue
+                        .nonTransactionalEngine(connection, table)
+                        .ifPresent(name -> engines.add(new StorageEngine(declared, table, name)));
             }
         }
         definitions.addAll(catalogue.definitions(connection));
@@ -72,7 +79,8 @@ public final class LiveSchema {
                 catalogue.dialect(),
                 catalogue.unread(connection),
                 guards,
-                catalogue.hidden(connection, schemas));
+                catalogue.hidden(connection, schemas),
+                engines);
     }
 
     /** The texts by their paths; definitions of one name, as overloaded routines are, get a number. */
@@ -113,6 +121,11 @@ public final class LiveSchema {
     /** Returns a finding for each kind of definition that the connection cannot read. */
     public List<Finding> hidden() {
         return hidden.stream().map(Hidden::finding).toList();
+    }
+
+    /** Returns a finding for each table that cannot roll back. */
+    public List<Finding> nonTransactionalTables() {
+        return engines.stream().map(StorageEngine::finding).toList();
     }
 
     /** Returns a note for each table whose guards are absent, outdated or unreadable. */

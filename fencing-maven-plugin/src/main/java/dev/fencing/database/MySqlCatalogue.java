@@ -53,6 +53,13 @@ final class MySqlCatalogue implements Catalogue {
              WHERE event_object_schema = ? AND event_object_table = ? AND action_statement IS NOT NULL
             """;
 
+    private static final String NON_TRANSACTIONAL_ENGINE = """
+            SELECT engine
+              FROM information_schema.tables
+             WHERE table_schema = ? AND table_name = ?
+               AND engine IN (SELECT engine FROM information_schema.engines WHERE transactions <> 'YES')
+            """;
+
     /** MariaDB refuses to list events if it was started without the scheduler. None can run then. */
     private static final int EVENTS_DISABLED = 1577;
 
@@ -154,6 +161,13 @@ final class MySqlCatalogue implements Catalogue {
 
     private static String capitalized(String word) {
         return word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT);
+    }
+
+    @Override
+    public Optional<String> nonTransactionalEngine(Connection connection, LiveTable table) throws SQLException {
+        return Query.rows(connection, NON_TRANSACTIONAL_ENGINE, row -> row.getString(1), table.schema(), table.name())
+                .stream()
+                .findFirst();
     }
 
     @Override

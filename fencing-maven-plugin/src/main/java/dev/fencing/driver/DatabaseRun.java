@@ -41,6 +41,7 @@ public final class DatabaseRun {
         CheckResult result = checker.history(all)
                 .and(new CheckResult(EpochColumns.check(live, schema), List.of()))
                 .and(new CheckResult(live.brokenGuards(), List.of()))
+                .and(new CheckResult(live.nonTransactionalTables(), List.of()))
                 .and(new CheckResult(live.hidden(), List.of()));
 
         List<String> notes = new ArrayList<>(ClaimColumns.unknown(declarations, schema));

@@ -90,6 +90,14 @@ sealed interface Dialect permits PostgreSql, MariaDb, H2 {
      */
     String mergingCollation();
 
+    /**
+     * Asks for the tables of a schema, or of the current one given '', that cannot roll back: the name, the engine, and
+     * whether the table has guards. Empty if this database has no such engines.
+     */
+    default Optional<String> nonTransactionalTables() {
+        return Optional.empty();
+    }
+
     /** A column of a shared counter. */
     String counterColumn();
 

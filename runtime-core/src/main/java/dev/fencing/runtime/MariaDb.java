@@ -192,6 +192,20 @@ final class MariaDb implements Dialect {
     }
 
     @Override
+    public Optional<String> nonTransactionalTables() {
+        return Optional.of("""
+                SELECT t.table_name, t.engine,
+                       EXISTS (SELECT 1 FROM information_schema.triggers g
+                                WHERE g.event_object_schema = t.table_schema AND g.event_object_table = t.table_name
+                                  AND LOCATE('fencing_guard_', g.trigger_name) = 1)
+                  FROM information_schema.tables t
+                 WHERE t.table_schema = COALESCE(NULLIF(?, ''), DATABASE())
+                   AND t.engine IN (SELECT engine FROM information_schema.engines WHERE transactions <> 'YES')
+                 ORDER BY 1
+                """);
+    }
+
+    @Override
     public String counterColumn() {
         return "epoch";
     }

@@ -1,5 +1,7 @@
 package dev.fencing.runtime;
 
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -14,10 +16,12 @@ import javax.sql.DataSource;
 
 /**
  * Detects configuration that silently breaks fencing: nullable epoch columns, unreliable update counts, triggers that
- * discard writes, collations that merge keys, unordered counters and non-durable commits. Run it at startup. It tests
- * the driver's update counts on a temporary table.
+ * discard writes, engines without transactions, collations that merge keys, unordered counters and non-durable commits.
+ * Run it at startup. It tests the driver's update counts on a temporary table, if the user may create one.
  */
 public final class StartupCheck {
+
+    private static final Logger LOGGER = System.getLogger(StartupCheck.class.getName());
 
     private StartupCheck() {}
 
@@ -28,7 +32,7 @@ public final class StartupCheck {
      * @param jobs the job table
      * @param fenced the tables with an epoch column; their conditions are ignored
      * @return the problems found
-     * @throws SQLException if the database is unreachable or does not allow a temporary table
+     * @throws SQLException if the database is unreachable
      * @throws UnsupportedDatabaseException if the database is not supported
      */
     @CheckReturnValue
@@ -37,7 +41,8 @@ public final class StartupCheck {
         List<StartupFinding> findings =
                 new ArrayList<>(Jdbc.inOwnStatement(writes, connection -> tables(connection, jobs, fenced)));
         // One transaction, because a pooler may send the next one to a session without the temporary table.
-        findings.addAll(Jdbc.inOwnTransaction(writes, connection -> counting(connection, Dialect.of(connection))));
+        findings.addAll(Jdbc.inOwnTransaction(
+                writes, connection -> counting(connection, Dialect.of(connection), !fenced.isEmpty())));
         findings.addAll(
                 Jdbc.inOwnStatement(writes, connection -> forgetfulCommits(connection, Dialect.of(connection))));
         return List.copyOf(findings);
@@ -53,6 +58,13 @@ public final class StartupCheck {
         }
         for (FencedRows rows : fenced) {
             findings.addAll(fenced(connection, dialect, rows));
+        }
+        Optional<String> engines = dialect.nonTransactionalTables();
+        if (engines.isPresent()) {
+            List<String> listed = new ArrayList<>(List.of(jobs.name()));
+            counter.ifPresent(listed::add);
+            fenced.forEach(rows -> listed.add(rows.table()));
+            findings.addAll(StorageEngines.check(connection, engines.get(), listed));
         }
         return findings;
     }
@@ -170,9 +182,21 @@ public final class StartupCheck {
         StartupFinding read(ResultSet row) throws SQLException;
     }
 
-    private static List<StartupFinding> counting(Connection connection, Dialect dialect) throws SQLException {
+    /** Only tables with an epoch column get batches of inserts whose counts matter. */
+    private static List<StartupFinding> counting(Connection connection, Dialect dialect, boolean hasEpochTables)
+            throws SQLException {
+        try {
+            Jdbc.execute(connection, dialect.createTemporaryTable());
+        } catch (SQLException refused) {
+            // Safe to skip: a write checks a count of 0 against its row, and throws if a batch has no counts.
+            LOGGER.log(
+                    Level.INFO,
+                    "The driver's update counts were not tested, because no temporary table could be created: "
+                            + refused.getMessage());
+            connection.rollback();
+            return List.of();
+        }
         List<StartupFinding> findings = new ArrayList<>();
-        Jdbc.execute(connection, dialect.createTemporaryTable());
         Jdbc.Cleanup drop = () -> Jdbc.execute(connection, "DROP TABLE fencing_probe");
         try (drop) {
             int[] inserted = batch(connection, "INSERT INTO fencing_probe (n, id) VALUES (?, ?)");
@@ -180,7 +204,7 @@ public final class StartupCheck {
             if (Jdbc.update(connection, "UPDATE fencing_probe SET n = 7 WHERE id = 1") == 0) {
                 findings.add(new StartupFinding.ChangedRowsCounted());
             }
-            if (Arrays.stream(inserted).anyMatch(count -> count < 0)
+            if ((hasEpochTables && Arrays.stream(inserted).anyMatch(count -> count < 0))
                     || Arrays.stream(updated).anyMatch(count -> count < 0)) {
                 findings.add(new StartupFinding.UnreportedBatchCounts());
             }

@@ -28,6 +28,15 @@ public sealed interface StartupFinding {
         }
     }
 
+    /** A table's storage engine has no transactions, so the fence cannot roll a stale write back. */
+    record NonTransactionalTable(String table, String engine) implements StartupFinding {
+        @Override
+        public String message() {
+            return table + " uses the " + engine + " engine, which cannot roll back, so the writes of a stale worker"
+                    + " persist: ALTER TABLE " + table + " ENGINE = InnoDB";
+        }
+    }
+
     /** The driver counts changed rows instead of matched rows, so a write that changes nothing looks rejected. */
     record ChangedRowsCounted() implements StartupFinding {
         @Override
@@ -41,8 +50,8 @@ public sealed interface StartupFinding {
     record UnreportedBatchCounts() implements StartupFinding {
         @Override
         public String message() {
-            return "the driver rewrites batches and does not report their counts, so a batch of fenced writes fails:"
-                    + " switch off reWriteBatchedInserts, useBulkStmts or rewriteBatchedStatements";
+            return "the driver rewrites batches and does not report their counts, so FencedBatch or completeAll would"
+                    + " fail: switch off reWriteBatchedInserts, useBulkStmts or rewriteBatchedStatements";
         }
     }
 

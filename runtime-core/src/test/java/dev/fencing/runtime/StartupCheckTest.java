@@ -3,12 +3,17 @@ package dev.fencing.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -74,6 +79,44 @@ class StartupCheckTest {
         assertThat(StartupCheck.run(postgres, JOBS, FENCED)).containsExactly(unreported);
         assertThat(StartupCheck.run(mariadb, JOBS, FENCED)).containsExactly(unreported);
         assertThat(StartupCheck.run(mysql, JOBS, FENCED)).containsExactly(unreported);
+
+        // Without epoch tables, only the batch of updates in completeAll needs counts.
+        assertThat(StartupCheck.run(postgres, JOBS, List.of())).isEmpty();
+        assertThat(StartupCheck.run(mysql, JOBS, List.of())).isEmpty();
+        assertThat(StartupCheck.run(mariadb, JOBS, List.of())).containsExactly(unreported);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"MARIADB", "MYSQL_DRIVER"})
+    void aProtectedTableThatCannotRollBackIsFound(TestDatabase database, @TempDir Path classes) throws Exception {
+        JobService service = durable(database);
+        JobService other = durable(database);
+        service.execute("ALTER TABLE jobs ENGINE = MEMORY");
+        service.execute("ALTER TABLE inventory ENGINE = MyISAM");
+        other.execute("ALTER TABLE inventory ENGINE = MyISAM");
+        for (String table : List.of("declared", "guarded", "unrelated")) {
+            service.execute("CREATE TABLE " + table + " (id INT) ENGINE = MyISAM");
+        }
+        service.execute("CREATE TRIGGER fencing_guard_guarded_insert BEFORE INSERT ON guarded FOR EACH ROW SET @a = 1");
+        Files.writeString(
+                Files.createDirectories(classes.resolve("META-INF/fencing")).resolve("tables"),
+                "fencing-tables 1\ntransaction\t\tdeclared\t\tSTRICT\t\t\n");
+        List<FencedRows> listed = List.of(FencedRows.of("inventory"), FencedRows.of(other.schema + ".inventory"));
+
+        ClassLoader original = Thread.currentThread().getContextClassLoader();
+        try (URLClassLoader application =
+                new URLClassLoader(new URL[] {classes.toUri().toURL()}, original)) {
+            Thread.currentThread().setContextClassLoader(application);
+            assertThat(StartupCheck.run(service.dataSource, JOBS, listed))
+                    .containsExactlyInAnyOrder(
+                            new StartupFinding.NonTransactionalTable("jobs", "MEMORY"),
+                            new StartupFinding.NonTransactionalTable("inventory", "MyISAM"),
+                            new StartupFinding.NonTransactionalTable(other.schema + ".inventory", "MyISAM"),
+                            new StartupFinding.NonTransactionalTable("declared", "MyISAM"),
+                            new StartupFinding.NonTransactionalTable("guarded", "MyISAM"));
+        } finally {
+            Thread.currentThread().setContextClassLoader(original);
+        }
     }
 
     @Test

@@ -119,6 +119,9 @@ public final class FencingAutoConfiguration {
 
     private static void check(DataSource dataSource, FencingProperties properties) throws SQLException {
         String problems = StartupCheck.run(dataSource, properties.table(), properties.rows()).stream()
+                // Named leases and fenced transactions use no batch counts.
+                .filter(finding -> !(finding instanceof StartupFinding.UnreportedBatchCounts
+                        && properties.epochTables().isEmpty()))
                 .filter(finding -> !properties
                         .ignoredFindings()
                         .contains(finding.getClass().getSimpleName()))
