@@ -27,6 +27,7 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -70,10 +71,10 @@ public final class CheckRun {
     private static Report readAndCheck(CheckConfig config, ProjectClassPath classPath, Progress progress) {
         Inputs found = inputs(config);
         Overrides overrides = config.controls().resolve(found, config);
-        // Other excluded files are still analysed: they may declare tables, define constants or change the schema.
+        // Other excluded files are still read: they may declare tables, define constants or change the schema.
         Inputs inputs = found.withoutScripts(overrides.excludedPaths());
         progress.now("parsing " + Counted.of(inputs.sources().size(), "Java file"));
-        JavaSources sources = sources(config, inputs, classPath);
+        JavaSources sources = sources(config, inputs, overrides.excludedPaths(), classPath);
         Declarations here = declaredHere(config, sources);
         Declarations declarations = declarations(config, here);
         List<String> notes = new ArrayList<>();
@@ -128,13 +129,20 @@ public final class CheckRun {
                 DialectOption.of(config.dialect()));
     }
 
-    private static JavaSources sources(CheckConfig config, Inputs inputs, ProjectClassPath classPath) {
+    /** An excluded file is treated like a file of another module: known to its callers, but not evaluated itself. */
+    private static JavaSources sources(
+            CheckConfig config, Inputs inputs, Set<String> excluded, ProjectClassPath classPath) {
         Inputs others = read(Locations.there(config.used()), Project.none(config.folder()), config);
         List<JavaFile> own = javaFiles(inputs);
         List<MappedClass> mapped = Stream.concat(inputs.mapped().stream(), others.mapped().stream())
                 .toList();
-        return JavaSources.read(
-                own, UpstreamSources.neededBy(own, javaFiles(others)), mapped, config.release(), classPath);
+        List<JavaFile> checked =
+                own.stream().filter(file -> !excluded.contains(file.path())).toList();
+        List<JavaFile> known = Stream.concat(
+                        own.stream().filter(file -> excluded.contains(file.path())),
+                        UpstreamSources.neededBy(own, javaFiles(others)).stream())
+                .toList();
+        return JavaSources.read(checked, known, mapped, config.release(), classPath);
     }
 
     private static List<JavaFile> javaFiles(Inputs inputs) {
@@ -145,8 +153,8 @@ public final class CheckRun {
 
     /** All tables that are declared: by options, by the index of other modules, by annotations in the sources. */
     static Declarations declarations(CheckConfig config) {
-        return declarations(
-                config, declaredHere(config, sources(config, inputs(config), new ProjectClassPath(List.of()))));
+        JavaSources sources = sources(config, inputs(config), Set.of(), new ProjectClassPath(List.of()));
+        return declarations(config, declaredHere(config, sources));
     }
 
     private static Declarations declarations(CheckConfig config, Declarations here) {
@@ -206,7 +214,7 @@ public final class CheckRun {
                 afterwards,
                 today,
                 mappers.answering(inputs.statements()),
-                progress.counting("Java file", inputs.sources().size()))));
+                progress.counting("Java file", sources.size()))));
         return Variants.all(results);
     }
 

@@ -55,7 +55,7 @@ public final class JavaSources {
     /**
      * Parses files. Never throws for a file: what cannot be parsed is found by {@link #check}.
      *
-     * @param others files of modules that these ones use: what they declare and hold is known, and they are not checked
+     * @param others files that are excluded or belong to other modules: their contents are known, but not checked
      * @param mapped what mapping files say of their classes
      * @param release the Java version that the files are written in, if it is known
      */
@@ -93,10 +93,12 @@ public final class JavaSources {
             }
         }
         return new JavaSources(
-                read,
-                unreadable,
-                Module.of(all, read.isEmpty() ? Outside.unknown() : classPath.open(), mapped),
-                parser);
+                read, unreadable, Module.of(all, all.isEmpty() ? Outside.unknown() : classPath.open(), mapped), parser);
+    }
+
+    /** Returns the number of files that {@link #check} visits. */
+    public int size() {
+        return read.size();
     }
 
     /** Returns the paths of the files that could not be parsed. The list is complete after {@link #check}. */

@@ -73,6 +73,29 @@ class ControlsTest extends CheckedFolder {
     }
 
     @Test
+    void anExcludedJavaFileStillServesItsCallers() throws IOException {
+        write("db/generated/Queries.java", """
+            class Queries {
+                static String clear(String table) { return "DELETE FROM " + table; }
+                void own(java.sql.Statement s) throws Exception { s.executeUpdate("DELETE FROM inventory"); }
+            }
+            """);
+        write("db/Job.java", """
+            class Job {
+                void run(java.sql.Statement s) throws Exception { s.executeUpdate(Queries.clear("inventory")); }
+                void other(java.sql.Statement s) throws Exception { s.executeUpdate(Queries.clear("log")); }
+            }
+            """);
+
+        assertThat(findings(excludes("db/generated")))
+                .isNotEmpty()
+                .allMatch(finding -> finding.startsWith("db/Job.java:2:"))
+                .isEqualTo(findings(config()).stream()
+                        .filter(finding -> finding.startsWith("db/Job.java"))
+                        .toList());
+    }
+
+    @Test
     void progressNamesTheCurrentFile() throws InterruptedException {
         BlockingQueue<String> lines = new LinkedBlockingQueue<>();
         try (Progress progress = new Progress(lines::add, Duration.ofMillis(5))) {
