@@ -18,7 +18,7 @@
     <properties>
         <!-- Slow tests, and tests that need other programs, run in profiles. -->
         <test.groups/>
-        <test.excludedGroups>long,browser,servers,audits,chaos,bench,gradle,pg-parser</test.excludedGroups>
+        <test.excludedGroups>long,browser,servers,audits,corpus,chaos,bench,gradle,pg-parser</test.excludedGroups>
         <javac.fencing>-XepOpt:Fencing:Tables=inventory:writer_epoch -XepOpt:Fencing:ClaimTables=jobs:lease_epoch:status:claimed:lease_expires_at</javac.fencing>
     </properties>
 
@@ -307,7 +307,7 @@
                     <groups>${test.groups}</groups>
                     <excludedGroups>${test.excludedGroups}</excludedGroups>
                     <systemPropertyVariables>
-                        <fencing.audits>${project.build.directory}/audits</fencing.audits>
+                        <maven.home>${maven.home}</maven.home>
                     </systemPropertyVariables>
                 </configuration>
             </plugin>
@@ -588,61 +588,14 @@
                 <test.groups>audits</test.groups>
                 <test.excludedGroups/>
             </properties>
-            <build>
-                <plugins>
-                    <plugin>
-                        <artifactId>maven-dependency-plugin</artifactId>
-                        <executions>
-                            <execution>
-                                <id>audited-code</id>
-                                <phase>process-test-resources</phase>
-                                <goals>
-                                    <goal>unpack</goal>
-                                </goals>
-                                <configuration>
-                                    <artifactItems>
-                                        <artifactItem>
-                                            <groupId>org.flowable</groupId>
-                                            <artifactId>flowable-engine</artifactId>
-                                            <version>7.1.0</version>
-                                            <classifier>sources</classifier>
-                                            <outputDirectory>${project.build.directory}/audits/flowable-engine</outputDirectory>
-                                        </artifactItem>
-                                        <artifactItem>
-                                            <groupId>org.flowable</groupId>
-                                            <artifactId>flowable-job-service</artifactId>
-                                            <version>7.1.0</version>
-                                            <classifier>sources</classifier>
-                                            <outputDirectory>${project.build.directory}/audits/flowable-job-service</outputDirectory>
-                                        </artifactItem>
-                                        <artifactItem>
-                                            <groupId>org.jobrunr</groupId>
-                                            <artifactId>jobrunr</artifactId>
-                                            <version>8.0.2</version>
-                                            <classifier>sources</classifier>
-                                            <outputDirectory>${project.build.directory}/audits/jobrunr</outputDirectory>
-                                        </artifactItem>
-                                        <artifactItem>
-                                            <groupId>org.quartz-scheduler</groupId>
-                                            <artifactId>quartz</artifactId>
-                                            <version>2.5.0</version>
-                                            <classifier>sources</classifier>
-                                            <outputDirectory>${project.build.directory}/audits/quartz</outputDirectory>
-                                        </artifactItem>
-                                        <artifactItem>
-                                            <groupId>org.springframework.batch</groupId>
-                                            <artifactId>spring-batch-core</artifactId>
-                                            <version>5.2.2</version>
-                                            <classifier>sources</classifier>
-                                            <outputDirectory>${project.build.directory}/audits/spring-batch</outputDirectory>
-                                        </artifactItem>
-                                    </artifactItems>
-                                </configuration>
-                            </execution>
-                        </executions>
-                    </plugin>
-                </plugins>
-            </build>
+        </profile>
+        <profile>
+            <!-- Checks public code bases and compares the findings with a snapshot: -Pcorpus; see docs/corpus.md. -->
+            <id>corpus</id>
+            <properties>
+                <test.groups>corpus</test.groups>
+                <test.excludedGroups/>
+            </properties>
         </profile>
     </profiles>
 </project>

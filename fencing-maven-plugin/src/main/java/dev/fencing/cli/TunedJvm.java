@@ -49,7 +49,7 @@ final class TunedJvm {
     /** Any other option means that the JVM is already tuned, by the user or by this class, or has an agent. */
     static boolean canForward(List<String> jvmOptions) {
         for (String option : jvmOptions) {
-            if (!option.startsWith("-Xmx") && !option.startsWith("-Xss")) {
+            if (!option.startsWith("-Xmx") && !option.startsWith("-Xss") && !option.startsWith("-Dfencing.")) {
                 return false;
             }
         }

@@ -261,6 +261,8 @@ final class MainTest {
     @Test
     void aConfiguredJvmIsNotRestarted() {
         assertThat(TunedJvm.canForward(List.of("-Xmx1g"))).isTrue();
+        assertThat(TunedJvm.canForward(List.of("-Dfencing.statistics=steps.tsv")))
+                .isTrue();
         assertThat(TunedJvm.canForward(List.of("-Xmx1g", "-XX:+UseSerialGC"))).isFalse();
         assertThat(TunedJvm.canForward(List.of("-javaagent:agent.jar"))).isFalse();
     }
