@@ -59,6 +59,8 @@
 
         <!-- Our own build -->
         <jspecify.version>1.0.1</jspecify.version>
+        <!-- For the benchmark of the command line. The last version that runs on JDK 17. -->
+        <checkstyle.version>12.3.1</checkstyle.version>
         <nullaway.version>0.14.3</nullaway.version>
         <palantir-java-format.version>2.103.0</palantir-java-format.version>
 
