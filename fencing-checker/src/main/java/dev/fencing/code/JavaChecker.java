@@ -1,5 +1,8 @@
 package dev.fencing.code;
 
+import dev.fencing.budget.Diagnostics;
+import dev.fencing.code.checks.BudgetCheck;
+import dev.fencing.code.checks.EvaluatedMember;
 import dev.fencing.code.checks.FileEvaluator;
 import dev.fencing.code.checks.JobCalls;
 import dev.fencing.code.checks.MemberChecker;
@@ -24,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Checks Java source files in the context of their module. */
 public final class JavaChecker {
@@ -81,6 +85,9 @@ public final class JavaChecker {
     /** Returns the findings of a file in source order. */
     public CheckResult check(SourceFile file) {
         if (!declarations.isEmpty()) {
+            if (Diagnostics.evaluatesAll()) {
+                return checkEveryMember(file);
+            }
             // Entity changes and calls from jobs are found without evaluating any member.
             return demand.in(file)
                     .or(() -> jobCalls.isNeeded() ? Optional.of(member -> false) : Optional.empty())
@@ -111,11 +118,21 @@ public final class JavaChecker {
 
     private CheckResult analyse(SourceFile file, Predicate<Span> members, FenceChecker sql) {
         FileEvaluator evaluator = new FileEvaluator(module, file, declarations, today, answering, members);
-        List<MethodState> bodies = evaluator.read();
+        List<EvaluatedMember> evaluated = evaluator.read();
         MemberChecker rules = new MemberChecker(module, file, declarations, sql, queries, summaries, orm, today);
-        bodies.forEach(rules::check);
+        evaluated.forEach(
+                member -> member.budget().attempt(() -> member.bodies().forEach(rules::check)));
+        List<MethodState> bodies = evaluated.stream()
+                .filter(member -> !member.budget().isExhausted())
+                .flatMap(member -> member.bodies().stream())
+                .toList();
         rules.checkFile(bodies);
         jobCalls.check(file, bodies, rules.found());
+        evaluated.forEach(new BudgetCheck(demand, rules.found())::check);
+        Diagnostics.record(() -> evaluated.stream()
+                .filter(EvaluatedMember::hasCode)
+                .map(member -> Diagnostics.line(member.name(), member.budget()))
+                .collect(Collectors.joining()));
         CheckResult result = rules.found().result(evaluator.allowances());
         return suppressions ? Suppressions.in(file).apply(result) : result;
     }

@@ -21,7 +21,11 @@ public record Alternative(SqlText atUse, SqlText atHome, Set<String> constants, 
 
     /** Whether nothing of it is known but white space and punctuation. */
     public boolean isUnknown() {
-        String text = atUse.text();
-        return atUse.hasHoles() && text.chars().noneMatch(c -> c != SqlText.HOLE && Character.isLetterOrDigit(c));
+        return isUnknown(atUse.text());
+    }
+
+    public static boolean isUnknown(String text) {
+        return text.indexOf(SqlText.HOLE) >= 0
+                && text.chars().noneMatch(c -> c != SqlText.HOLE && Character.isLetterOrDigit(c));
     }
 }

@@ -1,5 +1,6 @@
 package dev.fencing.text;
 
+import dev.fencing.budget.Budget;
 import dev.fencing.sql.SqlText;
 import dev.fencing.text.TextExpression.Applied;
 import dev.fencing.text.TextExpression.Choice;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -54,37 +56,49 @@ public final class Expansion {
 
     /** Returns a sample in which every piece occurs. A proof needs {@link #all}. */
     public static List<Alternative> of(TextExpression expression) {
-        return new Expansion(MANY).alternatives(expression);
+        return alternatives(new Expansion(MANY).pieces(expression));
     }
 
     /** Returns every value, or a sample if there are more than {@value #MAX_COMBINATIONS}. */
     public static Values all(TextExpression expression) {
         Expansion expansion = new Expansion(MAX_COMBINATIONS);
-        List<Alternative> alternatives = expansion.alternatives(expression);
-        return new Values(expansion.complete ? alternatives : of(expression), expansion.complete);
+        List<Piece> pieces = expansion.pieces(expression);
+        return new Values(expansion.complete ? alternatives(pieces) : of(expression), expansion.complete);
     }
 
-    private List<Alternative> alternatives(TextExpression expression) {
-        Map<String, Alternative> distinct = new LinkedHashMap<>();
-        for (Piece last : expand(expression, new Place(0, true, null, List.of()), 0)) {
-            Alternative alternative = last.join();
-            distinct.putIfAbsent(alternative.atUse().text(), alternative);
-        }
-        return List.copyOf(distinct.values());
+    /** Returns the same sample as {@link #of}, lazily and without source positions, which is much cheaper. */
+    public static Stream<String> strings(TextExpression expression) {
+        // Most questions are settled by the first value, which takes linear time.
+        Expansion first = new Expansion(1);
+        return Stream.of(first, new Expansion(MANY))
+                .filter(each -> each == first || !first.complete)
+                .flatMap(each -> each.pieces(expression).stream())
+                .map(piece -> piece.plain().text())
+                .distinct();
+    }
+
+    private List<Piece> pieces(TextExpression expression) {
+        return expand(expression, new Place(0, true, null, List.of()), 0);
+    }
+
+    private static List<Alternative> alternatives(List<Piece> pieces) {
+        Set<String> seen = new HashSet<>();
+        return pieces.stream()
+                .filter(piece -> pieces.size() == 1 || seen.add(piece.plain().text()))
+                .map(Piece::join)
+                .toList();
     }
 
     /** The text of an expression that can give one text alone, all of which is known. */
     public static Optional<String> only(TextExpression expression) {
-        List<Alternative> all = of(expression);
-        return all.size() == 1 && !all.get(0).atUse().hasHoles()
-                ? Optional.of(all.get(0).atUse().text())
-                : Optional.empty();
+        List<String> all = strings(expression).limit(2).toList();
+        return all.size() == 1 && all.get(0).indexOf(SqlText.HOLE) < 0 ? Optional.of(all.get(0)) : Optional.empty();
     }
 
     /** Where the pieces inside a constant stand. */
-    private record Place(int use, boolean here, @Nullable Place outer, List<TextExpression> arguments) {
+    record Place(int use, boolean here, @Nullable Place outer, List<TextExpression> arguments) {
 
-        private boolean isTop() {
+        boolean isTop() {
             return outer == null;
         }
     }
@@ -115,6 +129,7 @@ public final class Expansion {
 
     /** Whether no more may be said: text that is put together of itself again and again has no end. */
     private boolean isSpent(TextExpression next, int alternatives) {
+        Budget.spend(alternatives);
         leaves -= 1 + alternatives / MANY;
         if (next instanceof Literal literal) {
             characters -= (long) literal.text().length() * alternatives;
@@ -139,12 +154,15 @@ public final class Expansion {
         }
         if (next instanceof TextExpression.Repeated repeated) {
             List<Piece> once = expand(repeated.part(), top, depth + 1);
-            return cross(
-                    found,
-                    distinct(Stream.of(once, cross(once, once, top), List.of(Piece.NONE))
-                            .flatMap(List::stream)
-                            .toList()),
-                    top);
+            complete &= combinations > 1;
+            return combinations == 1
+                    ? cross(found, once, top)
+                    : cross(
+                            found,
+                            distinct(Stream.of(once, cross(once, once, top), List.of(Piece.NONE))
+                                    .flatMap(List::stream)
+                                    .toList()),
+                            top);
         }
         complete &= !(next instanceof TextExpression.Incomplete);
         if (next instanceof Constant constant) {
@@ -173,11 +191,15 @@ public final class Expansion {
         rest.push(choice);
         while (!rest.isEmpty()) {
             TextExpression next = rest.pop();
+            Budget.spend(1);
             if (!seen.add(next)) {
                 continue;
             }
             if (next instanceof Choice inner) {
-                rest.push(inner.other());
+                complete &= combinations > 1;
+                if (combinations > 1) {
+                    rest.push(inner.other());
+                }
                 rest.push(inner.one());
             } else {
                 found.addAll(expand(next, top, depth + 1));
@@ -191,10 +213,9 @@ public final class Expansion {
         if (pieces.size() <= MANY / 4) {
             return List.copyOf(pieces);
         }
-        Map<List<?>, Piece> byValue = new LinkedHashMap<>();
+        Map<Piece.Plain, Piece> byValue = new LinkedHashMap<>();
         for (Piece piece : pieces) {
-            Alternative value = piece.join();
-            byValue.putIfAbsent(List.of(value.atUse().text(), value.parameters()), piece);
+            byValue.putIfAbsent(piece.plain(), piece);
         }
         return List.copyOf(byValue.values());
     }
@@ -222,127 +243,12 @@ public final class Expansion {
         if (!few && before.size() + after.size() > TOO_MANY) {
             return each(before, piece -> piece.thenHole(place.use, Optional.empty()));
         }
+        Budget.spend(few ? (long) before.size() * after.size() : before.size() + after.size());
         for (int i = 0; i < after.size(); i++) {
             for (int j = 0; j < (few || i == 0 ? before.size() : 1); j++) {
                 all.add(before.get(j).then(after.get(i)));
             }
         }
         return all;
-    }
-
-    /** A text from its end: the last piece and all before it. A piece is text, a hole, a constant's name or a cut. */
-    private static final class Piece {
-
-        private static final Piece NONE = new Piece(null, null, null);
-
-        private final @Nullable Piece before;
-        private final @Nullable Object what;
-        private final @Nullable Place place;
-
-        private Piece(@Nullable Piece before, @Nullable Object what, @Nullable Place place) {
-            this.before = before;
-            this.what = what;
-            this.place = place;
-        }
-
-        private record Gap(int source, Optional<Integer> parameter) {}
-
-        private record Cut(int characters, Piece from) {}
-
-        private Piece thenText(SqlText text, Place where) {
-            return text.length() == 0 ? this : new Piece(this, text, where);
-        }
-
-        private Piece thenHole(int source, Optional<Integer> parameter) {
-            return new Piece(this, new Gap(source, parameter), null);
-        }
-
-        private Piece thenConstant(String name) {
-            return new Piece(this, name, null);
-        }
-
-        private Piece shortened(int characters) {
-            return new Piece(NONE, new Cut(characters, this), null);
-        }
-
-        private Piece then(Piece other) {
-            if (other.before == null) {
-                return this;
-            }
-            return before == null ? other : new Piece(this, other, null);
-        }
-
-        private Alternative join() {
-            Collected all = new Collected();
-            all.collect(this);
-            return new Alternative(all.atUse.build(), all.atHome.build(), all.constants, all.parameters);
-        }
-    }
-
-    /** Puts the pieces together, from the first to the last. */
-    private static final class Collected {
-
-        private SqlText.Builder atUse = SqlText.builder();
-        private SqlText.Builder atHome = SqlText.builder();
-        private final Set<String> constants = new LinkedHashSet<>();
-        private final List<Integer> parameters = new ArrayList<>();
-
-        private void collect(Piece last) {
-            Deque<Piece> rest = new ArrayDeque<>();
-            unfold(last, rest);
-            while (!rest.isEmpty()) {
-                Piece next = rest.pop();
-                if (next.what instanceof Piece nested) {
-                    unfold(nested, rest);
-                } else {
-                    add(next);
-                }
-            }
-        }
-
-        private static void unfold(Piece last, Deque<Piece> rest) {
-            for (Piece at = last; at != null && at.what != null; at = at.before) {
-                rest.push(at);
-            }
-        }
-
-        private void add(Piece piece) {
-            if (piece.what instanceof SqlText text) {
-                Place place = piece.place;
-                if (place == null || place.isTop()) {
-                    atUse.append(text);
-                    atHome.append(text);
-                } else {
-                    atUse.append(moved(text, place.use()));
-                    atHome.append(place.here() ? text : moved(text, place.use()));
-                }
-            } else if (piece.what instanceof Piece.Gap gap) {
-                atUse.hole(gap.source());
-                atHome.hole(gap.source());
-                gap.parameter().ifPresent(parameters::add);
-            } else if (piece.what instanceof String constant) {
-                constants.add(constant);
-            } else if (piece.what instanceof Piece.Cut cut) {
-                Collected inner = new Collected();
-                inner.collect(cut.from());
-                constants.addAll(inner.constants);
-                parameters.addAll(inner.parameters);
-                SqlText use = inner.atUse.build();
-                int length = Math.max(0, use.length() - cut.characters());
-                atUse.append(use.slice(0, length));
-                atHome.append(inner.atHome.build().slice(0, length));
-            }
-        }
-
-        private static SqlText moved(SqlText text, int to) {
-            SqlText.Builder moved = SqlText.builder();
-            String value = text.text();
-            int from = 0;
-            for (int at = value.indexOf(SqlText.HOLE); at >= 0; at = value.indexOf(SqlText.HOLE, from)) {
-                moved.appendAt(value.substring(from, at), to).hole(to);
-                from = at + 1;
-            }
-            return moved.appendAt(value.substring(from), to).build();
-        }
     }
 }

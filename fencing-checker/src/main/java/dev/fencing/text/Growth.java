@@ -1,5 +1,6 @@
 package dev.fencing.text;
 
+import dev.fencing.budget.Budget;
 import dev.fencing.text.TextExpression.Joined;
 import java.util.ArrayDeque;
 import java.util.Collections;
@@ -24,6 +25,7 @@ final class Growth {
             if (!(at instanceof Joined joined)) {
                 return Optional.empty();
             }
+            Budget.spend(1);
             appended.push(joined.right());
             at = joined.left();
         }
@@ -40,6 +42,7 @@ final class Growth {
         Deque<TextExpression> pending = new ArrayDeque<>(List.of(one, other));
         while (!pending.isEmpty()) {
             TextExpression next = pending.removeFirst();
+            Budget.spend(1);
             if (!seen.add(next)) {
                 return Optional.of(next);
             }

@@ -28,12 +28,13 @@ public interface Analysis<S> {
     /**
      * Returns the state for another pass through a loop, or nothing at the fixed point. The default suits lattices of
      * finite height.
-     *
-     * @param pass the number of passes completed since the loop was entered
      */
-    default Optional<S> widen(Node head, S previous, S afterIteration, int pass) {
+    default Optional<S> widen(Node head, S previous, S afterIteration) {
         return Optional.of(join(previous, afterIteration)).filter(next -> !next.equals(previous));
     }
+
+    /** Called before the first pass through a loop, each time that it is entered. */
+    default void enterLoop(Node head) {}
 
     /** Whether a loop that is entered again starts afresh, rather than from the fixed point it reached before. */
     default boolean restartsLoops() {

@@ -12,11 +12,9 @@ import java.util.Optional;
  */
 public final class Solver<S> {
 
-    private record Pass<S>(S state, int number) {}
-
     private final Analysis<S> analysis;
     private final IdentityHashMap<Edge, S> states = new IdentityHashMap<>();
-    private final Map<Node, Pass<S>> loops = new HashMap<>();
+    private final Map<Node, S> loops = new HashMap<>();
 
     private Solver(Analysis<S> analysis) {
         this.analysis = analysis;
@@ -61,25 +59,25 @@ public final class Solver<S> {
         }
         Edge back = node.outgoing.get(0);
         S afterIteration = states.remove(back);
-        Pass<S> pass = loops.get(back.to());
-        if (afterIteration == null || pass == null) {
+        S previous = loops.get(back.to());
+        if (afterIteration == null || previous == null) {
             return Optional.empty();
         }
-        Optional<S> next = analysis.widen(back.to(), pass.state(), afterIteration, pass.number());
-        next.ifPresent(state -> loops.put(back.to(), new Pass<>(state, pass.number() + 1)));
+        Optional<S> next = analysis.widen(back.to(), previous, afterIteration);
+        next.ifPresent(state -> loops.put(back.to(), state));
         return next;
     }
 
     private Optional<S> enter(Node node) {
-        Pass<S> earlier = analysis.restartsLoops() ? null : loops.get(node);
-        S joined = earlier == null ? null : earlier.state();
+        S joined = analysis.restartsLoops() ? null : loops.get(node);
         for (Edge edge : node.incoming) {
             S state = states.get(edge);
             if (state != null) {
                 joined = joined == null ? state : analysis.join(joined, state);
             }
             if (edge.isBackEdge() && joined != null) {
-                loops.put(node, new Pass<>(joined, 1));
+                loops.put(node, joined);
+                analysis.enterLoop(node);
             }
         }
         return Optional.ofNullable(joined);

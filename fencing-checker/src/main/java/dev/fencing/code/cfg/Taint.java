@@ -1,5 +1,6 @@
 package dev.fencing.code.cfg;
 
+import dev.fencing.budget.Budget;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
@@ -36,6 +37,7 @@ public final class Taint implements Analysis<Set<String>> {
 
     @Override
     public Map<Edge.Kind, Set<String>> transfer(Node node, Set<String> before) {
+        Budget.spend(30 + before.size() + tainted.size());
         Set<String> after = new HashSet<>(before);
         node.instruction().code().ifPresent(code -> mark(code, before));
         if (node.instruction() instanceof Instruction.EnterLoop enter

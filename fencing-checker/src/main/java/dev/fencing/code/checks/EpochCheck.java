@@ -23,8 +23,7 @@ final class EpochCheck {
                         passed.at(),
                         "The epoch passed to '" + passed.to() + "' does not come from the claim: " + other.what() + ".",
                         FIX);
-            } else if ((passed.source() instanceof Source.Unknown
-                            || body.budget().isExhausted())
+            } else if (passed.source() instanceof Source.Unknown
                     && reportsUnknown(body)
                     && !body.place().claims()) {
                 body.report(

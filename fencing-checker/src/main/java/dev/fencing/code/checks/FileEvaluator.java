@@ -1,5 +1,6 @@
 package dev.fencing.code.checks;
 
+import dev.fencing.budget.Budget;
 import dev.fencing.code.dataflow.ExpressionEvaluator;
 import dev.fencing.code.dataflow.FieldValues;
 import dev.fencing.code.dataflow.Invocation;
@@ -68,7 +69,7 @@ public final class FileEvaluator {
     private final Predicate<Span> demanded;
     private final LocalDate today;
     private final Set<String> answering;
-    private final List<MethodState> bodies = new ArrayList<>();
+    private final List<EvaluatedMember> members = new ArrayList<>();
     private final List<Allowance> allowances = new ArrayList<>();
 
     /** {@code answering} holds the mapper methods whose update count must be tested. */
@@ -88,11 +89,11 @@ public final class FileEvaluator {
     }
 
     /** Evaluates and returns the selected members. */
-    public List<MethodState> read() {
+    public List<EvaluatedMember> read() {
         for (TypeDeclaration type : file.types()) {
             type(type, List.of());
         }
-        return bodies;
+        return members;
     }
 
     /** All allowances in the file, in the order of the source. */
@@ -104,8 +105,9 @@ public final class FileEvaluator {
         Known known = new Known(file, type);
         List<Allowance> here = with(around, type.annotations(), known);
         EnclosingMember nowhere = place(known, Optional.empty(), Permissions.NONE, here);
-        body(nowhere, evaluator -> annotations(evaluator, type.annotations(), Optional.empty()));
-        mapping(known, here);
+        Member whole = Member.initializers(known);
+        body(whole, nowhere, evaluator -> annotations(evaluator, type.annotations(), Optional.empty()));
+        mapping(whole, here);
         Set<Span> words = MessageLists.words(type);
         for (Field field : type.fields()) {
             if (!demanded.test(field.span())
@@ -115,14 +117,15 @@ public final class FileEvaluator {
                                     .isEmpty())) {
                 continue;
             }
+            Member member = Member.of(new KnownField(known, field));
             // Finding the users of a field scans the module, and only matters if it can hold a write.
             Rights rights = field.initializer().filter(Demand::mayWrite).isPresent()
-                    ? Permissions.of(module).rights(Member.of(new KnownField(known, field)))
+                    ? Permissions.of(module).rights(member)
                     : Permissions.NONE;
             List<Allowance> ofField = with(here, field.annotations(), known);
             EnclosingMember place = place(known, Optional.empty(), rights, ofField);
-            ofProvider(known, field.annotations(), ofField);
-            body(place, evaluator -> {
+            ofProvider(member, field.annotations(), ofField);
+            body(member, place, evaluator -> {
                 annotations(evaluator, field.annotations(), Optional.empty());
                 new EntityCheck(module, declarations)
                         .relation(evaluator.body(), field.annotations(), field.type(), field.arguments());
@@ -131,17 +134,18 @@ public final class FileEvaluator {
             });
         }
         for (Statement.Block block : type.initializers()) {
-            body(nowhere, evaluator -> evaluator.code().initializer(block));
+            body(Member.of(known, block), nowhere, evaluator -> evaluator.code().initializer(block));
         }
         for (Method method : type.methods()) {
             if (!demanded.test(method.span())) {
                 continue;
             }
-            Rights rights = Permissions.of(module).rights(new Member(known, method));
+            Member member = new Member(known, method);
+            Rights rights = Permissions.of(module).rights(member);
             List<Allowance> ofMethod = with(here, method.annotations(), known);
             EnclosingMember place = place(known, Optional.of(method), rights, ofMethod);
-            ofProvider(known, method.annotations(), ofMethod);
-            body(place, evaluator -> {
+            ofProvider(member, method.annotations(), ofMethod);
+            body(member, place, evaluator -> {
                 annotations(evaluator, method.annotations(), Optional.of(method));
                 method.parameters().forEach(each -> annotations(evaluator, each.annotations(), Optional.empty()));
                 if (method.isVoid() && answering.contains(type.qualifiedName() + "." + method.name())) {
@@ -152,7 +156,7 @@ public final class FileEvaluator {
                 SqlProviders.of(module)
                         .usersOf(known, method)
                         .forEach(user -> evaluator.body().uses().forEach(use -> provided(use, user)));
-                if (Permissions.of(module).handles(new Member(known, method))) {
+                if (Permissions.of(module).handles(member)) {
                     new EffectCheck(evaluator.body()).check();
                 }
             });
@@ -166,7 +170,13 @@ public final class FileEvaluator {
         StatementParameters.bind(use, module, user.in(), epochs, user.method());
     }
 
-    private void body(EnclosingMember place, Consumer<ExpressionEvaluator> code) {
+    private void body(Member member, EnclosingMember place, Consumer<ExpressionEvaluator> code) {
+        Budget budget = new Budget();
+        members.add(new EvaluatedMember(
+                member, place, budget, budget.run(() -> bodies(place, code)).orElse(List.of())));
+    }
+
+    private List<MethodState> bodies(EnclosingMember place, Consumer<ExpressionEvaluator> code) {
         MethodState general = evaluate(place, Optional.empty(), code);
         boolean perSubclass = general.receiver().isNeeded()
                 && general.uses().stream()
@@ -176,12 +186,12 @@ public final class FileEvaluator {
                         .filter(FileEvaluator::isConcrete)
                         .toList()
                 : List.of();
-        if (receivers.isEmpty()) {
-            bodies.add(general);
-        }
-        receivers.stream()
-                .filter(type -> inherits(type, place))
-                .forEach(type -> bodies.add(evaluate(place, Optional.of(type), code)));
+        return receivers.isEmpty()
+                ? List.of(general)
+                : receivers.stream()
+                        .filter(type -> inherits(type, place))
+                        .map(type -> evaluate(place, Optional.of(type), code))
+                        .toList();
     }
 
     private static boolean isConcrete(Known type) {
@@ -274,8 +284,9 @@ public final class FileEvaluator {
     }
 
     /** Evaluates the entity mapping of a class and the SQL in its annotations. */
-    private void mapping(Known known, List<Allowance> here) {
-        body(anywhere(known, here), evaluator -> {
+    private void mapping(Member whole, List<Allowance> here) {
+        Known known = whole.in();
+        body(whole, anywhere(known, here), evaluator -> {
             new AnnotationSql(module, evaluator).readElsewhere(known.type().annotations());
             boolean flushed = evaluator.body().uses().stream()
                             .filter(sql -> sql.is(SqlUse.Trait.RUN_BY_PROVIDER))
@@ -294,9 +305,12 @@ public final class FileEvaluator {
     }
 
     /** Evaluates the custom SQL that replaces the generated statements for a property. */
-    private void ofProvider(Known known, List<Annotation> annotations, List<Allowance> here) {
+    private void ofProvider(Member member, List<Annotation> annotations, List<Allowance> here) {
         if (!annotations.isEmpty()) {
-            body(anywhere(known, here), evaluator -> new AnnotationSql(module, evaluator).readElsewhere(annotations));
+            body(
+                    member,
+                    anywhere(member.in(), here),
+                    evaluator -> new AnnotationSql(module, evaluator).readElsewhere(annotations));
         }
     }
 

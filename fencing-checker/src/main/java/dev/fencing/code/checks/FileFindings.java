@@ -110,6 +110,14 @@ public final class FileFindings {
         return Allowance.in(annotations, in, module, declarations, today);
     }
 
+    /** Notes that a member was not checked to its end: no write in it is fenced, and its allowances may be needed. */
+    void withdrawProofs(Span member, List<Allowance> allowances) {
+        sites.values()
+                .removeIf(site -> site.status() == WriteSite.Status.FENCED
+                        && member.contains(new Span(site.start(), site.start())));
+        used.addAll(allowances);
+    }
+
     /** The allowances at the declaration of a constant. */
     private List<Allowance> ofField(String qualified) {
 

@@ -186,7 +186,7 @@ public final class MemberChecker {
                                         .stream()
                                         .anyMatch(found -> found.rule().defaultSeverity() == Severity.ERROR));
         Expansion.Values values = violated ? new Expansion.Values(sample, true) : Expansion.all(use.text());
-        if (!values.complete() || body.budget().isExhausted()) {
+        if (!values.complete()) {
             use.mark(SqlUse.Trait.INCOMPLETE);
         }
         List<Alternative> texts = values.alternatives().stream()
@@ -217,8 +217,12 @@ public final class MemberChecker {
                 unknown(body, use, each);
             }
             accepted &= text(body, use, each, false) && acceptedElsewhere;
-            WriteContext context = findings.context(body, use);
-            counts |= classifier.matters(use, each, context, queries.inEntities(context));
+            if (accepted
+                    && !counts
+                    && (use.is(SqlUse.Trait.COUNTED) || !use.discardedCounts().isEmpty())) {
+                WriteContext context = findings.context(body, use);
+                counts = classifier.matters(use, each, context, queries.inEntities(context));
+            }
         }
         if (accepted
                 && use.isRun()

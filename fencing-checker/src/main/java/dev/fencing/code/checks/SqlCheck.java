@@ -1,5 +1,6 @@
 package dev.fencing.code.checks;
 
+import dev.fencing.budget.Budget;
 import dev.fencing.code.library.Library;
 import dev.fencing.code.models.builders.BuilderAdvice;
 import dev.fencing.code.models.orm.EntityQueries;
@@ -155,6 +156,7 @@ record SqlCheck(
             SqlText text,
             Notation notation,
             Bindings bindings) {
+        Budget.spend(500 + 10L * text.length());
         JavaPlace place = new JavaPlace(
                 orm.permission(use, rights.permission(), declarations),
                 rights.claims(),

@@ -34,6 +34,8 @@ record TemplateSites(ProgramIndex module, FenceChecker checker) {
         return method.isPrivate()
                 && StringTemplates.takesString(method)
                 && permissions.isOnlyCalled(new Member(in, method))
+                && StringTemplates.of(module, module.methods().callee(in, method))
+                        .complete()
                 && !isEach(
                         text, permissions.rights(new Member(in, method)).permission(), run, TemplateSites::isUnfenced);
     }

@@ -31,8 +31,7 @@ record Arguments(MethodState body, ExpressionEvaluator evaluator) {
     /** {@code first} is the first argument of a callback, if that is a known epoch or statement. */
     Value read(Expression argument, ParameterUse taking, Optional<Value> first) {
 
-        if (evaluator.closures().resolve(argument) instanceof Expression.Lambda lambda
-                && (argument instanceof Expression.Lambda || body.budget().allowsPass())) {
+        if (evaluator.closures().resolve(argument) instanceof Expression.Lambda lambda) {
             ClosureEvaluator closures = evaluator.closures();
             Value given = first.orElse(null) instanceof Value.Prepared statement
                     ? closures.bind(lambda, statement)

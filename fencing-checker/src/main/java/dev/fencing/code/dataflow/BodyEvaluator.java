@@ -1,5 +1,6 @@
 package dev.fencing.code.dataflow;
 
+import dev.fencing.budget.Budget;
 import dev.fencing.code.cfg.ControlFlowGraph;
 import dev.fencing.code.cfg.Solver;
 import dev.fencing.code.resolve.Names;
@@ -58,6 +59,7 @@ public record BodyEvaluator(MethodState body, ExpressionEvaluator evaluator) {
     List<Value> solve(ControlFlowGraph graph, boolean outermost) {
         body.variables().open();
         ValueFlow flow = new ValueFlow(body, evaluator, outermost);
+        Budget.spend(graph.nodes().size());
         Store entry = body.memory().store();
         body.memory().restore(flow.withResults(Solver.solve(graph, entry, flow).orElse(entry)));
         close();

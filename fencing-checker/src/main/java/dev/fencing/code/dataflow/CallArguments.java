@@ -119,8 +119,10 @@ final class CallArguments {
             texts.forEach(SqlUse.Trait.ESCAPES::mark);
         }
         // A wrapper that takes SQL, or a mapper method, is assumed to only bind its values.
-        boolean binds = texts.stream().anyMatch(use -> use.isRun() || SqlShapes.isWhole(new Value.Text(use.text())))
-                || callee.filter(Callee::isFencedWrite).isPresent();
+        boolean binds = values.stream().anyMatch(Sequences::isRow)
+                && (callee.filter(Callee::isFencedWrite).isPresent()
+                        || texts.stream()
+                                .anyMatch(use -> use.isRun() || SqlShapes.isWhole(new Value.Text(use.text()))));
         Escapes escapes = new Escapes(body);
         for (int i = 0; i < values.size(); i++) {
             if (!escapes.isClosure(call.arguments().get(i)) && !(binds && Sequences.isRow(values.get(i)))) {

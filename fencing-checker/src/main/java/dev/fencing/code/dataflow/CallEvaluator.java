@@ -1,5 +1,6 @@
 package dev.fencing.code.dataflow;
 
+import dev.fencing.budget.Budget;
 import dev.fencing.code.heuristics.MessageLists;
 import dev.fencing.code.library.NonSqlMethods;
 import dev.fencing.code.library.Operation;
@@ -39,6 +40,7 @@ final class CallEvaluator {
         Optional<Value> receiver = first.map(evaluator::read);
 
         for (Expression.Call call : chain) {
+            Budget.spend(50);
             Optional<String> owner = body.callees().owner(call);
             List<Operation> operations = body.callees().operations(call);
             boolean logs = logs(call, operations)

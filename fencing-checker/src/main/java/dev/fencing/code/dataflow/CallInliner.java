@@ -133,10 +133,7 @@ final class CallInliner {
         // A string that is built recursively has no finite description.
         boolean buildsString = text || values.stream().anyMatch(Value.Text.class::isInstance);
         if ((buildsString && body.isWithin(method.get())) || !body.mayInline()) {
-            if (checkedHere) {
-                body.unfollowed().put(body.seen(call.span()), callee);
-            }
-            return Optional.of(Value.unknown());
+            return unfollowed(call, callee, checkedHere);
         }
         List<Value> given = packed(call, method.get(), text ? values : passed(call, callee, values));
         if (given.size() != method.get().parameters().size()) {
@@ -149,26 +146,37 @@ final class CallInliner {
                                 && body.file().written(method.get().span()).endsWith("}")));
         Optional<Span> instead = reportsThere ? Optional.empty() : Optional.of(call.span());
         Receiver receiver = Overrides.isOnThis(call) ? body.receiver() : new Receiver(Optional.empty(), object);
-        Value result = new Overrides(body, evaluator).join(call, callee, receiver, given, () -> {
+        Optional<Value> joined = new Overrides(body, evaluator).join(call, callee, receiver, given, () -> {
             Invocation invocation =
                     new Invocations(body, evaluator, receiver).evaluate(in.get(), method.get(), given, instead);
             body.inlined().put(call, invocation.body());
             return invocation.result();
         });
+        if (joined.isEmpty()) {
+            return unfollowed(call, callee, checkedHere);
+        }
+        Value result = joined.get();
         evaluated = true;
         if (result instanceof Value.DeclaredText) {
             return Optional.of(result);
         }
         if (result instanceof Value.Text) {
             // SQL that depends on the arguments cannot have been checked in the callee's file.
-            boolean passedThrough = values.stream().anyMatch(SqlShapes::isWrite)
-                    || !result.cells().isEmpty();
+            boolean passedThrough = !result.cells().isEmpty() || values.stream().anyMatch(SqlShapes::isWrite);
             return here || passedThrough ? Optional.of(result) : kept(callee, result, call.span());
         }
         if (!(result instanceof Value.Row) && values.stream().anyMatch(each -> Mutable.overlap(each, result))) {
             return Optional.of(result);
         }
         return callee.isVoid() ? Optional.empty() : result.returnedFrom(callee.name(), instead);
+    }
+
+    /** Returns the result of a callee that a limit keeps from being evaluated. */
+    private Optional<Value> unfollowed(Expression.Call call, Callee callee, boolean checkedHere) {
+        if (checkedHere) {
+            body.unfollowed().put(body.seen(call.span()), callee);
+        }
+        return Optional.of(Value.unknown());
     }
 
     /**
@@ -208,7 +216,7 @@ final class CallInliner {
             return Optional.of(value);
         }
         String name = callee.owner() + "." + callee.name();
-        return Expansion.of(text.text()).stream().anyMatch(Alternative::isUnknown)
+        return Expansion.strings(text.text()).anyMatch(Alternative::isUnknown)
                 ? Optional.empty()
                 : Optional.of(
                         new Value.DeclaredText(new TextExpression.Constant(name, call.start(), text.text(), false)));

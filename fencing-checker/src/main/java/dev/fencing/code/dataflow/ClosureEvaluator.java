@@ -86,7 +86,7 @@ final class ClosureEvaluator implements Closures {
                 .anyMatch(each -> closures.containsKey(each)
                         || !(each.value() instanceof Value.Prepared
                                 || Mutable.in(each.value()).isEmpty()));
-        if (capturesMutable && body.budget().allowsPass()) {
+        if (capturesMutable) {
             evaluator.read(closure);
         }
         closures.put(variable, closure);
@@ -228,8 +228,7 @@ final class ClosureEvaluator implements Closures {
     Optional<Value> invoke(Expression.Call call, List<Value> arguments) {
         if (!(call.receiver().map(this::resolve).orElse(null) instanceof Expression.Lambda lambda)
                 || arguments.isEmpty()
-                || !isInvocation(call)
-                || !body.budget().allowsPass()) {
+                || !isInvocation(call)) {
             return Optional.empty();
         }
         Value result = once(

@@ -1,5 +1,6 @@
 package dev.fencing.code.dataflow;
 
+import dev.fencing.budget.Budget;
 import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.resolve.Names;
@@ -39,8 +40,8 @@ public final class EpochFields {
 
     private final ProgramIndex module;
     private final Map<String, Supplier<Set<String>>> equations = new HashMap<>();
-    private final Fixpoint<String, String> answers =
-            new Fixpoint<>(key -> equations.getOrDefault(key, Set::of).get());
+    private final Fixpoint<String, String> answers = new Fixpoint<>(
+            key -> Budget.separately(equations.getOrDefault(key, Set::of)).orElse(Set.of()));
 
     private EpochFields(ProgramIndex module) {
         this.module = module;

@@ -6,7 +6,6 @@ import dev.fencing.code.library.Libraries;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.scope.BodySyntax;
-import dev.fencing.code.state.Budget;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.types.BodyTypes;
@@ -119,7 +118,7 @@ record Escapes(MethodState body) {
 
     private boolean isOnlyInvoked(BodyTypes types, Object variable, Set<Object> visited) {
         return !visited.add(variable)
-                || (visited.size() < Budget.MAX_CALL_DEPTH
+                || (visited.size() < MethodState.MAX_CALL_DEPTH
                         && types.syntax().uses(variable).stream().allMatch(use -> runsInPlace(types, use, visited)));
     }
 

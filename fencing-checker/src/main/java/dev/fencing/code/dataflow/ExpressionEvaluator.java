@@ -1,5 +1,6 @@
 package dev.fencing.code.dataflow;
 
+import dev.fencing.budget.Budget;
 import dev.fencing.code.heuristics.MessageLists;
 import dev.fencing.code.heuristics.MessageNames;
 import dev.fencing.code.library.Operation.Verb;
@@ -75,6 +76,11 @@ public final class ExpressionEvaluator implements Evaluator {
 
     @Override
     public Value read(Expression expression) {
+        Budget.spend(20);
+        return body.memory().within(expression.span(), () -> evaluate(expression));
+    }
+
+    private Value evaluate(Expression expression) {
         if (expression instanceof Expression.Text text) {
             TextExpression literal = new TextExpression.Literal(text.text());
             // Offsets in a callee's file mean nothing in the file being checked.
@@ -182,6 +188,7 @@ public final class ExpressionEvaluator implements Evaluator {
     @Override
     public SqlUse use(BuiltStatement statement) {
         SqlUse use = statement.use();
+        Budget.spend(body.uses().size());
         if (body.uses().lastIndexOf(use) < 0) {
             body.uses().add(use);
         }

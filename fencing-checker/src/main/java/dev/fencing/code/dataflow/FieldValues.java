@@ -1,5 +1,6 @@
 package dev.fencing.code.dataflow;
 
+import dev.fencing.budget.Budget;
 import dev.fencing.code.heuristics.SqlShapes;
 import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.resolve.Methods;
@@ -20,6 +21,7 @@ import dev.fencing.code.value.Lattice;
 import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Value.Fragment;
 import dev.fencing.rule.Bindings.Source;
+import dev.fencing.sql.SqlText;
 import dev.fencing.text.Expansion;
 import dev.fencing.text.TextExpression;
 import dev.fencing.text.TextExpression.Constant;
@@ -208,11 +210,12 @@ public final class FieldValues {
 
     /** Returns the string, or the strings of an array, that an annotation element holds. */
     public List<String> strings(Expression value, Known in) {
-        return Trees.elements(value).stream()
-                .flatMap(each -> text(evaluator(in).read(each)).stream())
-                .flatMap(text -> Expansion.of(text).stream().limit(1))
-                .map(each -> each.atUse().text())
-                .toList();
+        return Budget.separately(() -> Trees.elements(value).stream()
+                        .flatMap(each -> text(evaluator(in).read(each)).stream())
+                        .flatMap(text -> Expansion.of(text).stream().limit(1))
+                        .map(each -> each.atUse().text())
+                        .toList())
+                .orElse(List.of(String.valueOf(SqlText.HOLE)));
     }
 
     /** Returns an evaluator for the initializers of a type. */
@@ -228,7 +231,8 @@ public final class FieldValues {
     private Optional<Value> cached(String name, Supplier<Optional<Value>> evaluate) {
         Map<String, Optional<Value>> cache =
                 module.shared(Cache.class, "", () -> new Cache(new HashMap<>())).constants();
-        Optional<Value> value = cache.getOrDefault(name, Optional.empty()).or(() -> guarded(name, evaluate));
+        Optional<Value> value = cache.getOrDefault(name, Optional.empty())
+                .or(() -> Budget.separately(() -> guarded(name, evaluate)).orElse(Optional.of(Value.unknown())));
         cache.put(name, value);
         return value;
     }
@@ -245,9 +249,11 @@ public final class FieldValues {
         if (active.size() > MAX_DEPTH || !active.add(name)) {
             return Optional.empty();
         }
-        Optional<Value> value = evaluate.get();
-        active.remove(name);
-        return value;
+        try {
+            return evaluate.get();
+        } finally {
+            active.remove(name);
+        }
     }
 
     private static Optional<TextExpression> text(Value value) {

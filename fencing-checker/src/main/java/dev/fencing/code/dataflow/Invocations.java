@@ -14,7 +14,6 @@ import dev.fencing.code.value.Lattice;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
 import dev.fencing.rule.Bindings.Source;
-import dev.fencing.text.TextExpression;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -29,6 +28,10 @@ record Invocations(MethodState caller, ExpressionEvaluator evaluator, Receiver r
 
     /** Evaluates a method. If it is in another file, what it does is reported at {@code call}. */
     Invocation evaluate(ProgramIndex.Known in, Method method, List<Value> arguments, Optional<Span> call) {
+        return caller.evaluation().inline(() -> solve(in, method, arguments, call));
+    }
+
+    private Invocation solve(ProgramIndex.Known in, Method method, List<Value> arguments, Optional<Span> call) {
         EnclosingMember place = caller.place();
         Permissions.Rights own = Permissions.of(caller.module()).rights(new Member(in, method));
         EnclosingMember callee = new EnclosingMember(
@@ -40,6 +43,13 @@ record Invocations(MethodState caller, ExpressionEvaluator evaluator, Receiver r
                 place.given(),
                 true,
                 List.of());
+        Optional<Value> data = caller.evaluation().proves() || own.isSome()
+                ? Optional.empty()
+                : DataAppenders.of(caller.module())
+                        .apply(new Member(in, method), arguments, caller.seen(call.orElse(method.span())));
+        if (data.isPresent()) {
+            return new Invocation(caller.inside(callee, call, receiver), List.of(data.get()));
+        }
         boolean scalar =
                 arguments.stream().allMatch(Value.Plain.class::isInstance) && !Names.isTextType(method.result());
         List<?> context = List.of(
@@ -48,7 +58,7 @@ record Invocations(MethodState caller, ExpressionEvaluator evaluator, Receiver r
                 arguments.stream().map(each -> each.origin("").getClass()).toList(),
                 // A literal flag selects the branches that are evaluated.
                 arguments.stream().map(Value::truth).toList());
-        Map<List<?>, Optional<Value>> active = caller.budget().activeCalls();
+        Map<List<?>, Optional<Value>> active = caller.evaluation().activeCalls();
         if (scalar && active.containsKey(context)) {
             Value assumed = active.get(context).orElse(Value.nothing());
             active.put(context, Optional.of(assumed));
@@ -93,9 +103,7 @@ record Invocations(MethodState caller, ExpressionEvaluator evaluator, Receiver r
             }
             List<Value> parts = arguments.stream()
                     .filter(each -> Value.DeclaredText.textOf(each)
-                            .filter(text ->
-                                    TextExpression.growth(text, use.text()).isPresent()
-                                            || SqlShapes.isPart(text, use.text()))
+                            .filter(text -> SqlShapes.isPart(text, use.text()))
                             .isPresent())
                     .toList();
             if (isPrivate || !parts.isEmpty()) {

@@ -160,9 +160,7 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
                                         .declaration(known)
                                         .flatMap(Method::body)
                                         .isPresent()
-                                && StringTemplates.of(body.module(), known)
-                                        .templates()
-                                        .isEmpty())
+                                && StringTemplates.of(body.module(), known).addsNothing())
                         .isPresent();
         // A method that may not write has already been reported for passing the statement on.
         boolean mayWrite = body.place().method().isEmpty()

@@ -22,6 +22,8 @@ import java.util.stream.Stream;
 
 /** Evaluates virtual calls, for all overrides or for one receiver type. */
 record Overrides(MethodState body, ExpressionEvaluator evaluator) {
+    /** The targets of nested virtual calls multiply, and so do the values of a builder that all of them receive. */
+    private static final int MAX_TARGETS = 32;
 
     Optional<Value> read(Callee open, Span call) {
         List<Member> all = body.module().implementations().of(open);
@@ -48,7 +50,7 @@ record Overrides(MethodState body, ExpressionEvaluator evaluator) {
                         .evaluate(each.in(), each.method(), parameters, Optional.of(call))
                         .result())
                 .flatMap(Value.DeclaredText::textOf)
-                .filter(text -> Expansion.of(text).stream().noneMatch(Alternative::isUnknown))
+                .filter(text -> Expansion.strings(text).noneMatch(Alternative::isUnknown))
                 .map(text -> new Value.DeclaredText(new TextExpression.Constant(name, call.start(), text, false)));
     }
 
@@ -65,8 +67,11 @@ record Overrides(MethodState body, ExpressionEvaluator evaluator) {
         return bound ? List.of() : body.module().implementations().of(callee);
     }
 
-    /** Joins what a method, its overrides and the overloads that may be meant return and do to their arguments. */
-    Value join(
+    /**
+     * Joins what a method, its overrides and the overloads that may be meant return and do to their arguments.
+     * Evaluates none of them if there are too many.
+     */
+    Optional<Value> join(
             Expression.Call call, Callee callee, Receiver receiver, List<Value> arguments, Supplier<Value> declared) {
         List<Supplier<Value>> targets = new ArrayList<>(List.of(declared));
         Stream<Member> overrides = body.module()
@@ -83,7 +88,12 @@ record Overrides(MethodState body, ExpressionEvaluator evaluator) {
         for (Member each : Stream.concat(overrides, overloads).toList()) {
             targets.add(() -> evaluate(each, call, receiver, arguments));
         }
-        return body.memory().anyOf(targets, Supplier::get, call.span());
+        int combinations = body.memory().alternatives() * targets.size();
+        boolean multiplies = body.memory().alternatives() > 1
+                || arguments.stream().anyMatch(each -> !each.cells().isEmpty());
+        return targets.size() > 1 && combinations > MAX_TARGETS && multiplies
+                ? Optional.empty()
+                : Optional.of(body.memory().anyOf(targets, Supplier::get, call.span()));
     }
 
     /** Returns the part of a statement, such as a table name, that the class of {@code this} supplies. */

@@ -89,8 +89,7 @@ record PassedClosures(MethodState body, ExpressionEvaluator evaluator) {
     }
 
     private Value run(Expression closure, Captured captured, boolean returnsRow, List<Value> arguments, boolean once) {
-        if (!(returnsRow || hasObject(arguments) || captured.hasChanged())
-                || !body.budget().allowsPass()) {
+        if (!(returnsRow || hasObject(arguments) || captured.hasChanged())) {
             return Value.unknown();
         }
         // The method that wrote the closure may have returned.

@@ -1,5 +1,6 @@
 package dev.fencing.code.dataflow;
 
+import dev.fencing.budget.Budget;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -59,7 +60,9 @@ final class PrivateFieldStrings {
     Optional<TextExpression> text(KnownField field) {
         if (!started) {
             started = true;
-            solve(new Usages(module));
+            if (!new Budget().attempt(() -> solve(new Usages(module)))) {
+                texts.clear();
+            }
         }
         return Optional.ofNullable(texts.get(field.qualifiedName()));
     }
@@ -135,8 +138,7 @@ final class PrivateFieldStrings {
     }
 
     private void add(KnownField field, Value value) {
-        if (value instanceof Value.Text text
-                && Expansion.of(text.text()).stream().noneMatch(Alternative::isUnknown)) {
+        if (value instanceof Value.Text text && Expansion.strings(text.text()).noneMatch(Alternative::isUnknown)) {
             texts.merge(field.qualifiedName(), text.text(), TextExpression::either);
         } else if (!value.isNull()) {
             unknown.add(field.qualifiedName());

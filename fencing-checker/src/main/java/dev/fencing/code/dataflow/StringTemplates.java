@@ -1,5 +1,6 @@
 package dev.fencing.code.dataflow;
 
+import dev.fencing.budget.Budget;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.state.EnclosingMember;
@@ -25,15 +26,17 @@ import java.util.Set;
  *
  * @param executed the parameters that it executes as whole statements
  * @param joined the parameters that it concatenates and executes without adding SQL of its own
+ * @param complete whether the method was evaluated within its budget
  */
-public record StringTemplates(Set<Integer> executed, Set<Integer> joined, List<Template> templates) {
+public record StringTemplates(Set<Integer> executed, Set<Integer> joined, List<Template> templates, boolean complete) {
 
     /** A string whose holes are parameters, and whether the method executes it or only returns it. */
     public record Template(TextExpression text, boolean run, boolean returned) {}
 
     private record Cache(Map<Callee, StringTemplates> byMethod) {}
 
-    private static final StringTemplates NONE = new StringTemplates(Set.of(), Set.of(), List.of());
+    private static final StringTemplates NONE = new StringTemplates(Set.of(), Set.of(), List.of(), true);
+    private static final StringTemplates UNKNOWN = new StringTemplates(Set.of(), Set.of(), List.of(), false);
 
     public static StringTemplates of(ProgramIndex module, Callee callee) {
         Map<Callee, StringTemplates> cache =
@@ -44,7 +47,9 @@ public record StringTemplates(Set<Integer> executed, Set<Integer> joined, List<T
                     .filter(method -> takesString(method) && method.body().isPresent())
                     .ifPresent(method -> cache.put(
                             callee,
-                            summarize(module, module.type(callee.owner()).orElseThrow(), method)));
+                            Budget.separately(() -> summarize(
+                                            module, module.type(callee.owner()).orElseThrow(), method))
+                                    .orElse(UNKNOWN)));
         }
         return cache.getOrDefault(callee, NONE);
     }
@@ -54,6 +59,11 @@ public record StringTemplates(Set<Integer> executed, Set<Integer> joined, List<T
      */
     public static StringTemplates ofPrivate(ProgramIndex module, Callee callee) {
         return module.methods().declaration(callee).filter(Method::isPrivate).isPresent() ? of(module, callee) : NONE;
+    }
+
+    /** Whether the method is known to build no SQL around its parameters. */
+    boolean addsNothing() {
+        return complete && templates.isEmpty();
     }
 
     public static boolean takesString(Method method) {
@@ -75,7 +85,7 @@ public record StringTemplates(Set<Integer> executed, Set<Integer> joined, List<T
                         .forEach(each -> returned.add(each.atUse().sourceOffset(0)));
             }
         }
-        StringTemplates summary = new StringTemplates(new HashSet<>(), new HashSet<>(), new ArrayList<>());
+        StringTemplates summary = new StringTemplates(new HashSet<>(), new HashSet<>(), new ArrayList<>(), true);
         for (SqlUse use : invocation.body().uses()) {
             for (Alternative each : Expansion.of(use.text())) {
                 boolean whole = each.isUnknown() && use.isRun();

@@ -1,5 +1,6 @@
 package dev.fencing.code.dataflow;
 
+import dev.fencing.budget.Budget;
 import dev.fencing.code.cfg.Analysis;
 import dev.fencing.code.cfg.Edge.Kind;
 import dev.fencing.code.cfg.Instruction;
@@ -28,6 +29,7 @@ import java.util.EnumMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /** The transfer function of the value analysis, which tracks SQL strings, statements and epoch origins. */
@@ -38,6 +40,7 @@ final class ValueFlow implements Analysis<Store> {
     private final boolean outermost;
     private final List<Value> results = new ArrayList<>();
     private final List<Store> exits = new ArrayList<>();
+    private final IdentityHashMap<Node, Widening> loops = new IdentityHashMap<>();
     private final IdentityHashMap<Statement, Value> iterables = new IdentityHashMap<>();
 
     /** The remaining elements of loops that are evaluated iteration by iteration. */
@@ -69,16 +72,21 @@ final class ValueFlow implements Analysis<Store> {
     }
 
     @Override
-    public Optional<Store> widen(Node head, Store previous, Store afterIteration, int pass) {
+    public Optional<Store> widen(Node head, Store previous, Store afterIteration) {
         if (head.instruction() instanceof Instruction.LoopHead start && unrolled.containsKey(start.loop())) {
             return Optional.of(afterIteration);
         }
-        return Widening.next(previous, afterIteration, pass)
-                .filter(next -> body.budget().allowsPass());
+        return Objects.requireNonNull(loops.get(head)).next(previous, afterIteration);
+    }
+
+    @Override
+    public void enterLoop(Node head) {
+        loops.put(head, new Widening(body.memory()));
     }
 
     @Override
     public Map<Kind, Store> transfer(Node node, Store before) {
+        Budget.spend(10);
         Memory memory = body.memory();
         memory.restore(before);
 

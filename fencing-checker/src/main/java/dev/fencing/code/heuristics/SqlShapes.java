@@ -1,12 +1,12 @@
 package dev.fencing.code.heuristics;
 
+import dev.fencing.budget.Budget;
 import dev.fencing.code.value.Value;
 import dev.fencing.sql.SqlText;
 import dev.fencing.text.Alternative;
 import dev.fencing.text.Expansion;
 import dev.fencing.text.TextExpression;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** Recognises whole statements and their parts by shape. */
@@ -46,7 +46,7 @@ public final class SqlShapes {
     /** Text of which nothing is known. */
     public static boolean isUnknown(Value value) {
         return value instanceof Value.Text text
-                && Expansion.of(text.text()).stream().allMatch(Alternative::isUnknown);
+                && Expansion.strings(text.text()).allMatch(Alternative::isUnknown);
     }
 
     /** Whether a string is a query or names its table, so that text added to it cannot choose what is written. */
@@ -61,11 +61,15 @@ public final class SqlShapes {
 
     /** Whether one string is contained in another. */
     public static boolean isPart(TextExpression part, TextExpression whole) {
-        List<Alternative> all = Expansion.of(whole);
-        return Expansion.of(part).stream()
-                .map(each -> each.atUse().text())
-                .allMatch(text ->
-                        all.stream().anyMatch(each -> each.atUse().text().contains(text)));
+        if (TextExpression.growth(part, whole).isPresent()) {
+            return true;
+        }
+        List<String> all = Expansion.strings(whole).toList();
+        return Expansion.strings(part)
+                .allMatch(text -> all.stream().anyMatch(each -> {
+                    Budget.spend(1 + each.length() / 64);
+                    return each.contains(text);
+                }));
     }
 
     /** Whether a parameter of this name takes a statement. */
@@ -74,15 +78,9 @@ public final class SqlShapes {
     }
 
     private static boolean isAll(Value value, Pattern pattern) {
-        if (value instanceof Value.DeclaredText kept) {
-            return isAll(new Value.Text(kept.text()), pattern);
-        }
-        if (!(value instanceof Value.Text text)) {
-            return false;
-        }
-        List<Alternative> all = Expansion.of(text.text());
-        Predicate<Alternative> matches =
-                each -> pattern.matcher(each.atUse().text().strip()).matches();
-        return !all.isEmpty() && all.stream().allMatch(matches);
+        return Value.DeclaredText.textOf(value)
+                .filter(text -> Expansion.strings(text)
+                        .allMatch(each -> pattern.matcher(each.strip()).matches()))
+                .isPresent();
     }
 }

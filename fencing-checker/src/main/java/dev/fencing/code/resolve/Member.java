@@ -24,15 +24,17 @@ public record Member(Known in, Method method, Optional<Field> field) {
     public static List<Member> of(Known in) {
         List<Member> all = new ArrayList<>();
         in.type().methods().forEach(method -> all.add(new Member(in, method)));
-        in.type()
-                .initializers()
-                .forEach(block -> all.add(initializer(in, block.span(), List.of(block), Optional.empty())));
+        in.type().initializers().forEach(block -> all.add(of(in, block)));
         for (Field field : in.type().fields()) {
             if (field.initializer().isPresent()) {
                 all.add(of(new KnownField(in, field)));
             }
         }
         return all;
+    }
+
+    public static Member of(Known in, Statement.Block initializer) {
+        return initializer(in, initializer.span(), List.of(initializer), Optional.empty());
     }
 
     public static Member of(KnownField known) {

@@ -1,5 +1,6 @@
 package dev.fencing.code.results;
 
+import dev.fencing.budget.Budget;
 import dev.fencing.code.cfg.Analysis;
 import dev.fencing.code.cfg.ControlFlowGraph;
 import dev.fencing.code.cfg.Edge.Kind;
@@ -80,6 +81,7 @@ final class RejectionFlow implements Analysis<Map<Phase, Map<String, Fact>>> {
     public Map<Kind, Map<Phase, Map<String, Fact>>> transfer(Node node, Map<Phase, Map<String, Fact>> before) {
         Map<Kind, Map<Phase, Map<String, Fact>>> after = new EnumMap<>(Kind.class);
         before.forEach((phase, variables) -> {
+            Budget.spend(30 + variables.size());
             if (phase.compareTo(Phase.NOTICED) < 0) {
                 after.merge(
                         Kind.EXCEPTION, Map.of(phase == Phase.BEFORE ? phase : Phase.HANDLED, variables), this::join);

@@ -1,5 +1,6 @@
 package dev.fencing.code.state;
 
+import dev.fencing.budget.Budget;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -53,6 +54,8 @@ public final class MethodState {
     /** A call that executes SQL, and what it returns. */
     public record Execution(SqlUse use, Operation.Outcome outcome) {}
 
+    public static final int MAX_CALL_DEPTH = 24;
+
     private static final int MAX_STRING_DEPTH = 3;
 
     private final ProgramIndex module;
@@ -77,7 +80,7 @@ public final class MethodState {
     private final Set<Span> executions = new LinkedHashSet<>();
     private final Set<Method> active = Collections.newSetFromMap(new IdentityHashMap<>());
     private final int depth;
-    private final Budget budget;
+    private final Evaluation evaluation;
     private final Receiver receiver;
     private final Optional<Span> instead;
     private @Nullable BodyTypes types;
@@ -87,7 +90,7 @@ public final class MethodState {
     }
 
     public MethodState(ProgramIndex module, EnclosingMember place, Receiver receiver) {
-        this(module, place, receiver, 0, new Budget(), new Memory(), Optional.empty());
+        this(module, place, receiver, 0, new Evaluation(place), Optional.empty());
     }
 
     private MethodState(
@@ -95,24 +98,23 @@ public final class MethodState {
             EnclosingMember place,
             Receiver receiver,
             int depth,
-            Budget budget,
-            Memory memory,
+            Evaluation evaluation,
             Optional<Span> instead) {
         this.instead = instead;
         this.module = module;
         this.place = place;
         this.depth = depth;
-        this.budget = budget;
+        this.evaluation = evaluation;
         this.receiver = receiver;
-        this.variables =
-                new Variables(memory, name -> types().syntax().variable(name).map(LocalVariable::declaration));
+        this.variables = new Variables(
+                evaluation.memory(), name -> types().syntax().variable(name).map(LocalVariable::declaration));
         variables.open();
     }
 
     /** Returns the state of an inlined callee. If it is in another file, its findings are reported at {@code call}. */
     public MethodState inside(EnclosingMember helper, Optional<Span> call, Receiver target) {
-        MethodState callee =
-                new MethodState(module, helper, target, depth + 1, budget, memory(), instead.or(() -> call));
+        MethodState callee = new MethodState(module, helper, target, depth + 1, evaluation, instead.or(() -> call));
+        Budget.spend(100);
         callee.active.addAll(active);
         helper.method().ifPresent(callee.active::add);
         return callee;
@@ -228,13 +230,14 @@ public final class MethodState {
         return receiver;
     }
 
-    public Budget budget() {
-        return budget;
+    public Evaluation evaluation() {
+        return evaluation;
     }
 
     /** Records that a call executes SQL. */
     public void execute(Expression call, SqlUse use, Operation.Outcome outcome) {
         use.complete();
+        use.mark(SqlUse.Trait.COUNTED);
         executed.computeIfAbsent(call, key -> new ArrayList<>()).add(new Execution(use, outcome));
         if (outcome == Operation.Outcome.NOTHING) {
             use.discardCount(seen(call.span()));
@@ -279,7 +282,7 @@ public final class MethodState {
 
     /** Whether the budget allows evaluating one more callee. */
     public boolean mayInline() {
-        return budget.allowsCall(depth);
+        return depth < MAX_CALL_DEPTH && evaluation.mayInline();
     }
 
     /** Adds SQL that any method may execute, so that only its bindings are checked here. */

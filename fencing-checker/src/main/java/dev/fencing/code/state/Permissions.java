@@ -14,7 +14,10 @@ import dev.fencing.code.types.Usages;
 import dev.fencing.code.value.Callee;
 import dev.fencing.rule.JavaPlace.Permission;
 import dev.fencing.table.TableName;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +58,7 @@ public final class Permissions {
     private final ProgramIndex module;
     private final Usages usages;
     private final Map<Member, List<Mention>> calls = new HashMap<>();
+    private final Set<Key> withoutRights = new HashSet<>();
     private final Fixpoint<Key, Rights> inherited = new Fixpoint<>(this::inherit);
     private final Fixpoint<Member, Boolean> handlers = new Fixpoint<>(this::findHandler);
 
@@ -97,20 +101,42 @@ public final class Permissions {
 
     /** Returns the permissions common to the callers of a method, which execute the SQL that it returns. */
     public Rights ofCallers(Member method) {
-        return inherited.get(new Key(method, true)).stream()
-                .reduce(Permissions::common)
-                .orElse(NONE);
+        Key key = new Key(method, true);
+        return hasEntryWithoutRights(key)
+                ? NONE
+                : inherited.get(key).stream().reduce(Permissions::common).orElse(NONE);
+    }
+
+    /** One chain of callers without rights settles the answer, which spares resolving most of the module's calls. */
+    private boolean hasEntryWithoutRights(Key start) {
+        Set<Key> visited = new HashSet<>();
+        for (Deque<Key> pending = new ArrayDeque<>(List.of(start)); !pending.isEmpty(); ) {
+            Key key = pending.pop();
+            if (visited.add(key) && !own(key.member()).isSome()) {
+                List<Key> users =
+                        withoutRights.contains(key) ? List.of() : users(key).toList();
+                if (users.isEmpty()) {
+                    withoutRights.add(start);
+                    return true;
+                }
+                users.forEach(pending::push);
+            }
+        }
+        return false;
+    }
+
+    private Rights own(Member member) {
+        return member.field().isPresent()
+                ? NONE
+                : rights(
+                        module.methods().callee(member.in(), member.method()),
+                        module.methods().declared(member.in(), member.method()),
+                        member.className());
     }
 
     private Set<Rights> inherit(Key key) {
-        Member member = key.member();
-        Method method = member.method();
-        Rights own = member.field().isPresent()
-                ? NONE
-                : rights(
-                        module.methods().callee(member.in(), method),
-                        module.methods().declared(member.in(), method),
-                        member.className());
+        Method method = key.member().method();
+        Rights own = own(key.member());
         List<Key> users = own.isSome() ? List.of() : users(key).toList();
         return users.isEmpty()
                 ? Set.of(own)

@@ -191,7 +191,8 @@ public final class Demand {
                 || sinks.matchesConstructor(module.names(file).qualified(creation.group(1), ""));
     }
 
-    private boolean isTrigger(Expression expression, SourceFile file) {
+    /** Whether an expression is a sink or a SQL-like string, or names a member that has one. */
+    public boolean isTrigger(Expression expression, SourceFile file) {
         if (expression instanceof Expression.Call call) {
             return isTrigger(call.facts().owner(), call.name(), call.arguments().size());
         } else if (expression instanceof Expression.Reference reference) {

@@ -1,5 +1,6 @@
 package dev.fencing.code.summary;
 
+import dev.fencing.budget.Budget;
 import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.dataflow.EpochFields;
 import dev.fencing.code.dataflow.Invocation;
@@ -41,9 +42,12 @@ public final class MethodSummaries {
     private final ProgramIndex module;
     private final WriteClassifier sql;
     private final Map<Callee, Optional<MethodState>> bodies = new HashMap<>();
-    private final Fixpoint<Callee, RejectionSummary> rejections = new Fixpoint<>(key -> Set.of(summarize(key)));
-    private final Fixpoint<Argument, ParameterSummary> parameters = new Fixpoint<>(key -> Set.of(follow(key)));
-    private final Fixpoint<Search, Boolean> searches = new Fixpoint<>(this::search);
+    private final Fixpoint<Callee, RejectionSummary> rejections =
+            new Fixpoint<>(key -> Set.of(Budget.separately(() -> summarize(key)).orElseGet(() -> declared(key))));
+    private final Fixpoint<Argument, ParameterSummary> parameters =
+            new Fixpoint<>(key -> Set.of(Budget.separately(() -> follow(key)).orElse(ParameterSummary.NONE)));
+    private final Fixpoint<Search, Boolean> searches =
+            new Fixpoint<>(key -> Budget.separately(() -> search(key)).orElse(Set.of(true)));
     private final Predicate<Callee> effects = reaching(this::hasOwnEffect);
     private final Predicate<Callee> writes = reaching(this::writesItself);
     private final Predicate<Callee> stops =
@@ -237,14 +241,15 @@ public final class MethodSummaries {
         return new BodyCalls(body, this, use -> sql.writes(body, use), (site, at) -> false);
     }
 
+    /** Returns the evaluated body. A method that exhausts its budget is treated like one without source. */
     public Optional<MethodState> body(Callee callee) {
         return bodies.computeIfAbsent(
                 callee,
                 key -> module.methods()
                         .declaration(callee)
                         .filter(method -> method.body().isPresent())
-                        .map(method -> Invocation.of(
+                        .flatMap(method -> Budget.separately(() -> Invocation.of(
                                         module, module.type(callee.owner()).orElseThrow(), method)
-                                .body()));
+                                .body())));
     }
 }

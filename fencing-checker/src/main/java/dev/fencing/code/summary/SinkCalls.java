@@ -1,5 +1,6 @@
 package dev.fencing.code.summary;
 
+import dev.fencing.budget.Budget;
 import dev.fencing.code.dataflow.EpochFields;
 import dev.fencing.code.dataflow.ExpressionEvaluator;
 import dev.fencing.code.dataflow.FieldValues;
@@ -126,8 +127,9 @@ final class SinkCalls {
                                                         .of(each)
                                                         .flatMap(module::type)
                                                         .isEmpty())
-                        || new ExpressionEvaluator(body, new FieldValues(module))
-                                .model(QueryBuilderModel.class)
-                                .takesTable(call));
+                        || Budget.separately(() -> new ExpressionEvaluator(body, new FieldValues(module))
+                                        .model(QueryBuilderModel.class)
+                                        .takesTable(call))
+                                .orElse(true));
     }
 }

@@ -1,5 +1,6 @@
 package dev.fencing.code.summary;
 
+import dev.fencing.budget.Budget;
 import dev.fencing.code.library.Operation.Language;
 import dev.fencing.code.models.mybatis.MapperScripts;
 import dev.fencing.code.state.MethodState;
@@ -35,6 +36,7 @@ public final class WriteClassifier {
     }
 
     private boolean isAny(SqlUse use, Alternative text, BiPredicate<Outcomes, SqlText> wanted) {
+        Budget.spend(10L * text.atUse().length());
         return MapperScripts.of(text, use.language()).orElse(List.of()).stream()
                 .anyMatch(each -> (use.language() != Language.ENTITIES && wanted.test(outcomes, each.atUse()))
                         || (takesEntities(use) && wanted.test(outcomesOfQueries, each.atUse())));

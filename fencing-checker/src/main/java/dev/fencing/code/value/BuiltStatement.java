@@ -1,5 +1,6 @@
 package dev.fencing.code.value;
 
+import dev.fencing.budget.Budget;
 import dev.fencing.code.library.Library;
 import dev.fencing.code.library.Operation.Language;
 import dev.fencing.code.library.Operation.Verb;
@@ -84,6 +85,7 @@ public final class BuiltStatement implements Mutable {
         if (steps.isEmpty() && batched.isPresent()) {
             return batched.get();
         }
+        Budget.spend(5L * steps.size());
         List<Boolean> now = IntStream.range(0, steps.size())
                 .mapToObj(step -> mutations.isDefinite(batches + ":" + step))
                 .toList();

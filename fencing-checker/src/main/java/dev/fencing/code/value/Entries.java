@@ -1,5 +1,6 @@
 package dev.fencing.code.value;
 
+import dev.fencing.budget.Budget;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.SqlUse.Bound;
 import dev.fencing.rule.Bindings.Source;
@@ -15,10 +16,13 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The immutable contents of a map, parameter source or bean. */
 public final class Entries {
+
+    private static final Set<Predicate<String>> NO_CONSTANTS = Set.of(name -> false);
 
     public static final Entries NONE = new Entries();
 
@@ -35,7 +39,9 @@ public final class Entries {
     private final Map<String, TextExpression> texts = new LinkedHashMap<>();
     private final Set<Others> others = new LinkedHashSet<>();
     private final Map<Predicate<String>, Bound> nameless = new LinkedHashMap<>();
-    private Predicate<String> constant = name -> false;
+    /** An entry is constant if all of these hold for its name. */
+    private Set<Predicate<String>> constant = NO_CONSTANTS;
+
     private boolean escaped;
 
     private Entries() {}
@@ -49,15 +55,20 @@ public final class Entries {
         if (values.containsKey(name)) {
             return get(name);
         }
-        if (!constant.test(name)
+        Budget.spend(1 + nameless.size() + others.size());
+        if (!isConstant(name)
                 && nameless.values().stream().anyMatch(each -> !(each.source() instanceof Source.Other))) {
             return Optional.of(UNKNOWN);
         }
         return Stream.concat(
                         others.stream().flatMap(each -> each.get(name).stream()),
-                        Stream.of(UNKNOWN).filter(any -> escaped && !constant.test(name)))
+                        Stream.of(UNKNOWN).filter(any -> escaped && !isConstant(name)))
                 .reduce(Bound::or)
                 .or(() -> nameless.values().stream().findFirst());
+    }
+
+    private boolean isConstant(String name) {
+        return constant.stream().allMatch(each -> each.test(name));
     }
 
     public Map<String, Bound> all() {
@@ -104,6 +115,9 @@ public final class Entries {
     }
 
     public Entries put(String name, Bound value) {
+        if (values.size() >= Sequences.MAX_SIZE && !values.containsKey(name)) {
+            return escaped ? this : edit(next -> next.escaped = true);
+        }
         return edit(next -> {
             next.values.put(name, value);
             next.definite.add(name);
@@ -111,7 +125,7 @@ public final class Entries {
         });
     }
 
-    /** Puts a value under an unknown one of these names. */
+    /** Puts a value under an unknown one of these names. Equal predicates share one entry. */
     public Entries put(Predicate<String> names, Bound value) {
         return edit(next -> next.nameless.merge(names, value, Entries::blur));
     }
@@ -143,7 +157,7 @@ public final class Entries {
 
     /** Notes that some entries may have been replaced by unknown values. */
     public Entries mayReplace(Predicate<String> names) {
-        Predicate<String> replaced = names.and(constant.negate());
+        Predicate<String> replaced = names.and(name -> !isConstant(name));
         return edit(next -> {
             next.values.replaceAll((name, value) -> replaced.test(name) ? value.unproved() : value);
             next.texts.keySet().removeIf(replaced);
@@ -156,7 +170,7 @@ public final class Entries {
     }
 
     public Entries withText(String name, TextExpression text) {
-        return edit(next -> next.texts.put(name, text));
+        return values.containsKey(name) ? edit(next -> next.texts.put(name, text)) : this;
     }
 
     public Entries mapTexts(UnaryOperator<TextExpression> change) {
@@ -169,7 +183,7 @@ public final class Entries {
 
     /** Notes that no other code can replace these entries. */
     public Entries freeze(Predicate<String> names) {
-        return edit(next -> next.constant = names);
+        return edit(next -> next.constant = Set.of(names));
     }
 
     Entries withPrefix(String prefix) {
@@ -194,7 +208,8 @@ public final class Entries {
                 next.definite.retainAll(side.definite);
                 next.texts.keySet().removeIf(name -> side.values.containsKey(name) && !side.texts.containsKey(name));
             }
-            next.constant = constant.equals(other.constant) ? constant : constant.and(other.constant);
+            next.constant = Stream.concat(constant.stream(), other.constant.stream())
+                    .collect(Collectors.toCollection(LinkedHashSet::new));
         });
     }
 
@@ -212,6 +227,7 @@ public final class Entries {
     }
 
     private void add(Entries more) {
+        Budget.spend(5 + more.values.size() + more.texts.size() + more.others.size() + more.nameless.size());
         more.values.forEach((name, value) -> values.merge(name, value, Bound::or));
         more.texts.forEach((name, text) -> texts.merge(name, text, TextExpression::either));
         definite.addAll(more.definite);

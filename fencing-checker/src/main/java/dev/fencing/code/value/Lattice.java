@@ -1,5 +1,6 @@
 package dev.fencing.code.value;
 
+import dev.fencing.budget.Budget;
 import dev.fencing.code.tree.Span;
 import dev.fencing.rule.Bindings.Source;
 import dev.fencing.text.TextExpression;
@@ -48,6 +49,7 @@ public final class Lattice {
         if (one == other) {
             return one;
         }
+        Budget.spend(5 + one.cells().size() + other.cells().size());
         if (one instanceof Value.Fragment || other instanceof Value.Fragment) {
             return fragment(one, at).or(fragment(other, at));
         }
@@ -128,6 +130,7 @@ public final class Lattice {
     }
 
     private static <T> List<T> union(List<T> one, List<T> other) {
+        Budget.spend(one.size() + other.size());
         return Stream.concat(one.stream(), other.stream()).distinct().toList();
     }
 

@@ -1,5 +1,6 @@
 package dev.fencing.code.value;
 
+import dev.fencing.budget.Budget;
 import dev.fencing.code.tree.Span;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -7,14 +8,17 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The store at the point being evaluated. A method shares it with the callees and lambdas evaluated within it. */
 public final class Memory {
 
     private Store store = Store.EMPTY;
     private int lastId;
+    private int combinations = 1;
+    private @Nullable Site context;
     private final Deque<Map<Variable, Deque<Value>>> observers = new ArrayDeque<>();
 
     public Store store() {
@@ -25,11 +29,29 @@ public final class Memory {
         store = state;
     }
 
+    /** Evaluates an expression, which is part of the context of the objects that are allocated meanwhile. */
+    public Value within(Span expression, Supplier<Value> evaluation) {
+        Site outer = context;
+        context = site(expression);
+        Value result = evaluation.get();
+        context = outer;
+        return result;
+    }
+
+    Site site(Span at) {
+        return new Site(at, context);
+    }
+
+    int lastId() {
+        return lastId;
+    }
+
     int nextId() {
         return ++lastId;
     }
 
     void set(Variable variable, Value value) {
+        Budget.spend(1 + observers.size());
         store = store.with(variable, value);
         observers.forEach(history ->
                 history.computeIfAbsent(variable, key -> new ArrayDeque<>()).push(value));
@@ -65,13 +87,21 @@ public final class Memory {
         Store before = store;
         List<Value> results = new ArrayList<>();
         List<Store> after = new ArrayList<>();
+        int outer = combinations;
+        combinations *= alternatives.size();
         for (T each : alternatives) {
             store = before;
             results.add(evaluation.apply(each));
             after.add(store);
         }
+        combinations = outer;
         store = after.stream().reduce(Store::join).orElse(before);
         return Lattice.joinAll(results, at);
+    }
+
+    /** Returns the product of the numbers of alternatives among which the current code is being evaluated. */
+    public int alternatives() {
+        return combinations;
     }
 
     /** Evaluates code that may be skipped. */
@@ -83,20 +113,22 @@ public final class Memory {
 
     /** Creates the heap cell of a mutable object, which all references to the object share. */
     public Variable allocate(Value contents, Span at) {
-        Variable cell = new Variable(this, "", "", at, Optional.empty());
-        cell.set(contents);
-        return cell;
+        return allocate(contents, "", at);
     }
 
     /** Creates a cell that has the initial value on every path that does not assign it, as a field does. */
     public Variable preexisting(String name, Value initial, Span at) {
-        return new Variable(this, name, "", at, Optional.of(initial));
+        return Variable.cell(this, name, "", at, initial, true);
     }
 
     /** Creates the cell of a map, or of a bean of the given type. */
     public List<Variable> allocate(Entries entries, String type) {
-        Variable cell = new Variable(this, "", type, new Span(0, 0), Optional.empty());
-        cell.set(new Value.Contents(entries));
-        return List.of(cell);
+        return List.of(allocate(new Value.Contents(entries), type, new Span(0, 0)));
+    }
+
+    private Variable allocate(Value contents, String type, Span at) {
+        Variable cell = Variable.cell(this, "", type, at, contents, false);
+        cell.set(contents);
+        return cell;
     }
 }

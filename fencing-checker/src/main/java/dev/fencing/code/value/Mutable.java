@@ -1,5 +1,6 @@
 package dev.fencing.code.value;
 
+import dev.fencing.budget.Budget;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
@@ -25,6 +26,7 @@ public interface Mutable {
         Set<Mutable> found = new LinkedHashSet<>();
         for (Deque<Value> pending = new ArrayDeque<>(List.of(value)); !pending.isEmpty(); ) {
             Value next = pending.pop();
+            Budget.spend(2);
             next.cells().stream().filter(found::add).forEach(cell -> pending.add(cell.value()));
             if (next instanceof Value.Row row && row.cells().isEmpty()) {
                 pending.addAll(row.elements());

@@ -1,5 +1,6 @@
 package dev.fencing.code.value;
 
+import dev.fencing.budget.Budget;
 import dev.fencing.code.tree.Span;
 import java.util.HashSet;
 import java.util.Set;
@@ -18,6 +19,7 @@ public final class Mutations {
 
     public void record(Object change) {
         Set<Object> changes = new HashSet<>(definite());
+        Budget.spend(changes.size());
         changes.add(change);
         cell.set(new Value.Definite(changes));
     }

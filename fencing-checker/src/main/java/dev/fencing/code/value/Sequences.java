@@ -1,11 +1,13 @@
 package dev.fencing.code.value;
 
+import dev.fencing.budget.Budget;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.Value.Row;
 import dev.fencing.code.value.Value.Sequence;
 import dev.fencing.rule.Bindings.Source;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +19,11 @@ import java.util.stream.Stream;
 /** Operations on lists of bind values. Where paths disagree on a list's length, both of its ends stay known. */
 public final class Sequences {
 
+    /** A list that grows beyond this keeps only its ends, and a map only its first entries. */
+    static final int MAX_SIZE = 1_024;
+
+    private static final int MAX_NESTING = 4;
+
     private Sequences() {}
 
     public static boolean isList(Value value) {
@@ -24,20 +31,27 @@ public final class Sequences {
     }
 
     public static Value concat(Value first, Value second) {
-        if (first instanceof Row left && second instanceof Row right) {
+        if (first instanceof Row left
+                && second instanceof Row right
+                && left.elements().size() + right.elements().size() <= MAX_SIZE) {
             return new Row(concat(left.elements(), right.elements()));
         }
         Sequence left = withoutObjects(first);
         Sequence right = withoutObjects(second);
         return new Sequence(
-                first instanceof Row ? concat(left.front(), right.front()) : left.front(),
-                second instanceof Row ? concat(right.back(), left.back()) : right.back(),
+                bounded(first instanceof Row ? concat(left.front(), right.front()) : left.front()),
+                bounded(second instanceof Row ? concat(right.back(), left.back()) : right.back()),
                 Lattice.blur(left.any(), right.any()),
                 List.of());
     }
 
     private static <T> List<T> concat(List<T> one, List<T> other) {
+        Budget.spend(one.size() + other.size());
         return Stream.concat(one.stream(), other.stream()).toList();
+    }
+
+    private static List<Source> bounded(List<Source> end) {
+        return end.size() <= MAX_SIZE ? end : List.copyOf(end.subList(0, MAX_SIZE));
     }
 
     /** Returns the list after its elements have moved in an unknown way. */
@@ -60,6 +74,10 @@ public final class Sequences {
 
     /** Returns a value as a list holds it. Only rows of bind values and statements are followed through lists. */
     public static Value asElement(Value value, Memory memory, Span at) {
+        if (remainingRoom(value, MAX_SIZE, MAX_NESTING) < 0) {
+            value.share();
+            return asElement(new Sequence(List.of(), List.of(), new Source.Unknown(), List.of()), memory, at);
+        }
         if (!isRow(value) && !(value instanceof Value.Prepared)) {
             value.share();
             return value.current();
@@ -70,6 +88,19 @@ public final class Sequences {
         return element;
     }
 
+    /** Subtracts the nested elements of a value from {@code room}. The result is negative if they do not fit. */
+    private static int remainingRoom(Value value, int room, int levels) {
+        Budget.spend(1);
+        if (!(value instanceof Row row)) {
+            return room;
+        }
+        int remaining = levels == 0 ? -1 : room;
+        for (int i = 0; i < row.elements().size() && remaining >= 0; i++) {
+            remaining = remainingRoom(row.elements().get(i), remaining - 1, levels - 1);
+        }
+        return remaining;
+    }
+
     /** Whether a value holds the parameters of one execution. */
     public static boolean isRow(Value value) {
         return isList(value) || value instanceof Value.Keyed;
@@ -78,12 +109,11 @@ public final class Sequences {
     static Value join(Value one, Value other, Span at) {
         if (one instanceof Row left && other instanceof Row right) {
             if (isBatch(left) && isBatch(right)) {
-                Set<Value> rows = Collections.newSetFromMap(new IdentityHashMap<>());
-                return new Row(concat(left.elements(), right.elements()).stream()
-                        .filter(rows::add)
-                        .toList());
-            }
-            if (left.elements().size() == right.elements().size()) {
+                Row rows = distinctRows(concat(left.elements(), right.elements()));
+                if (rows.elements().size() <= MAX_SIZE) {
+                    return rows;
+                }
+            } else if (left.elements().size() == right.elements().size()) {
                 return new Row(zip(left.elements(), right.elements(), (a, b) -> Lattice.join(a, b, at)));
             }
         }
@@ -94,6 +124,15 @@ public final class Sequences {
                 zip(left.back(), right.back(), Lattice::blur),
                 Lattice.blur(left.any(), right.any()),
                 List.of());
+    }
+
+    /** Returns a batch that refers to each object once. */
+    static Row distinctRows(List<Value> rows) {
+        Set<Value> unallocated = Collections.newSetFromMap(new IdentityHashMap<>());
+        Set<Set<Variable>> references = new HashSet<>();
+        return new Row(rows.stream()
+                .filter(row -> row.cells().isEmpty() ? unallocated.add(row) : references.add(Set.copyOf(row.cells())))
+                .toList());
     }
 
     /** Whether each element holds the values of one execution. */
@@ -108,6 +147,7 @@ public final class Sequences {
         if (!(list instanceof Row row)) {
             return new Sequence(List.of(), List.of(), list.origin("a list"), List.of());
         }
+        Budget.spend(row.elements().size());
         List<Source> front = row.elements().stream()
                 .map(each -> each.origin("a list element"))
                 .toList();

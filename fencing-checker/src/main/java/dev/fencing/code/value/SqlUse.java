@@ -43,6 +43,8 @@ public final class SqlUse {
         BOUND_ELSEWHERE,
         /** The SQL is checked where it is declared, and only its bindings are checked here. */
         CHECKED_ELSEWHERE,
+        /** A call that may return an update count executes it. */
+        COUNTED,
         /** The update count is fetched by a separate call. */
         COUNT_QUERIED,
         /** The JPA provider executes it for any caller. */

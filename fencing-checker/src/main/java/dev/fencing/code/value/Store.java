@@ -1,5 +1,8 @@
 package dev.fencing.code.value;
 
+import dev.fencing.budget.Budget;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -41,11 +44,14 @@ public final class Store {
 
     private Store with(int id, @Nullable Entry next) {
         if (id == 1) {
-            return new Store(next, even, odd);
+            return node(next, even, odd);
         }
-        return id % 2 == 0
-                ? new Store(entry, even.with(id / 2, next), odd)
-                : new Store(entry, even, odd.with(id / 2, next));
+        return id % 2 == 0 ? node(entry, even.with(id / 2, next), odd) : node(entry, even, odd.with(id / 2, next));
+    }
+
+    /** Drops empty branches, which every later join would have to visit. */
+    private static Store node(@Nullable Entry entry, Store even, Store odd) {
+        return entry == null && even == EMPTY && odd == EMPTY ? EMPTY : new Store(entry, even, odd);
     }
 
     public Store join(Store other) {
@@ -62,6 +68,7 @@ public final class Store {
         if (this == other) {
             return this;
         }
+        Budget.spend(1);
         Entry merged = entry == null ? other.entry : entry;
         if (merged != null) {
             Variable variable = merged.variable();
@@ -73,7 +80,21 @@ public final class Store {
                             other.entry == null ? absent : other.entry.value(),
                             variable));
         }
-        return new Store(merged, even.merge(other.even, merge), odd.merge(other.odd, merge));
+        return node(merged, even.merge(other.even, merge), odd.merge(other.odd, merge));
+    }
+
+    /** Returns the variables whose values are not the same instances in both stores. */
+    @SuppressWarnings("ReferenceEquality")
+    List<Variable> differences(Store other) {
+        List<Variable> found = new ArrayList<>();
+        merge(other, (left, right, variable) -> {
+            if (left != right
+                    || get(variable).isPresent() != other.get(variable).isPresent()) {
+                found.add(variable);
+            }
+            return left;
+        });
+        return found;
     }
 
     /** Adds the variables that only the other store has. */

@@ -1,5 +1,6 @@
 package dev.fencing.code.value;
 
+import dev.fencing.budget.Budget;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
@@ -247,6 +248,7 @@ public sealed interface Value {
         }
 
         private Map<String, SqlUse.Bound> bound(Fragment other) {
+            Budget.spend(1 + bound.size() + other.bound.size());
             Map<String, SqlUse.Bound> all = new HashMap<>(bound);
             other.bound.forEach((name, value) -> all.merge(name, value, SqlUse.Bound::or));
             return all;
@@ -441,8 +443,7 @@ public sealed interface Value {
     default Value update(Value contents) {
         Value next = contents.in(List.of());
         for (Variable cell : cells()) {
-            boolean weak = cells().size() > 1 && cell.hasOtherReferrer(cells());
-            cell.set(weak ? Lattice.join(cell.value(), next, cell.declared()) : next);
+            cell.set(cell.needsWeakUpdate(cells()) ? Lattice.join(cell.value(), next, cell.declared()) : next);
         }
         return next.in(cells());
     }

@@ -1,7 +1,8 @@
 package dev.fencing.code.value;
 
+import dev.fencing.budget.Budget;
 import dev.fencing.code.tree.Span;
-import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -15,20 +16,46 @@ public final class Variable implements Mutable {
     private final String name;
     private final String type;
     private final Span declared;
-    private final List<Variable> referrers = new ArrayList<>();
+    /** What distinguishes the objects of one allocation site from all others; empty for a local variable. */
+    private final List<?> origin;
+
+    private final Set<Variable> referrers = new LinkedHashSet<>();
     private Value lastAssigned = Value.nothing();
     private boolean read;
     private boolean shared;
     private boolean element;
-    private final List<SqlUse> readers = new ArrayList<>();
+    /** Whether this cell may stand for several objects. */
+    private boolean summary;
 
-    Variable(Memory memory, String name, String type, Span declared, Optional<Value> initial) {
+    private final Set<SqlUse> readers = new LinkedHashSet<>();
+
+    private Variable(Memory memory, String name, String type, Span declared, Optional<Value> initial, List<?> origin) {
         this.memory = memory;
         this.id = memory.nextId();
         this.name = name;
         this.type = type;
         this.declared = declared;
         this.initial = initial;
+        this.origin = origin;
+    }
+
+    static Variable local(Memory memory, String name, String type, Span at) {
+        return new Variable(memory, name, type, at, Optional.empty(), List.of());
+    }
+
+    /** {@code preexisting} is whether the cell also has its contents on the paths that do not assign it. */
+    static Variable cell(Memory memory, String name, String type, Span at, Value contents, boolean preexisting) {
+        Class<?> kind = Sequences.isList(contents) ? Value.Row.class : contents.getClass();
+        Optional<Value> initial = preexisting ? Optional.of(contents) : Optional.empty();
+        return new Variable(memory, name, type, at, initial, List.of(memory.site(at), kind, name, type));
+    }
+
+    List<?> origin() {
+        return origin;
+    }
+
+    boolean isLocal() {
+        return origin.isEmpty();
     }
 
     public String name() {
@@ -45,12 +72,16 @@ public final class Variable implements Mutable {
     }
 
     public Value value() {
-        Value value = memory.store().get(this).orElse(lastAssigned).current();
+        Value value = valueIn(memory.store()).current();
         return shared ? Lattice.unproved(value) : value;
     }
 
+    Value valueIn(Store store) {
+        return store.get(this).orElse(lastAssigned);
+    }
+
     public void set(Value value) {
-        value.cells().forEach(cell -> cell.referrers.add(this));
+        referTo(value);
         if (shared) {
             Mutable.in(value).forEach(Mutable::share);
         }
@@ -66,13 +97,36 @@ public final class Variable implements Mutable {
         memory.set(this, value);
     }
 
-    /** Whether this cell can also be reached through a reference that may point to different cells. */
-    boolean hasOtherReferrer(List<Variable> cells) {
+    void referTo(Value value) {
+        value.cells().forEach(cell -> cell.referrers.add(this));
+    }
+
+    /** Whether another reference may still see this cell's old contents after a change through these cells. */
+    boolean needsWeakUpdate(List<Variable> cells) {
+        if (cells.size() == 1 && !summary) {
+            return false;
+        }
+        Budget.spend(referrers.size());
+        List<List<Variable>> references = referrers.stream()
+                .flatMap(each -> each.memory.store().get(each).stream())
+                .map(Value::cells)
+                .filter(others -> others.contains(this))
+                .toList();
         return element
-                || referrers.stream()
-                        .flatMap(each -> each.memory.store().get(each).stream())
-                        .map(Value::cells)
-                        .anyMatch(others -> others.contains(this) && !others.equals(cells));
+                || (summary && references.size() > 1)
+                || references.stream().anyMatch(others -> !others.equals(cells));
+    }
+
+    /** Lets this cell also stand for another object of its site, and returns whether that weakens what it proves. */
+    boolean absorb(Variable other) {
+        boolean weakened = !summary || (other.shared && !shared) || (other.element && !element);
+        summary = true;
+        element |= other.element;
+        readers.addAll(other.readers);
+        if (other.shared) {
+            share();
+        }
+        return weakened;
     }
 
     public void read() {
@@ -98,7 +152,7 @@ public final class Variable implements Mutable {
         }
     }
 
-    boolean isShared() {
+    public boolean isShared() {
         return shared;
     }
 

@@ -47,7 +47,7 @@ public final class Variables {
 
     /** Creates an unassigned variable of a qualified type. */
     public Variable declare(Object declaration, String name, String type, Span at) {
-        Variable variable = new Variable(memory, name, type, at, Optional.empty());
+        Variable variable = Variable.local(memory, name, type, at);
         latest.put(declaration, variable);
         frames.element().add(new Declared(declaration, variable));
         return variable;

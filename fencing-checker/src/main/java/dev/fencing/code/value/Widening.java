@@ -1,67 +1,86 @@
 package dev.fencing.code.value;
 
+import dev.fencing.budget.Budget;
 import dev.fencing.text.Expansion;
 import dev.fencing.text.TextExpression;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Computes the store at a loop head so that the iteration terminates. */
+/**
+ * Computes the store at the head of one loop, so that the iteration terminates. {@link LoopHeap} keeps the number of
+ * cells finite, and each of them can change only finitely often.
+ */
 public final class Widening {
-
     /** A string that is still changing after this many passes is marked as incomplete. */
     private static final int MAX_STRING_PASSES = 4;
 
-    /** Each pass allocates new statements and maps, so they never compare equal. Two passes show how they combine. */
-    private static final int OBJECT_PASSES = 2;
+    /** Statements and their parts have no equality. Two passes show how those of different iterations combine. */
+    private static final int STATEMENT_PASSES = 2;
 
-    private final int pass;
+    private final Memory memory;
+    private final LoopHeap heap;
+    private int lastOfFirstPass;
+    private int pass;
     private boolean changed;
 
-    private Widening(int pass) {
-        this.pass = pass;
+    /** Starts a loop, before its first iteration allocates anything. */
+    public Widening(Memory memory) {
+        this.memory = memory;
+        this.heap = new LoopHeap(memory);
     }
 
     /** Returns the store for the next pass, or nothing if the previous one covers another iteration. */
-    public static Optional<Store> next(Store previous, Store afterIteration, int pass) {
-        Widening widening = new Widening(pass);
-        Store next = previous.merge(afterIteration, widening::widen);
-        return widening.changed ? Optional.of(next) : Optional.empty();
+    public Optional<Store> next(Store previous, Store afterIteration) {
+        if (++pass == 1) {
+            lastOfFirstPass = memory.lastId();
+        }
+        Store joined = previous.merge(afterIteration, Widening::join);
+        Store folded = heap.fold(joined, previous.differences(joined));
+        changed = heap.hasWeakened();
+        Store next = folded;
+        for (Variable variable : previous.differences(folded)) {
+            Optional<Value> before = previous.get(variable);
+            Optional<Value> after = folded.get(variable);
+            // Later passes repeat the cells in which the statements of the first one keep their state.
+            boolean compared = heap.outlivesIteration(variable) || variable.id <= lastOfFirstPass;
+            if (compared && before.isPresent() && after.isPresent()) {
+                next = next.with(variable, widen(before.get(), after.get()));
+            }
+        }
+        return changed ? Optional.of(next) : Optional.empty();
     }
 
-    // An untouched variable holds the same instance.
-    @SuppressWarnings("ReferenceEquality")
-    private Value widen(Value previous, Value next, Variable variable) {
-        if (previous == next) {
-            return previous;
-        }
-        Value joined = Lattice.join(previous, next, variable.declared());
-        if (pass > 1 && previous == variable.initial.orElse(null)) {
-            // The cell was created by this pass, and the next would create its own.
-            return joined;
-        }
-        if (joined.cells().isEmpty() && previous instanceof Value.Text before && joined instanceof Value.Text both) {
-            return new Value.Text(
-                    widen(before.text(), Value.DeclaredText.textOf(next).orElse(both.text())));
-        }
-        if (joined.cells().isEmpty()
-                && previous instanceof Value.StringList before
-                && next instanceof Value.StringList after) {
-            return new Value.StringList(widen(before.text(), after.text()), List.of(), before.around());
-        }
-        if (previous instanceof Value.Contents before && joined instanceof Value.Contents both) {
-            changed |= !before.entries().signature().equals(both.entries().signature());
-            return joined;
+    /** Leaves a string as the iteration left it, because widening needs to see what was appended. */
+    private static Value join(Value previous, Value next, Variable variable) {
+        return areStrings(previous, next) ? next : Lattice.join(previous, next, variable.declared());
+    }
+
+    private static boolean areStrings(Value previous, Value next) {
+        return previous.cells().isEmpty()
+                && next.cells().isEmpty()
+                && ((previous instanceof Value.Text
+                                && Value.DeclaredText.textOf(next).isPresent())
+                        || (previous instanceof Value.StringList before
+                                && next instanceof Value.StringList after
+                                && before.around().equals(after.around())));
+    }
+
+    private Value widen(Value previous, Value next) {
+        if (areStrings(previous, next)) {
+            return previous instanceof Value.StringList list
+                    ? new Value.StringList(
+                            widen(list.text(), ((Value.StringList) next).text()), List.of(), list.around())
+                    : new Value.Text(widen(
+                            ((Value.Text) previous).text(),
+                            Value.DeclaredText.textOf(next).orElseThrow()));
         }
         // A later iteration may execute a builder with the steps of this one.
         changed |= pass == 1 && next instanceof Value.Definite;
-        changed |= previous.getClass() != joined.getClass()
-                || (isScalar(joined)
-                        ? !joined.equals(previous)
-                        : pass <= OBJECT_PASSES || !origins(joined).equals(origins(previous)));
-        return joined;
+        changed |= !shape(previous, pass - 1).equals(shape(next, pass));
+        return next;
     }
 
     private TextExpression widen(TextExpression previous, TextExpression next) {
@@ -104,21 +123,22 @@ public final class Widening {
                         .allMatch(each -> strings.contains(each.atUse().text()));
     }
 
-    private static boolean isScalar(Value value) {
-        return value.cells().isEmpty()
-                && (value instanceof Value.Plain || value instanceof Value.Definite || value instanceof Value.Sequence);
-    }
-
-    /** Returns each distinct origin in a list or batch with its position, of which there are finitely many. */
-    private static Set<List<?>> origins(Value value) {
-        Set<List<?>> origins = new HashSet<>();
-        if (value instanceof Value.Row row) {
-            for (int i = 0; i < row.elements().size(); i++) {
-                Value element = row.elements().get(i);
-                origins.addAll(
-                        element instanceof Value.Plain plain ? Set.of(List.of(i, plain.origin())) : origins(element));
-            }
+    /** Returns what a pass must leave unchanged about a value. There are finitely many shapes. */
+    private Object shape(Value value, int passes) {
+        Budget.spend(1 + value.cells().size());
+        if (!value.cells().isEmpty()) {
+            // Each read of a constant map allocates it again, in the memory of its initializer.
+            return value.cells().stream()
+                    .map(cell -> cell.memory == memory ? cell : cell.origin())
+                    .collect(Collectors.toSet());
+        } else if (value instanceof Value.Row row) {
+            Stream<Object> elements = row.elements().stream().map(each -> shape(each, passes));
+            return Sequences.isBatch(row) ? List.of(elements.collect(Collectors.toSet())) : elements.toList();
+        } else if (value instanceof Value.Contents held) {
+            return held.entries().signature();
+        } else if (value instanceof Value.Plain || value instanceof Value.Definite || value instanceof Value.Sequence) {
+            return value;
         }
-        return origins;
+        return List.of(value.getClass(), Math.min(passes, STATEMENT_PASSES));
     }
 }

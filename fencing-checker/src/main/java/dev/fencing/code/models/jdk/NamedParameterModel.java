@@ -1,5 +1,6 @@
 package dev.fencing.code.models.jdk;
 
+import dev.fencing.budget.Budget;
 import dev.fencing.code.heuristics.MessageNames;
 import dev.fencing.code.library.Containers;
 import dev.fencing.code.library.Libraries;
@@ -350,11 +351,23 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
     /** Returns a test for the names that a computed key may have, going by its known prefix. */
     public static Predicate<String> mayEqual(TextExpression key) {
         Expansion.Values values = Expansion.all(key);
-        return name -> !values.complete()
-                || values.alternatives().stream()
-                        .map(each -> each.atUse().text())
-                        .anyMatch(text -> text.indexOf(SqlText.HOLE) < 0
-                                ? name.equals(text)
-                                : name.startsWith(text.substring(0, text.indexOf(SqlText.HOLE))));
+        return new ComputedKey(
+                values.complete()
+                        ? values.alternatives().stream()
+                                .map(each -> each.atUse().text())
+                                .collect(Collectors.toSet())
+                        : Set.of(String.valueOf(SqlText.HOLE)));
+    }
+
+    /** Compared by value, so that each pass through a loop computes the same key. */
+    private record ComputedKey(Set<String> texts) implements Predicate<String> {
+        @Override
+        public boolean test(String name) {
+            Budget.spend(texts.size());
+            return texts.stream()
+                    .anyMatch(text -> text.indexOf(SqlText.HOLE) < 0
+                            ? name.equals(text)
+                            : name.startsWith(text.substring(0, text.indexOf(SqlText.HOLE))));
+        }
     }
 }

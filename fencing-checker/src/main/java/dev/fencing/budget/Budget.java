@@ -1,0 +1,82 @@
+package dev.fencing.budget;
+
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Bounds all work on one member. It counts steps rather than time, so a result is the same on every machine.
+ *
+ * <p>A budget is bound to the thread while its work runs, so no part of the analysis can miss it. When it is exhausted,
+ * the work is abandoned wherever it is. A result that outlives the member, such as a summary, must therefore be
+ * computed {@linkplain #separately separately}.
+ */
+public final class Budget {
+    /** A step is about as much work as visiting one piece of a string or one element of a list. */
+    public static final long MAX_STEPS = 50_000_000;
+
+    private static final ThreadLocal<@Nullable Budget> CURRENT = new ThreadLocal<>();
+
+    private long steps;
+
+    /** Runs work at the expense of this budget, and returns its result unless the budget is exhausted. */
+    public <T> Optional<T> run(Supplier<T> work) {
+        if (isExhausted()) {
+            return Optional.empty();
+        }
+        Budget outer = CURRENT.get();
+        CURRENT.set(this);
+        try {
+            return Optional.of(work.get());
+        } catch (Exhausted abandoned) {
+            return Optional.empty();
+        } finally {
+            CURRENT.set(outer);
+        }
+    }
+
+    /** Runs work at the expense of this budget, and returns whether it finished. */
+    public boolean attempt(Runnable work) {
+        return run(() -> {
+                    work.run();
+                    return true;
+                })
+                .isPresent();
+    }
+
+    /** Runs work with a budget of its own, so that its result does not depend on which member asks first. */
+    public static <T> Optional<T> separately(Supplier<T> work) {
+        return new Budget().run(work);
+    }
+
+    /** Charges the current budget, and abandons its work if that exhausts it. */
+    public static void spend(long amount) {
+        Budget current = CURRENT.get();
+        if (current != null) {
+            current.steps += amount;
+            if (current.isExhausted()) {
+                throw new Exhausted();
+            }
+        }
+    }
+
+    /** Returns the steps that the current budget has been charged. */
+    public static long spent() {
+        Budget current = CURRENT.get();
+        return current == null ? 0 : current.steps;
+    }
+
+    public long steps() {
+        return steps;
+    }
+
+    public boolean isExhausted() {
+        return steps > MAX_STEPS;
+    }
+
+    private static final class Exhausted extends RuntimeException {
+        Exhausted() {
+            super(null, null, false, false);
+        }
+    }
+}

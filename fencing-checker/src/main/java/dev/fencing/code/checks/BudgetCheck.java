@@ -1,0 +1,81 @@
+package dev.fencing.code.checks;
+
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.state.Problem;
+import dev.fencing.code.summary.Demand;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Field;
+import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.rule.JavaPlace.Permission;
+import dev.fencing.rule.Rule;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+/** Reports a member that exhausted its budget, unless its syntax shows that it cannot write. */
+public record BudgetCheck(Demand demand, FileFindings findings) {
+    public void check(EvaluatedMember evaluated) {
+        if (!evaluated.budget().isExhausted()) {
+            return;
+        }
+        Span span = evaluated.member().method().span();
+        findings.withdrawProofs(span, evaluated.place().allowances());
+        if (evaluated.place().claims()
+                || evaluated.place().permission() instanceof Permission.FencedWrite
+                || mayWrite(evaluated.member())) {
+            findings.add(
+                    evaluated.place(),
+                    new Problem(
+                            Rule.UnverifiableWrite,
+                            span,
+                            "'" + evaluated.name() + "' is too complex to analyse, and may write a fenced table.",
+                            "Move its SQL into a smaller method that is not private, or simplify its nested loops"
+                                    + " and the strings that it builds."));
+        }
+    }
+
+    /**
+     * Searches the member and those of its file that it names, because private helpers are checked at their callers.
+     */
+    private boolean mayWrite(Member member) {
+        SourceFile file = member.in().file();
+        Map<String, List<Member>> unvisited = Known.in(file).stream()
+                .flatMap(type -> Member.of(type).stream())
+                .collect(Collectors.groupingBy(BudgetCheck::name, HashMap::new, Collectors.toList()));
+        for (Deque<Member> pending = new ArrayDeque<>(List.of(member)); !pending.isEmpty(); ) {
+            for (Expression each :
+                    Trees.find(pending.pop().method(), Expression.class).toList()) {
+                if (demand.isTrigger(each, file)) {
+                    return true;
+                }
+                pending.addAll(Objects.requireNonNullElse(unvisited.remove(name(each)), List.of()));
+            }
+        }
+        return false;
+    }
+
+    private static String name(Member member) {
+        String method = member.method().name();
+        return member.field()
+                .map(Field::name)
+                .orElse(
+                        method.equals(BodySyntax.CONSTRUCTOR)
+                                ? member.in().type().name()
+                                : method);
+    }
+
+    private static String name(Expression expression) {
+        return expression instanceof Expression.New created
+                ? Names.simple(created.type())
+                : Trees.nameOf(expression).isEmpty() ? Trees.methodOf(expression) : Trees.nameOf(expression);
+    }
+}

@@ -1,0 +1,66 @@
+package dev.fencing.code.state;
+
+import dev.fencing.budget.Budget;
+import dev.fencing.code.value.Memory;
+import dev.fencing.code.value.Value;
+import dev.fencing.rule.JavaPlace.Permission;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * What a member shares with the callees that are evaluated within it. They may use only a part of its budget, so that a
+ * large call graph leaves some values unknown instead of stopping the check of the member.
+ */
+public final class Evaluation {
+    private static final long CALLEE_STEPS_FOR_PROOFS = Budget.MAX_STEPS / 10;
+
+    /** Where no write is permitted, callees only have to show which table is written. */
+    private static final long CALLEE_STEPS = Budget.MAX_STEPS / 100;
+
+    private final Memory memory = new Memory();
+    private final Map<List<?>, Optional<Value>> activeCalls = new HashMap<>();
+    private final boolean proves;
+    private long remaining;
+    private long outermostCallStart;
+    private int depth;
+
+    Evaluation(EnclosingMember place) {
+        proves = place.claims()
+                || place.permission() instanceof Permission.FencedWrite
+                || !place.epochs().isEmpty();
+        remaining = proves ? CALLEE_STEPS_FOR_PROOFS : CALLEE_STEPS;
+    }
+
+    /** Whether the member has a claim or may write, so that every detail of its SQL can matter. */
+    public boolean proves() {
+        return proves;
+    }
+
+    Memory memory() {
+        return memory;
+    }
+
+    /** Returns the calls being evaluated, each with the result that recursive calls have assumed for it. */
+    public Map<List<?>, Optional<Value>> activeCalls() {
+        return activeCalls;
+    }
+
+    /** Evaluates a callee at the expense of the callees' part. */
+    public <T> T inline(Supplier<T> callee) {
+        if (depth++ == 0) {
+            outermostCallStart = Budget.spent();
+        }
+        T result = callee.get();
+        if (--depth == 0) {
+            remaining -= Budget.spent() - outermostCallStart;
+        }
+        return result;
+    }
+
+    boolean mayInline() {
+        return remaining > (depth == 0 ? 0 : Budget.spent() - outermostCallStart);
+    }
+}
