@@ -27,6 +27,7 @@ import dev.fencing.table.DeclarationException;
 import dev.fencing.table.Declarations;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -149,7 +150,7 @@ final class Compilation {
         baseline = CompilerBaseline.load(
                 flags.get(Options.BASELINE),
                 flags.get(Options.ROOT),
-                units.stream().map(each -> each.getSourceFile().toUri()).toList());
+                sorted.stream().map(each -> URI.create(each.path())).toList());
         IndexFiles index = new IndexFiles(context, paths);
         index.previouslyChecked().ifPresent(before -> retained.requireCheckedFor(all, before));
         index.write(own, all);

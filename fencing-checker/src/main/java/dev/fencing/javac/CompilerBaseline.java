@@ -16,10 +16,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -54,12 +56,7 @@ final class CompilerBaseline {
      * @throws BaselineException if a configured file is missing, or the baseline is malformed
      */
     static CompilerBaseline load(Optional<String> configured, Optional<String> root, List<URI> sources) {
-        List<Path> folders = new ArrayList<>(sources.stream()
-                .flatMap(source -> file(source).stream())
-                .flatMap(CompilerBaseline::ancestors)
-                .distinct()
-                .sorted(Comparator.comparingInt(Path::getNameCount).reversed().thenComparing(Path::toString))
-                .toList());
+        List<Path> folders = foldersAbove(sources);
         Path workingDirectory = Path.of("").toAbsolutePath();
         if (configured.isPresent()) {
             folders.add(workingDirectory);
@@ -84,6 +81,20 @@ final class CompilerBaseline {
         return findings.stream()
                 .filter(finding -> !matcher.suppress(path.get(), fingerprints.of(finding)))
                 .toList();
+    }
+
+    /** Returns each folder once, the deepest first. */
+    private static List<Path> foldersAbove(List<URI> sources) {
+        Set<Path> above = new HashSet<>();
+        for (URI source : sources) {
+            Path folder = file(source).map(Path::getParent).orElse(null);
+            while (folder != null && above.add(folder)) {
+                folder = folder.getParent();
+            }
+        }
+        List<Path> folders = new ArrayList<>(above);
+        folders.sort(Comparator.comparingInt(Path::getNameCount).reversed().thenComparing(Path::toString));
+        return folders;
     }
 
     private static Path require(String option, String name, List<Path> folders) {

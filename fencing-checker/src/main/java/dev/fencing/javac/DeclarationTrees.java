@@ -180,8 +180,10 @@ final class DeclarationTrees {
     }
 
     private Method method(MethodTree method) {
-        List<Parameter> parameters =
-                method.getParameters().stream().map(statements::parameter).toList();
+        List<Parameter> parameters = new ArrayList<>();
+        for (VariableTree parameter : method.getParameters()) {
+            parameters.add(statements.parameter(parameter));
+        }
         return new Method(
                 positions.span(method),
                 method.getName().toString(),
@@ -189,7 +191,7 @@ final class DeclarationTrees {
                 result(method.getReturnType()),
                 statements.arguments(method.getReturnType()),
                 parameters,
-                method.getThrows().stream().map(statements::written).toList(),
+                statements.written(method.getThrows()),
                 (((JCTree.JCMethodDecl) method).mods.flags & Flags.PRIVATE) != 0,
                 statements.annotations(method.getModifiers().getAnnotations()),
                 Optional.ofNullable(method.getBody()).map(statements::block));

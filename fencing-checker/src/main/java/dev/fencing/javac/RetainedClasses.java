@@ -140,8 +140,8 @@ final class RetainedClasses {
 
     /** Returns {@code shop.Stock} for a file {@code Stock.java} in the package {@code shop}. */
     private static String sourceName(String packageName, String path) {
-        String name = path.substring(Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1)
-                .replaceFirst("\\.java$", "");
+        String file = path.substring(Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1);
+        String name = file.endsWith(".java") ? file.substring(0, file.lastIndexOf('.')) : file;
         return packageName.isEmpty() ? name : packageName + "." + name;
     }
 }

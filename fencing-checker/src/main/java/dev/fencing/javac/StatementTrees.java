@@ -181,7 +181,7 @@ final class StatementTrees {
         for (CatchTree each : attempt.getCatches()) {
             Tree type = each.getParameter().getType();
             List<String> types = type instanceof UnionTypeTree union
-                    ? union.getTypeAlternatives().stream().map(this::written).toList()
+                    ? written(union.getTypeAlternatives())
                     : List.of(written(type));
             catches.add(new Statement.Catch(
                     positions.span(each), types, each.getParameter().getName().toString(), block(each.getBlock())));
@@ -259,9 +259,11 @@ final class StatementTrees {
     }
 
     List<Annotation> annotations(List<? extends AnnotationTree> annotations) {
-        return annotations.isEmpty()
-                ? List.of()
-                : annotations.stream().map(this::annotation).toList();
+        List<Annotation> converted = new ArrayList<>(0);
+        for (AnnotationTree each : annotations) {
+            converted.add(annotation(each));
+        }
+        return List.copyOf(converted);
     }
 
     Annotation annotation(AnnotationTree annotation) {
@@ -307,6 +309,10 @@ final class StatementTrees {
             return written(type);
         }
         return wildcard.getKind() == Tree.Kind.UNBOUNDED_WILDCARD ? WrittenType.ANY : written(wildcard.getBound());
+    }
+
+    List<String> written(List<? extends Tree> types) {
+        return types.isEmpty() ? List.of() : types.stream().map(this::written).toList();
     }
 
     /** A type as it is written, without its type arguments. */

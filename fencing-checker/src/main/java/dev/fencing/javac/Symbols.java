@@ -10,7 +10,9 @@ import com.sun.tools.javac.tree.JCTree;
 import com.sun.tools.javac.tree.TreeInfo;
 import com.sun.tools.javac.util.Context;
 import dev.fencing.code.tree.Facts;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.Map;
 import java.util.Optional;
 import javax.lang.model.element.Name;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +22,9 @@ final class Symbols {
 
     private final Types types;
     private final IdentityHashMap<Name, String> strings = new IdentityHashMap<>();
+
+    /** By type, then by owner. The trees live as long as the compilation, and most of their facts are alike. */
+    private final Map<@Nullable String, Map<@Nullable String, Facts>> shared = new HashMap<>();
 
     Symbols(Context context) {
         this.types = Types.instance(context);
@@ -31,10 +36,19 @@ final class Symbols {
             return Facts.NONE;
         }
         Symbol symbol = symbol(expression);
-        Optional<String> owner = symbol != null && symbol.owner instanceof Symbol.ClassSymbol type
-                ? Optional.of(string(type.fullname))
-                : Optional.empty();
-        return new Facts(name(expression.type), owner, constant(symbol));
+        String type = name(expression.type);
+        String owner =
+                symbol != null && symbol.owner instanceof Symbol.ClassSymbol declaring ? string(declaring.fullname) : null;
+        if (symbol instanceof VarSymbol variable && variable.getConstValue() instanceof String text) {
+            return new Facts(Optional.ofNullable(type), Optional.ofNullable(owner), Optional.of(text));
+        }
+        Map<@Nullable String, Facts> byOwner = shared.computeIfAbsent(type, any -> new HashMap<>());
+        Facts facts = byOwner.get(owner);
+        if (facts == null) {
+            facts = new Facts(Optional.ofNullable(type), Optional.ofNullable(owner), Optional.empty());
+            byOwner.put(owner, facts);
+        }
+        return facts;
     }
 
     /** Returns a name as a string. javac decodes it anew on every call of {@code toString}. */
@@ -54,24 +68,17 @@ final class Symbols {
         return TreeInfo.symbol(tree);
     }
 
-    private static Optional<String> constant(@Nullable Symbol symbol) {
-        if (symbol instanceof VarSymbol variable && variable.getConstValue() instanceof String text) {
-            return Optional.of(text);
-        }
-        return Optional.empty();
-    }
-
-    private Optional<String> name(Type type) {
+    private @Nullable String name(Type type) {
         if (type.hasTag(TypeTag.METHOD) || type.hasTag(TypeTag.FORALL) || type.hasTag(TypeTag.BOT)) {
-            return Optional.empty();
+            return null;
         }
         Type erased = (type.hasTag(TypeTag.CLASS) && !type.isCompound()) || type.isPrimitiveOrVoid()
                 ? type
                 : types.erasure(type);
         if (erased.hasTag(TypeTag.ARRAY)) {
-            return Optional.of(erased.toString());
+            return erased.toString();
         }
-        return erased.tsym == null ? Optional.empty() : Optional.of(string(erased.tsym.getQualifiedName()));
+        return erased.tsym == null ? null : string(erased.tsym.getQualifiedName());
     }
 
     /** Whether what a lambda or method reference is passed to takes no result of it. */

@@ -11,6 +11,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -19,17 +20,17 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.Element;
-import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.ModuleElement;
+import javax.lang.model.element.Name;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.element.VariableElement;
 import javax.lang.model.type.DeclaredType;
+import javax.lang.model.type.TypeMirror;
 import javax.lang.model.util.ElementFilter;
 import javax.lang.model.util.Elements;
 import javax.lang.model.util.Types;
@@ -47,7 +48,7 @@ public final class ClassPath implements Outside {
     private final Map<String, Optional<Bytecode>> bytecode = new HashMap<>();
     private final Map<String, Optional<TypeElement>> known = new HashMap<>();
     private final Map<String, List<String>> supertypes = new HashMap<>();
-    private final Map<String, Map<String, List<Element>>> members = new HashMap<>();
+    private final Map<String, Map<Name, List<Element>>> members = new HashMap<>();
 
     /**
      * Creates a lookup. Without a {@code module} to look from, javac searches every module of the JDK for each name.
@@ -93,13 +94,23 @@ public final class ClassPath implements Outside {
     }
 
     private List<Element> members(String type, String name) {
-        return members.computeIfAbsent(
-                        type,
-                        key -> type(type).flatMap(found -> unlessMissing(found::getEnclosedElements)).stream()
-                                .<Element>flatMap(List::stream)
-                                .collect(Collectors.groupingBy(
-                                        each -> each.getSimpleName().toString())))
-                .getOrDefault(name, List.of());
+        return members.computeIfAbsent(type, this::byName).getOrDefault(elements.getName(name), List.of());
+    }
+
+    /** Keeps javac's names, because turning each one into a string decodes it. */
+    private Map<Name, List<Element>> byName(String type) {
+        Map<Name, List<Element>> byName = new HashMap<>();
+        for (Element member : enclosed(type)) {
+            byName.computeIfAbsent(member.getSimpleName(), name -> new ArrayList<>(1))
+                    .add(member);
+        }
+        return byName;
+    }
+
+    private List<? extends Element> enclosed(String type) {
+        return type(type)
+                .flatMap(found -> unlessMissing(found::getEnclosedElements))
+                .orElse(List.of());
     }
 
     @Override
@@ -209,10 +220,24 @@ public final class ClassPath implements Outside {
         return mayUseFencing.test(name);
     }
 
+    /** Runs for every compiled method that the sources call, so it makes one pass and creates no stream. */
     private Callee callee(String owner, ExecutableElement method) {
-        List<String> parameters = method.getParameters().stream()
-                .map(each -> ClassSignatures.name(each.asType()))
-                .toList();
+        List<String> parameters = new ArrayList<>();
+        Set<Integer> epochs = new HashSet<>();
+        Set<Integer> texts = new HashSet<>();
+        for (VariableElement parameter : method.getParameters()) {
+            if (annotation(parameter, "FencingEpoch").isPresent()) {
+                epochs.add(parameters.size());
+            }
+            if (annotation(parameter, "ExecutesSql").isPresent()) {
+                texts.add(parameters.size());
+            }
+            parameters.add(ClassSignatures.name(parameter.asType()));
+        }
+        boolean signals = false;
+        for (TypeMirror thrown : method.getThrownTypes()) {
+            signals |= ClassSignatures.name(thrown).equals("dev.fencing.runtime.FencedOutException");
+        }
         return new Callee(
                 owner,
                 method.getSimpleName().toString(),
@@ -220,29 +245,20 @@ public final class ClassPath implements Outside {
                 annotation(method, "FencedWrite").map(ClassPath::tables),
                 annotation(method, "ClaimStatement").isPresent(),
                 ClassSignatures.name(types.erasure(method.getReturnType())),
-                marked(method, "FencingEpoch"),
+                epochs,
                 parameters.contains(FencingRuntime.TOKEN),
-                marked(method, "ExecutesSql"),
-                method.getThrownTypes().stream()
-                        .map(ClassSignatures::name)
-                        .anyMatch("dev.fencing.runtime.FencedOutException"::equals),
-                parameters);
-    }
-
-    private static Set<Integer> marked(ExecutableElement method, String annotation) {
-        return IntStream.range(0, method.getParameters().size())
-                .filter(i ->
-                        annotation(method.getParameters().get(i), annotation).isPresent())
-                .boxed()
-                .collect(Collectors.toSet());
+                texts,
+                signals,
+                List.copyOf(parameters));
     }
 
     private static Optional<Annotation> annotation(Element element, String name) {
-        return element.getAnnotationMirrors().isEmpty()
-                ? Optional.empty()
-                : ClassSignatures.annotations(element).stream()
-                        .filter(each -> each.type().equals("dev.fencing.annotations." + name))
-                        .findFirst();
+        for (AnnotationMirror mirror : element.getAnnotationMirrors()) {
+            if (ClassSignatures.name(mirror.getAnnotationType()).equals("dev.fencing.annotations." + name)) {
+                return Optional.of(ClassSignatures.annotation(mirror));
+            }
+        }
+        return Optional.empty();
     }
 
     private static List<String> tables(Annotation annotation) {
@@ -255,11 +271,8 @@ public final class ClassPath implements Outside {
 
     @Override
     public boolean mayHoldEpoch(String type) {
-        for (Element member : type(type)
-                .flatMap(found -> unlessMissing(found::getEnclosedElements))
-                .orElse(List.of())) {
+        for (Element member : members(type, "<init>")) {
             if (member instanceof ExecutableElement constructor
-                    && member.getKind() == ElementKind.CONSTRUCTOR
                     && unlessMissing(() -> callee(type, constructor))
                             .filter(each -> each.takesToken() || !each.epochs().isEmpty())
                             .isPresent()) {

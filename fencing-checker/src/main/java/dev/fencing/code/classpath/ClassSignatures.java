@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.AnnotationValue;
 import javax.lang.model.element.Element;
@@ -83,9 +82,10 @@ public final class ClassSignatures {
     }
 
     static List<TypeMirror> supertypes(TypeElement type) {
-        return Stream.<TypeMirror>concat(Stream.of(type.getSuperclass()), type.getInterfaces().stream())
-                .filter(DeclaredType.class::isInstance)
-                .toList();
+        List<TypeMirror> supertypes = new ArrayList<>(type.getInterfaces());
+        supertypes.add(0, type.getSuperclass());
+        supertypes.removeIf(each -> !(each instanceof DeclaredType));
+        return supertypes;
     }
 
     static Method method(ExecutableElement method) {
@@ -115,7 +115,7 @@ public final class ClassSignatures {
     }
 
     private static List<TypeParameter> variables(List<? extends TypeParameterElement> variables) {
-        return variables.stream()
+        return variables.isEmpty() ? List.of() : variables.stream()
                 .map(each -> new TypeParameter(each.getSimpleName().toString(), written(each.getBounds())))
                 .toList();
     }
@@ -154,12 +154,13 @@ public final class ClassSignatures {
     }
 
     public static List<Annotation> annotations(Element element) {
-        return element.getAnnotationMirrors().stream()
-                .map(ClassSignatures::annotation)
-                .toList();
+        List<? extends AnnotationMirror> mirrors = element.getAnnotationMirrors();
+        return mirrors.isEmpty()
+                ? List.of()
+                : mirrors.stream().map(ClassSignatures::annotation).toList();
     }
 
-    private static Annotation annotation(AnnotationMirror mirror) {
+    static Annotation annotation(AnnotationMirror mirror) {
         Map<String, Expression> values = new LinkedHashMap<>();
         mirror.getElementValues()
                 .forEach((element, value) -> values.put(element.getSimpleName().toString(), value(value.getValue())));
