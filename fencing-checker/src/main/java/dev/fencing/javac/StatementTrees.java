@@ -180,9 +180,8 @@ final class StatementTrees {
         List<Statement.Catch> catches = new ArrayList<>();
         for (CatchTree each : attempt.getCatches()) {
             Tree type = each.getParameter().getType();
-            List<String> types = type instanceof UnionTypeTree union
-                    ? written(union.getTypeAlternatives())
-                    : List.of(written(type));
+            List<String> types =
+                    type instanceof UnionTypeTree union ? written(union.getTypeAlternatives()) : List.of(written(type));
             catches.add(new Statement.Catch(
                     positions.span(each), types, each.getParameter().getName().toString(), block(each.getBlock())));
         }

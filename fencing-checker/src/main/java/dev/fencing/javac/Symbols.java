@@ -37,8 +37,9 @@ final class Symbols {
         }
         Symbol symbol = symbol(expression);
         String type = name(expression.type);
-        String owner =
-                symbol != null && symbol.owner instanceof Symbol.ClassSymbol declaring ? string(declaring.fullname) : null;
+        String owner = symbol != null && symbol.owner instanceof Symbol.ClassSymbol declaring
+                ? string(declaring.fullname)
+                : null;
         if (symbol instanceof VarSymbol variable && variable.getConstValue() instanceof String text) {
             return new Facts(Optional.ofNullable(type), Optional.ofNullable(owner), Optional.of(text));
         }

@@ -115,9 +115,11 @@ public final class ClassSignatures {
     }
 
     private static List<TypeParameter> variables(List<? extends TypeParameterElement> variables) {
-        return variables.isEmpty() ? List.of() : variables.stream()
-                .map(each -> new TypeParameter(each.getSimpleName().toString(), written(each.getBounds())))
-                .toList();
+        return variables.isEmpty()
+                ? List.of()
+                : variables.stream()
+                        .map(each -> new TypeParameter(each.getSimpleName().toString(), written(each.getBounds())))
+                        .toList();
     }
 
     /** Supertypes or bounds as source code lists them, without the implicit {@code Object}. */
