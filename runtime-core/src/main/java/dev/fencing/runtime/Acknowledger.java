@@ -4,15 +4,53 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 
 /** Sends acknowledgements, records them in the {@link ClaimState} and reports refusals to the listener. */
-record Acknowledger(DataSource dataSource, JobStatements statements, FencingListener listener) {
+record Acknowledger(DataSource dataSource, Dialect dialect, JobStatements statements, FencingListener listener) {
 
     private static final String SERIALIZATION_FAILURE = "40001";
 
     Acknowledgement send(String statement, FencingToken token, Object... values) throws SQLException {
-        return send(token, connection -> statements.acknowledge(connection, statement, token, values));
+        AtomicBoolean isSent = new AtomicBoolean();
+        Jdbc.Work<Acknowledgement> work = connection -> {
+            isSent.set(true);
+            return statements.acknowledge(connection, statement, token, values);
+        };
+        try {
+            return send(token, work);
+        } catch (SQLException e) {
+            if (!isSent.get() || !Failures.leavesDoubt(e)) {
+                throw e;
+            }
+            return answered(repeat(statement, token, work, e), ClaimState.Step.ENDED);
+        }
+    }
+
+    /** The first answer was lost, so a refusal may be the effect of the first attempt. */
+    private Acknowledgement repeat(
+            String statement, FencingToken token, Jdbc.Work<Acknowledgement> work, SQLException lost)
+            throws SQLException {
+        try {
+            Acknowledgement answer = Jdbc.inOwnStatement(dataSource, work);
+            if (answer instanceof Acknowledgement.NotHeld notHeld && statements.leaves(statement, notHeld.status())) {
+                return new Acknowledgement.Accepted(token);
+            }
+            boolean hidesEffect = answer instanceof Acknowledgement.MissingJob
+                    || !isFinal(statement)
+                    || token.state().isNamedLease();
+            if (answer.isAccepted() || !hidesEffect) {
+                return answer;
+            }
+        } catch (SQLException e) {
+            lost.addSuppressed(e);
+        }
+        throw new OutcomeUnknownException(token, lost);
+    }
+
+    private static boolean isFinal(String statement) {
+        return statement.equals(JobStatements.COMPLETE) || statement.equals(JobStatements.FAIL);
     }
 
     Acknowledgement send(FencingToken token, Jdbc.Work<Acknowledgement> work) throws SQLException {
@@ -33,9 +71,9 @@ record Acknowledger(DataSource dataSource, JobStatements statements, FencingList
     /** Joins the caller's transaction. */
     Acknowledgement send(Connection connection, String statement, FencingToken token, Object... values)
             throws SQLException {
-        boolean isFinal = statement.equals(JobStatements.COMPLETE) || statement.equals(JobStatements.FAIL);
-        ClaimState.Phase next =
-                connection.getAutoCommit() ? ClaimState.Step.ENDED : new ClaimState.Uncommitted(connection, isFinal);
+        ClaimState.Phase next = connection.getAutoCommit()
+                ? ClaimState.Step.ENDED
+                : new ClaimState.Uncommitted(connection, isFinal(statement));
         token.state().sending(connection);
         try {
             return answered(statements.acknowledge(connection, statement, token, values), next);
@@ -52,8 +90,11 @@ record Acknowledger(DataSource dataSource, JobStatements statements, FencingList
         for (FencingToken token : tokens) {
             token.state().sending();
         }
-        List<Acknowledgement> answers = Jdbc.inOwnTransaction(
-                dataSource, connection -> statements.acknowledgeAll(connection, JobStatements.COMPLETE, tokens));
+        List<Acknowledgement> answers = Jdbc.inShortTransaction(
+                dataSource,
+                dialect,
+                tokens.get(0).state().lease(),
+                connection -> statements.acknowledgeAll(connection, JobStatements.COMPLETE, tokens));
         return answers.stream()
                 .map(answer -> answered(answer, ClaimState.Step.ENDED))
                 .toList();

@@ -50,6 +50,7 @@ public final class Arbiter {
     private final Acknowledger acknowledger;
     private final JobFilter filter;
     private final QueueFront front;
+    private final Takeover takeover;
 
     private Arbiter(
             DataSource dataSource,
@@ -57,16 +58,18 @@ public final class Arbiter {
             Dialect dialect,
             FencingListener listener,
             JobFilter filter,
-            QueueFront front) {
+            QueueFront front,
+            Takeover takeover) {
         this.dataSource = dataSource;
         this.jobs = epochs.jobs();
         this.epochs = epochs;
         this.dialect = dialect;
         this.statements = new JobStatements(dialect, epochs);
         this.listener = listener;
-        this.acknowledger = new Acknowledger(dataSource, statements, listener);
+        this.acknowledger = new Acknowledger(dataSource, dialect, statements, listener);
         this.filter = filter;
         this.front = front;
+        this.takeover = takeover;
     }
 
     /**
@@ -77,20 +80,38 @@ public final class Arbiter {
      */
     public static Arbiter of(DataSource dataSource, JobTable jobs) throws SQLException {
         Objects.requireNonNull(jobs);
-        return Jdbc.inOwnStatement(
-                dataSource,
-                connection -> new Arbiter(
-                        dataSource,
-                        Epochs.in(connection, jobs),
-                        Dialect.of(connection).forTable(connection, jobs),
-                        Listeners.flightRecorder(),
-                        JobFilter.NONE,
-                        new QueueFront()));
+        return Jdbc.inOwnStatement(dataSource, connection -> {
+            Dialect dialect = Dialect.of(connection).forTable(connection, jobs);
+            FencingListener listener = Listeners.flightRecorder();
+            Takeover takeover = new Takeover(dataSource, jobs, dialect, listener, true);
+            return new Arbiter(
+                    dataSource,
+                    Epochs.in(connection, jobs),
+                    dialect,
+                    listener,
+                    JobFilter.NONE,
+                    new QueueFront(),
+                    takeover);
+        });
     }
 
     /** Returns a copy that also notifies this listener. */
     public Arbiter withListener(FencingListener added) {
-        return new Arbiter(dataSource, epochs, dialect, Listeners.both(listener, added), filter, new QueueFront());
+        return with(Listeners.both(listener, added), takeover.endsSessions());
+    }
+
+    /**
+     * Returns a copy that does or does not end the database session of a worker that is paused in a fenced transaction,
+     * when it takes over that worker's job. It does by default. Otherwise the session is only reported, and its locks
+     * stay until the worker resumes.
+     */
+    public Arbiter withSessionTermination(boolean isEnabled) {
+        return with(listener, isEnabled);
+    }
+
+    private Arbiter with(FencingListener newListener, boolean endsSessions) {
+        Takeover newTakeover = new Takeover(dataSource, jobs, dialect, newListener, endsSessions);
+        return new Arbiter(dataSource, epochs, dialect, newListener, filter, new QueueFront(), newTakeover);
     }
 
     /**
@@ -102,14 +123,14 @@ public final class Arbiter {
      */
     public Arbiter withFilter(String column, Object... values) {
         return new Arbiter(
-                dataSource, epochs, dialect, listener, filter.and(column, List.of(values)), new QueueFront());
+                dataSource, epochs, dialect, listener, filter.and(column, List.of(values)), new QueueFront(), takeover);
     }
 
     Arbiter withFilterOf(Claim claim) {
         Arbiter source = claim.source().orElse(this);
         return source.filter.equals(filter)
                 ? this
-                : new Arbiter(dataSource, epochs, dialect, listener, source.filter, source.front);
+                : new Arbiter(dataSource, epochs, dialect, listener, source.filter, source.front, takeover);
     }
 
     /** Returns the job table. */
@@ -118,20 +139,29 @@ public final class Arbiter {
     }
 
     /**
-     * Claims one job if it is pending and due, or if its lease has expired.
+     * Claims one job if it is pending and due, or if its lease has expired. If such a job's row is locked, it waits
+     * about a second, and then ends the session of a paused holder.
      *
      * @param worker recorded for diagnosis only
      * @param lease the duration of the lease; at least a millisecond
-     * @return the claim, or empty if the job is held, finished, not yet due or missing
+     * @return the claim, or empty if the job is held, locked, finished, not yet due or missing
      */
     public Optional<Claim> claim(JobId job, String worker, Duration lease) throws SQLException {
-        List<Claim> claims = claim(ClaimRequest.ofJob(job, worker, micros(lease)), lease);
-        return claims.isEmpty() ? Optional.empty() : Optional.of(claims.get(0));
+        return claimOne(ClaimRequest.ofJob(job, worker, micros(lease), false), lease);
+    }
+
+    Optional<Claim> claimOne(ClaimRequest request, Duration lease) throws SQLException {
+        List<Claim> claims = claim(request, lease);
+        if (claims.isEmpty() && takeover.makeClaimable(request.job().orElseThrow())) {
+            claims = claim(request.takingOver(), lease);
+        }
+        return claims.stream().findFirst();
     }
 
     /**
      * Claims the next due jobs, in one round trip if the database supports it. Jobs with expired leases come first,
-     * then pending jobs by due time. Jobs that other workers are claiming are skipped.
+     * then pending jobs by due time. Jobs that other workers are claiming are skipped. Up to four times a second, it
+     * first looks for expired jobs whose rows are locked, and treats them as {@link #claim} does.
      *
      * @param limit the maximum number of jobs; at least 1
      * @param worker recorded for diagnosis only
@@ -142,7 +172,7 @@ public final class Arbiter {
         if (limit < 1) {
             throw new IllegalArgumentException("The claim limit must be at least 1, not " + limit + ".");
         }
-        Optional<Instant> begin = front.begin();
+        Optional<Instant> begin = sweepAndBegin();
         ClaimRequest request = ClaimRequest.ofDue(limit, worker, micros(lease), begin, filter);
         List<Claim> claims = claim(request, lease);
         if (begin.isEmpty() || claims.size() == limit) {
@@ -150,6 +180,11 @@ public final class Arbiter {
         }
         ClaimRequest rest = request.fromBeginning(limit - claims.size());
         return claims.isEmpty() ? claim(rest, lease) : withRest(claims, rest, lease);
+    }
+
+    /** Returns from where to look for jobs. The sweep comes first, because its wait would use up new leases. */
+    private Optional<Instant> sweepAndBegin() throws SQLException {
+        return front.isSweepDue() && takeover.sweep(filter) ? Optional.empty() : front.begin();
     }
 
     /** The jobs in hand must not get lost; whatever is wrong will show again in the next claim. */
@@ -175,7 +210,7 @@ public final class Arbiter {
      */
     public Optional<Claim> completeAndClaimNext(FencingToken done, String worker, Duration lease) throws SQLException {
         epochs.requireOwn(done);
-        ClaimRequest request = ClaimRequest.ofDue(1, worker, micros(lease), front.begin(), filter);
+        ClaimRequest request = ClaimRequest.ofDue(1, worker, micros(lease), sweepAndBegin(), filter);
         done.state().sending();
         List<Claim> claims = claim(request.completing(done), lease);
         if (claims.isEmpty()) {
@@ -191,17 +226,26 @@ public final class Arbiter {
 
     private List<Claim> claim(ClaimRequest request, Duration lease) throws SQLException {
         long asked = System.nanoTime();
-        Jdbc.Work<List<ClaimedJob>> claiming = connection -> dialect.claim(connection, jobs, request);
+        Jdbc.Work<List<ClaimedJob>> claiming = connection -> {
+            List<ClaimedJob> rows = dialect.claim(connection, jobs, request);
+            for (ClaimedJob row : rows) {
+                takeover.replaced(connection, request, row);
+            }
+            return rows;
+        };
         List<ClaimedJob> claimed = dialect.claimsInOneStatement(jobs, request)
                 ? Jdbc.inOwnStatement(dataSource, claiming)
-                : Jdbc.inOwnTransaction(dataSource, claiming);
+                : Jdbc.inShortTransaction(dataSource, dialect, lease, claiming);
         if (request.job().isEmpty()) {
             front.found(request, claimed);
         }
         Deadline deadline = Deadline.of(asked, lease);
         List<Claim> claims = claimed.stream()
-                .map(row -> new Claim(epochs.token(row.job(), row.epoch()), lease, deadline, Optional.of(this), false))
+                .map(row -> new Claim(epochs.token(row.job(), row.epoch()), lease, deadline, Optional.of(this)))
                 .toList();
+        if (request.isNamedLease()) {
+            claims.forEach(claim -> claim.token().state().markAsNamedLease());
+        }
         claims.forEach(claim -> listener.claimed(claim.token()));
         return claims;
     }
@@ -213,9 +257,11 @@ public final class Arbiter {
     public Acknowledgement renew(FencingToken token, Duration lease) throws SQLException {
         long micros = micros(lease);
         int seconds = NetworkTimeout.seconds(lease);
+        Deadline expiry = Deadline.after(lease);
         Acknowledgement answer = new RenewalConnections.Dedicated(dataSource)
                 .use(lease, seconds, connection -> statements.renew(connection, token, micros, seconds));
         if (answer.isAccepted()) {
+            token.state().leased(lease, expiry);
             listener.renewed(token);
         } else {
             listener.refused(answer);
@@ -277,12 +323,12 @@ public final class Arbiter {
 
     /**
      * Sets every job with an expired lease back to pending. This is optional, since claims also take such jobs, but
-     * keeps the status column accurate for monitoring.
+     * keeps the status column accurate for monitoring. Like a claim, it ends the sessions of paused holders.
      *
      * @return the number of jobs changed
      */
     public long rescue() throws SQLException {
-        return Jdbc.inOwnStatement(dataSource, statements::rescue);
+        return takeover.rescue();
     }
 
     /**
@@ -306,11 +352,12 @@ public final class Arbiter {
      * As {@link Execution#inTransaction}, for a claim that no keeper runs.
      *
      * @throws FencedOutException if the claim is not current; the transaction is rolled back
+     * @throws OutcomeUnknownException if the answer to the commit was lost, and it may have taken effect
      */
     @CanIgnoreReturnValue
     public <T extends @Nullable Object, X extends Exception> T inTransaction(
             DataSource pool, FencingToken token, FencedTransaction.Work<T, X> work) throws SQLException, X {
-        return FencedTransaction.run(this, pool, token, work);
+        return FencedTransaction.run(new TransactionFence(this, token, Optional.empty()), pool, work);
     }
 
     /** Renews in a transaction that has held up the keeper's renewals, so that it does not commit an expired lease. */
@@ -338,7 +385,10 @@ public final class Arbiter {
     /** Makes sure that a job has its row, and claims it if it is free. */
     Optional<Claim> claimOrCreate(JobId job, String worker, Duration lease) throws SQLException {
         Jdbc.inOwnStatement(dataSource, connection -> {
-            statements.enqueueIfAbsent(connection, job);
+            // The insert would wait for a paused holder's lock.
+            if (statements.status(connection, job).isEmpty()) {
+                statements.enqueueIfAbsent(connection, job);
+            }
             return job;
         });
         return claim(job, worker, lease);
@@ -363,6 +413,10 @@ public final class Arbiter {
 
     FencingListener listener() {
         return listener;
+    }
+
+    Takeover takeover() {
+        return takeover;
     }
 
     JobStatements statements() {

@@ -17,19 +17,18 @@ public final class Claim {
     private final Duration lease;
     private final Deadline deadline;
     private final Optional<Arbiter> source;
-    private final boolean isNamedLease;
     private final AtomicBoolean begun = new AtomicBoolean();
 
     Claim(FencingToken token, Duration lease, Deadline deadline) {
-        this(token, lease, deadline, Optional.empty(), false);
+        this(token, lease, deadline, Optional.empty());
     }
 
-    Claim(FencingToken token, Duration lease, Deadline deadline, Optional<Arbiter> source, boolean isNamedLease) {
+    Claim(FencingToken token, Duration lease, Deadline deadline, Optional<Arbiter> source) {
         this.source = source;
-        this.isNamedLease = isNamedLease;
         this.token = token;
         this.lease = lease;
         this.deadline = deadline;
+        token.state().leased(lease, deadline);
     }
 
     /** Returns the token for writes under this claim. */
@@ -59,14 +58,6 @@ public final class Claim {
     /** The arbiter that made the claim, whose filter also applies to the claim that follows it. */
     Optional<Arbiter> source() {
         return source;
-    }
-
-    boolean isNamedLease() {
-        return isNamedLease;
-    }
-
-    Claim asNamedLease() {
-        return new Claim(token, lease, deadline, source, true);
     }
 
     /** A claim is executed once: a second execution would write with the epoch of the first. */

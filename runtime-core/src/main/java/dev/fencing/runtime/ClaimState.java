@@ -33,6 +33,33 @@ final class ClaimState {
     private final List<RestrictedConnection> openTransactions = new CopyOnWriteArrayList<>();
     private volatile Phase phase = Step.RUNNING;
     private volatile Optional<Duration> blockedRenewal = Optional.empty();
+    private volatile Duration lease = Duration.ZERO;
+    private volatile Deadline expiry = Deadline.after(Duration.ZERO);
+    private volatile boolean isNamedLease;
+
+    /** Call after a claim or a renewal. */
+    void leased(Duration length, Deadline end) {
+        lease = length;
+        expiry = end;
+    }
+
+    Duration lease() {
+        return lease;
+    }
+
+    /** By the local clock, on which a lease ends no later than in the database. */
+    boolean mayHaveExpired() {
+        return expiry.hasPassed();
+    }
+
+    /** Whether the job can be claimed again after it was completed. */
+    boolean isNamedLease() {
+        return isNamedLease;
+    }
+
+    void markAsNamedLease() {
+        isNamedLease = true;
+    }
 
     Phase phase() {
         return phase;

@@ -33,7 +33,7 @@ record CommitCheck(Arbiter arbiter, Claim claim, Renewal renewal, RenewalConnect
                 && renewal.deadline().hasPassed();
         // After a committed release, or the end of a named lease, a newer claim is normal.
         if (acknowledgement.isFinal()
-                && !claim.isNamedLease()
+                && !claim.token().state().isNamedLease()
                 && (wasRescued || state instanceof Acknowledgement.Superseded)) {
             throw FencedOutException.by(state);
         }

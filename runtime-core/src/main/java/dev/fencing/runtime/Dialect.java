@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** What differs from database to database, as questions; each database answers them in one class. */
-sealed interface Dialect permits PostgreSql, MariaDb, H2 {
+sealed interface Dialect extends Sessions permits PostgreSql, MariaDb, H2 {
 
     /**
      * The dialect of the database that a connection leads to.
@@ -53,7 +53,8 @@ sealed interface Dialect permits PostgreSql, MariaDb, H2 {
 
     /**
      * Claims jobs by one statement where the database can, each conditional on being free, each with a new epoch. The
-     * connection is in auto-commit mode if and only if {@link #claimsInOneStatement} says so.
+     * connection is in auto-commit mode if and only if {@link #claimsInOneStatement} says so. A job whose row is locked
+     * is skipped.
      */
     List<ClaimedJob> claim(Connection connection, JobTable jobs, ClaimRequest request) throws SQLException;
 
@@ -77,6 +78,11 @@ sealed interface Dialect permits PostgreSql, MariaDb, H2 {
 
     /** A value as the driver takes it. */
     Object bindable(Object value);
+
+    /** The values of a filter as the driver takes them. */
+    default List<Object> parameters(JobFilter filter) {
+        return filter.values().stream().map(this::bindable).toList();
+    }
 
     /** Creates the temporary table {@code fencing_probe (id, n)} on which the driver's counting is tried. */
     String createTemporaryTable();

@@ -86,21 +86,28 @@ public final class Execution {
      * @throws ExecutionCancelledException if the claim was lost; the transaction is rolled back
      * @throws java.sql.SQLTransactionRollbackException after a deadlock, serialization failure or lock timeout; call
      *     this method again
+     * @throws OutcomeUnknownException if the answer to the commit was lost, and it may have taken effect
      */
     public <T extends @Nullable Object, X extends Exception> T inTransaction(
             DataSource dataSource, FencedTransaction.Work<T, X> work) throws SQLException, X {
+        return FencedTransaction.run(newFence(), dataSource, work);
+    }
+
+    /**
+     * For framework integrations: returns a fence for one transaction that the framework is about to begin.
+     *
+     * @throws ExecutionCancelledException if the claim was lost
+     */
+    @CheckReturnValue
+    public TransactionFence newFence() {
         throwIfCancelled();
-        try {
-            return FencedTransaction.run(arbiter, dataSource, token(), unlessCancelled(work));
-        } catch (FencedOutException refused) {
-            throw cancelIfOwn(refused);
-        }
+        return new TransactionFence(arbiter, token(), Optional.of(this));
     }
 
     /**
      * For framework integrations: runs the work in the caller's transaction, then checks the claim and locks it until
      * that transaction ends. The caller presents the epoch to any guards, commits if this method returns, and <b>must
-     * roll back if it throws</b>. Applications use {@link #inTransaction}.
+     * roll back if it throws</b>. Unlike with {@link #newFence}, no successor can end the transaction.
      *
      * @throws ExecutionCancelledException if the claim was lost
      * @throws IllegalStateException if the connection is in auto-commit mode
@@ -115,7 +122,7 @@ public final class Execution {
         }
     }
 
-    private <T extends @Nullable Object, X extends Exception> FencedTransaction.Work<T, X> unlessCancelled(
+    <T extends @Nullable Object, X extends Exception> FencedTransaction.Work<T, X> unlessCancelled(
             FencedTransaction.Work<T, X> work) {
         return transaction -> {
             T result = work.run(transaction);
@@ -124,7 +131,7 @@ public final class Execution {
         };
     }
 
-    private FencedOutException cancelIfOwn(FencedOutException refused) {
+    FencedOutException cancelIfOwn(FencedOutException refused) {
         if (token().equals(refused.token())) {
             cancellation.cancel(refused);
             cancellation.throwIfCancelled();

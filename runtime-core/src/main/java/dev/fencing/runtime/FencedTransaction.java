@@ -2,6 +2,9 @@ package dev.fencing.runtime;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * takeover fits between the check and the commit. While the transaction is open, ending the job on another connection
  * throws {@link IllegalStateException}.
  *
+ * <p>If the worker is paused past its lease, its successor ends the transaction's database session to free its locks.
+ * Every exception but {@link OutcomeUnknownException} means that the transaction did not commit.
+ *
  * <p>The fence does not order the current holders of different jobs. Read a value that you will write back with
  * {@code SELECT … FOR UPDATE}. Not thread-safe.
  */
@@ -28,9 +34,9 @@ public final class FencedTransaction {
     private final FencingToken token;
     private final RestrictedConnection connection;
     private boolean completesJob;
-    private boolean endsJob;
+    private Optional<ClaimState.Uncommitted> ending = Optional.empty();
 
-    private FencedTransaction(FencingToken token, Connection connection) {
+    FencedTransaction(FencingToken token, Connection connection) {
         this.token = token;
         this.connection = new RestrictedConnection(connection);
     }
@@ -60,23 +66,32 @@ public final class FencedTransaction {
     }
 
     static <T extends @Nullable Object, X extends Exception> T run(
-            Arbiter arbiter, DataSource dataSource, FencingToken token, Work<T, X> work) throws SQLException, X {
-        arbiter.requireOwn(token);
-        try (OwnConnection own = OwnConnection.forTransaction(dataSource)) {
-            FencedTransaction transaction = new FencedTransaction(token, own.connection());
-            own.present(arbiter.dialect(), token);
-            T result = transaction.runAndCheck(arbiter, own.connection(), work);
-            own.commit();
-            if (transaction.endsJob) {
-                token.state().set(ClaimState.Step.ENDED);
-            }
-            return result;
+            TransactionFence fence, DataSource dataSource, Work<T, X> work) throws SQLException, X {
+        try {
+            return commit(fence, dataSource, work);
         } catch (SQLException e) {
             throw RetryableFailure.of(e);
         } catch (RuntimeException e) {
             RetryableFailure.throwIfCauseOf(e);
             throw e;
         }
+    }
+
+    private static <T extends @Nullable Object, X extends Exception> T commit(
+            TransactionFence fence, DataSource dataSource, Work<T, X> work) throws SQLException, X {
+        List<T> result = new ArrayList<>(1);
+        try (OwnConnection own = OwnConnection.forTransaction(dataSource)) {
+            own.afterTransaction(fence::release);
+            result.add(fence.<T, X>run(own.connection(), work));
+            fence.beforeCommit();
+            own.commit();
+            fence.afterCommit();
+        } catch (Exception failure) {
+            if (!fence.resolve(failure)) {
+                throw failure;
+            }
+        }
+        return result.get(0);
     }
 
     static <T extends @Nullable Object, X extends Exception> T join(
@@ -90,17 +105,24 @@ public final class FencedTransaction {
     }
 
     /** Until the check has locked the job's row, the claim's state keeps other connections from ending the job. */
-    private <T extends @Nullable Object, X extends Exception> T runAndCheck(
-            Arbiter arbiter, Connection own, Work<T, X> work) throws SQLException, X {
+    <T extends @Nullable Object, X extends Exception> T runAndCheck(Arbiter arbiter, Connection own, Work<T, X> work)
+            throws SQLException, X {
         ClaimState.Phase before = token.state().phase();
         token.state().opened(connection);
         try {
             T result = runBody(work);
-            endsJob = checkClaim(arbiter, own, before);
+            if (checkClaim(arbiter, own, before) && token.state().phase() instanceof ClaimState.Uncommitted ended) {
+                ending = Optional.of(ended);
+            }
             return result;
         } finally {
             token.state().closed(connection);
         }
+    }
+
+    /** How the job ends if this transaction commits; empty if it stays claimed. */
+    Optional<ClaimState.Uncommitted> ending() {
+        return ending;
     }
 
     private <T extends @Nullable Object, X extends Exception> T runBody(Work<T, X> work) throws SQLException, X {

@@ -29,4 +29,10 @@ public interface FencingListener {
      * @param pause the length of the pause, by the monotonic clock
      */
     default void paused(Duration pause) {}
+
+    /** The database session of an expired claim was ended, to free its locks. */
+    default void sessionEnded(BlockingSession session) {}
+
+    /** A database session that may block a job's new holder could not be ended. */
+    default void takeoverBlocked(BlockingSession session) {}
 }

@@ -75,6 +75,42 @@ final class FlightRecorderListener implements FencingListener {
         }
     }
 
+    @Override
+    public void sessionEnded(BlockingSession session) {
+        record(session, true);
+    }
+
+    @Override
+    public void takeoverBlocked(BlockingSession session) {
+        record(session, false);
+    }
+
+    private static void record(BlockingSession session, boolean isEnded) {
+        BlockingSessionEvent event = new BlockingSessionEvent();
+        if (event.shouldCommit()) {
+            event.job = session.job().toString();
+            event.session = session.name();
+            event.ended = isEnded;
+            event.commit();
+        }
+    }
+
+    @Name("dev.fencing.BlockingSession")
+    @Label("Blocking Session")
+    @Description("A database session held locks for an expired claim")
+    @Category("Fencing")
+    @StackTrace(false)
+    static final class BlockingSessionEvent extends Event {
+        @Label("Job")
+        String job = "";
+
+        @Label("Session")
+        String session = "";
+
+        @Label("Ended")
+        boolean ended;
+    }
+
     @Name("dev.fencing.Claim")
     @Label("Claim")
     @Description("A job was claimed")

@@ -24,9 +24,7 @@ final class H2 implements Dialect {
                 UPDATE {jobs}
                    SET {status} = {claimed}, {worker} = ?, {epoch} = {epoch} + 1,
                        {lease} = DATEADD(MICROSECOND, ?, CURRENT_TIMESTAMP)
-                 WHERE {id} = ?
-                   AND ({status} = {pending} AND {run_at} <= CURRENT_TIMESTAMP
-                        OR {status} = {claimed} AND {lease} < CURRENT_TIMESTAMP))
+                 WHERE {id} = ? AND {status} = {pending} AND {run_at} <= CURRENT_TIMESTAMP)
             """;
 
     @Override
@@ -51,7 +49,7 @@ final class H2 implements Dialect {
 
     @Override
     public boolean claimsInOneStatement(JobTable jobs, ClaimRequest request) {
-        return request.job().isPresent() && jobs.sharedCounter().isEmpty();
+        return !request.mayTakeOver() && jobs.sharedCounter().isEmpty();
     }
 
     @Override
@@ -148,5 +146,20 @@ final class H2 implements Dialect {
         return Jdbc.exists(
                 connection,
                 "SELECT 1 FROM INFORMATION_SCHEMA.SESSIONS WHERE SESSION_ID = SESSION_ID() AND CONTAINS_UNCOMMITTED");
+    }
+
+    /** H2 has no advisory locks, and bounds every lock wait by its {@code LOCK_TIMEOUT}. */
+    @Override
+    public Marked mark(Connection connection, ClaimMark claim, int lockWaitSeconds) throws SQLException {
+        Jdbc.update(connection, presentEpoch(), claim.epoch());
+        return mayBeStale -> Jdbc.execute(connection, withdrawEpoch());
+    }
+
+    /** Only an administrator sees other sessions. */
+    @Override
+    public List<Long> blockingSessions(Connection connection, ClaimMark claim) throws SQLException {
+        return Jdbc.numbers(
+                connection,
+                "SELECT SESSION_ID FROM INFORMATION_SCHEMA.SESSIONS WHERE SESSION_ID <> SESSION_ID() AND CONTAINS_UNCOMMITTED");
     }
 }

@@ -6,11 +6,13 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.sql.Types;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
 import javax.sql.DataSource;
 
@@ -89,21 +91,24 @@ final class Jdbc {
         }
     }
 
-    /** Runs a statement that gives the id and the epoch of each job it claimed, and maybe since when it was due. */
+    /** Runs a query for the id and epoch of jobs, optionally followed by the replaced epoch and the due time. */
     static List<ClaimedJob> claimed(Connection connection, String sql, Object... parameters) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             bind(statement, parameters);
             try (ResultSet rows = statement.executeQuery()) {
                 List<ClaimedJob> claimed = new ArrayList<>();
-                boolean isTold = rows.getMetaData().getColumnCount() > 2;
+                int columns = rows.getMetaData().getColumnCount();
                 while (rows.next()) {
                     // A job may be due since '-infinity', which is no place to begin from.
-                    Optional<Instant> dueSince = isTold
-                            ? Optional.of(rows.getObject(3, OffsetDateTime.class))
+                    Optional<Instant> dueSince = columns > 3
+                            ? Optional.of(rows.getObject(4, OffsetDateTime.class))
                                     .filter(since -> !since.equals(OffsetDateTime.MIN))
                                     .map(OffsetDateTime::toInstant)
                             : Optional.empty();
-                    claimed.add(new ClaimedJob(new JobId(rows.getObject(1)), rows.getLong(2), dueSince));
+                    OptionalLong replaced = columns > 2 && rows.getObject(3) != null
+                            ? OptionalLong.of(rows.getLong(3))
+                            : OptionalLong.empty();
+                    claimed.add(new ClaimedJob(new JobId(rows.getObject(1)), rows.getLong(2), replaced, dueSince));
                 }
                 return claimed;
             }
@@ -134,6 +139,39 @@ final class Jdbc {
             return result;
         } catch (SQLException e) {
             throw RetryableFailure.of(e);
+        }
+    }
+
+    /** As {@link #inOwnTransaction(DataSource, Work)}. The server rolls it back if this process pauses for so long. */
+    static <T> T inShortTransaction(DataSource dataSource, Dialect dialect, Duration idleLimit, Work<T> work)
+            throws SQLException {
+        try (OwnConnection own = OwnConnection.forTransaction(dataSource)) {
+            own.afterTransaction(dialect.limitIdleTime(own.connection(), NetworkTimeout.seconds(idleLimit)));
+            T result = work.run(own.connection());
+            own.commit();
+            return result;
+        } catch (SQLException e) {
+            throw RetryableFailure.of(e);
+        }
+    }
+
+    /** Returns the values of a query that are not null, row by row. */
+    static List<Long> numbers(Connection connection, String sql, Object... parameters) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            bind(statement, parameters);
+            try (ResultSet rows = statement.executeQuery()) {
+                List<Long> numbers = new ArrayList<>();
+                int columns = rows.getMetaData().getColumnCount();
+                while (rows.next()) {
+                    for (int column = 1; column <= columns; column++) {
+                        long number = rows.getLong(column);
+                        if (!rows.wasNull()) {
+                            numbers.add(number);
+                        }
+                    }
+                }
+                return numbers;
+            }
         }
     }
 

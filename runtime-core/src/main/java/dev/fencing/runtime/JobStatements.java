@@ -29,9 +29,6 @@ final class JobStatements {
             "UPDATE {jobs} SET {status} = {pending}, {run_at} = {later}, {lease} = NULL" + HELD;
     static final String RELEASE = "UPDATE {jobs} SET {status} = {pending}, {lease} = NULL" + HELD;
 
-    private static final String RESCUE = """
-            UPDATE {jobs} SET {status} = {pending}, {lease} = NULL WHERE {status} = {claimed} AND {lease} < {now}
-            """;
     private static final String ENQUEUE = """
             INSERT INTO {jobs} ({id}, {status}, {run_at}, {epoch}) VALUES (?, {pending}, {later}, 0)
             """;
@@ -84,10 +81,6 @@ final class JobStatements {
                 connection, sql("SELECT 1 FROM {jobs}" + HELD + " " + dialect.tryUpdateLock()), parameters(token));
     }
 
-    boolean isUnlocked(Connection connection, JobId job) throws SQLException {
-        return Jdbc.exists(connection, sql(LOOK) + dialect.tryUpdateLock(), dialect.bindable(job.value()));
-    }
-
     /** Reads the state of the claim without a lock. */
     Acknowledgement read(Connection connection, FencingToken token) throws SQLException {
         return look(connection, token, "", 0);
@@ -111,6 +104,11 @@ final class JobStatements {
             throw unchanged(token);
         }
         return why;
+    }
+
+    /** Whether this acknowledgement gives a job this status. */
+    boolean leaves(String statement, String status) {
+        return jobs.sql(statement).contains(jobs.sql("SET {status} = '") + status + "'");
     }
 
     private IllegalStateException unchanged(FencingToken token) {
@@ -178,10 +176,6 @@ final class JobStatements {
                         : new Acknowledgement.NotHeld(token, status);
             }
         }
-    }
-
-    long rescue(Connection connection) throws SQLException {
-        return Jdbc.update(connection, sql(RESCUE));
     }
 
     void enqueue(Connection connection, JobId job, long delayMicros) throws SQLException {

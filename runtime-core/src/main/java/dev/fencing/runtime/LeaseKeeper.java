@@ -1,5 +1,6 @@
 package dev.fencing.runtime;
 
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -82,6 +83,28 @@ public final class LeaseKeeper implements AutoCloseable {
      * @throws Exception what the handler threw; the job stays claimed until its lease expires or the caller releases it
      */
     public <R> R run(Claim claim, ExecutionHandler<R> handler) throws Exception {
+        return runWithin(claim, Optional.empty(), handler);
+    }
+
+    /**
+     * As {@link #run(Claim, ExecutionHandler)}, for a handler that may hang. After {@code maxRunTime}, renewals stop
+     * and the execution is cancelled with {@link LeaseLapsedException}. Another worker can take the job once the lease
+     * has expired, even if the handler never returns.
+     *
+     * @throws IllegalArgumentException if the duration is not positive
+     */
+    public <R> R run(Claim claim, Duration maxRunTime, ExecutionHandler<R> handler) throws Exception {
+        return runWithin(claim, Optional.of(requireRunTime(maxRunTime)), handler);
+    }
+
+    static Duration requireRunTime(Duration maxRunTime) {
+        if (maxRunTime.isNegative() || maxRunTime.isZero()) {
+            throw new IllegalArgumentException("The maximum run time must be positive, not " + maxRunTime + ".");
+        }
+        return maxRunTime;
+    }
+
+    <R> R runWithin(Claim claim, Optional<Duration> maxRunTime, ExecutionHandler<R> handler) throws Exception {
         arbiter.requireOwn(claim.token());
         running.incrementAndGet();
         try {
@@ -89,7 +112,7 @@ public final class LeaseKeeper implements AutoCloseable {
                 throw new IllegalStateException("The LeaseKeeper is closed.");
             }
             claim.begin();
-            return execute(claim, handler);
+            return execute(claim, maxRunTime, handler);
         } finally {
             running.decrementAndGet();
             stopIfUnused();
@@ -107,7 +130,7 @@ public final class LeaseKeeper implements AutoCloseable {
         return arbiter;
     }
 
-    private <R> R execute(Claim claim, ExecutionHandler<R> handler) throws Exception {
+    private <R> R execute(Claim claim, Optional<Duration> maxRunTime, ExecutionHandler<R> handler) throws Exception {
         ClaimState state = claim.token().state();
         Cancellation cancellation = new Cancellation(arbiter.listener(), Thread.currentThread());
         Renewal renewal = new Renewal(arbiter, claim, cancellation, connections, workers);
@@ -116,8 +139,13 @@ public final class LeaseKeeper implements AutoCloseable {
         watch.begin();
         try {
             connections.prepare();
+            maxRunTime.ifPresent(watch::limit);
             R result = handler.handle(execution);
-            cancellation.throwIfCancelled();
+            // A lapse during the commit that ended the job has not prevented it.
+            if (state.phase() != ClaimState.Step.ENDED
+                    || !(cancellation.reason().orElse(null) instanceof LeaseLapsedException)) {
+                cancellation.throwIfCancelled();
+            }
             if (state.phase() instanceof ClaimState.Uncommitted acknowledgement) {
                 new CommitCheck(arbiter, claim, renewal, connections).verify(acknowledgement);
             } else if (!state.isAcknowledged()) {
@@ -149,7 +177,8 @@ public final class LeaseKeeper implements AutoCloseable {
             cancellation.cancel(lost);
         }
         ExecutionCancelledException reason = cancellation.reason().orElse(null);
-        if (reason == null || reason == thrown) {
+        // The reason would tell the caller that a transaction has rolled back which may have committed.
+        if (reason == null || reason == thrown || Failures.isOutcomeUnknown(thrown)) {
             return thrown;
         }
         reason.addSuppressed(thrown);

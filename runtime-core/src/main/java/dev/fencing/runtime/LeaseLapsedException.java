@@ -1,8 +1,8 @@
 package dev.fencing.runtime;
 
 /**
- * Thrown when the lease expired by the local monotonic clock and the database did not confirm the claim. The execution
- * stops as a precaution: no newer claim is known.
+ * Thrown when the lease expired by the local monotonic clock and the database did not confirm the claim, or when the
+ * execution exceeded its maximum run time. The execution stops as a precaution: no newer claim is known.
  */
 public final class LeaseLapsedException extends ExecutionCancelledException {
 

@@ -15,8 +15,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class LeaseWatch {
 
-    /** Short, because an expired lease can be taken between the release of the row's lock and the next attempt. */
-    private static final Duration LOCKED_RETRY = Duration.ofMillis(50);
+    /**
+     * Short, because an expired lease can be taken between the release of the row's lock and the next attempt, and
+     * because a {@link Takeover} must see the signals.
+     */
+    private static final Duration LOCKED_RETRY = Duration.ofMillis(20);
 
     private final Renewal renewal;
     private final FencingListener listener;
@@ -26,6 +29,7 @@ final class LeaseWatch {
     private long lastTick = System.nanoTime();
     private boolean wasLapsed;
     private @Nullable ScheduledFuture<?> next;
+    private @Nullable ScheduledFuture<?> limit;
     private boolean hasEnded;
 
     LeaseWatch(
@@ -47,8 +51,19 @@ final class LeaseWatch {
                 - 2 * renewal.interval().toNanos());
     }
 
+    /** Cancels the execution after this time, which stops its renewals. */
+    synchronized void limit(Duration maxRunTime) {
+        limit = timer.schedule(
+                () -> workers.execute(() -> renewal.cancelAsOverdue(maxRunTime)),
+                TimeUnit.NANOSECONDS.convert(maxRunTime),
+                TimeUnit.NANOSECONDS);
+    }
+
     synchronized void end() {
         hasEnded = true;
+        if (limit != null) {
+            limit.cancel(false);
+        }
         if (next != null) {
             next.cancel(false);
         }
@@ -88,6 +103,9 @@ final class LeaseWatch {
             long pause = renewal.interval().toNanos() / 4;
             boolean isUrgent = result == Renewal.Result.ROW_LOCKED
                     && renewal.deadline().remaining().toNanos() < pause;
+            if (isUrgent) {
+                renewal.signal();
+            }
             LockSupport.parkNanos(isUrgent ? Math.min(pause, LOCKED_RETRY.toNanos()) : pause);
             if (nextTick.hasPassed()) {
                 return;

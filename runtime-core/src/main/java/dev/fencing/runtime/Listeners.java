@@ -55,6 +55,16 @@ final class Listeners {
             tell(listener -> listener.paused(pause));
         }
 
+        @Override
+        public void sessionEnded(BlockingSession session) {
+            tell(listener -> listener.sessionEnded(session));
+        }
+
+        @Override
+        public void takeoverBlocked(BlockingSession session) {
+            tell(listener -> listener.takeoverBlocked(session));
+        }
+
         private void tell(Consumer<FencingListener> event) {
             tell(first, event);
             tell(second, event);

@@ -1,8 +1,6 @@
 package dev.fencing.runtime;
 
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,15 +13,15 @@ import java.util.stream.Collectors;
 final class LockThenClaim {
 
     private static final String LOCK_ONE = """
-            SELECT {id}, {epoch}
+            SELECT {id}, {epoch}, CASE WHEN {status} = {claimed} THEN {epoch} END
               FROM {jobs}
              WHERE {id} = ?
                AND ({status} = {pending} AND {run_at} <= {now} OR {status} = {claimed} AND {lease} < {now})
-               FOR UPDATE
+               FOR UPDATE SKIP LOCKED
             """;
 
     private static final String LOCK_LAPSED = """
-            SELECT {id}, {epoch}
+            SELECT {id}, {epoch}, CASE WHEN {status} = {claimed} THEN {epoch} END
               FROM {jobs}
              WHERE {status} = {claimed} AND {lease} < {now} {filter}
              ORDER BY {lease}
@@ -32,7 +30,7 @@ final class LockThenClaim {
             """;
 
     private static final String LOCK_DUE = """
-            SELECT {id}, {epoch}
+            SELECT {id}, {epoch}, CASE WHEN {status} = {claimed} THEN {epoch} END
               FROM {jobs}
              WHERE {status} = {pending} AND {run_at} <= {now} {filter}
              ORDER BY {run_at}
@@ -68,7 +66,7 @@ final class LockThenClaim {
                 && !isCompleted(connection, request.done().get())) {
             return List.of();
         }
-        List<Locked> locked = lock(connection);
+        List<ClaimedJob> locked = lock(connection);
         if (locked.isEmpty()) {
             return List.of();
         }
@@ -80,37 +78,34 @@ final class LockThenClaim {
         return Jdbc.update(connection, jobs.sql(JobStatements.COMPLETE), job, done.epoch()) == 1;
     }
 
-    private List<Locked> lock(Connection connection) throws SQLException {
+    private List<ClaimedJob> lock(Connection connection) throws SQLException {
         if (request.job().isPresent()) {
-            return locked(
+            return Jdbc.claimed(
                     connection,
                     sql(LOCK_ONE, 1),
                     dialect.bindable(request.job().get().value()));
         }
-        Object[] filter =
-                request.filter().values().stream().map(dialect::bindable).toArray();
-        List<Locked> locked = new ArrayList<>(locked(connection, sql(LOCK_LAPSED, request.limit()), filter));
+        Object[] filter = dialect.parameters(request.filter()).toArray();
+        List<ClaimedJob> locked = new ArrayList<>(Jdbc.claimed(connection, sql(LOCK_LAPSED, request.limit()), filter));
         int left = request.limit() - locked.size();
         if (left > 0) {
-            locked.addAll(locked(connection, sql(LOCK_DUE, left), filter));
+            locked.addAll(Jdbc.claimed(connection, sql(LOCK_DUE, left), filter));
         }
         return locked;
     }
 
-    private List<ClaimedJob> markNext(Connection connection, List<Locked> locked) throws SQLException {
+    private List<ClaimedJob> markNext(Connection connection, List<ClaimedJob> locked) throws SQLException {
         String ids = locked.stream().map(row -> "?").collect(Collectors.joining(", "));
         List<Object> parameters = new ArrayList<>(List.of(request.worker(), request.leaseMicros()));
         locked.forEach(row -> parameters.add(dialect.bindable(row.job().value())));
         requireAll(locked.size(), Jdbc.update(connection, sql(MARK_NEXT, 0).formatted(ids), parameters.toArray()));
-        return locked.stream()
-                .map(row -> new ClaimedJob(row.job(), row.epoch() + 1))
-                .toList();
+        return locked.stream().map(row -> row.withEpoch(row.epoch() + 1)).toList();
     }
 
-    private List<ClaimedJob> markDrawn(Connection connection, List<Locked> locked) throws SQLException {
+    private List<ClaimedJob> markDrawn(Connection connection, List<ClaimedJob> locked) throws SQLException {
         long epoch = CounterRow.draw(connection, jobs, locked.size()) - locked.size();
         List<ClaimedJob> claimed = new ArrayList<>();
-        for (Locked row : locked) {
+        for (ClaimedJob row : locked) {
             epoch++;
             if (row.epoch() >= epoch) {
                 throw EpochReset.isNeeded(
@@ -121,7 +116,7 @@ final class LockThenClaim {
             long rows =
                     Jdbc.update(connection, sql(MARK_DRAWN, 0), request.worker(), request.leaseMicros(), epoch, job);
             requireAll(1, rows);
-            claimed.add(new ClaimedJob(row.job(), epoch));
+            claimed.add(row.withEpoch(epoch));
         }
         return claimed;
     }
@@ -136,19 +131,4 @@ final class LockThenClaim {
     private String sql(String statement, int limit) {
         return dialect.withClock(request.filter().applyTo(jobs.sql(statement, limit)));
     }
-
-    private static List<Locked> locked(Connection connection, String sql, Object... parameters) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            Jdbc.bind(statement, parameters);
-            try (ResultSet rows = statement.executeQuery()) {
-                List<Locked> locked = new ArrayList<>();
-                while (rows.next()) {
-                    locked.add(new Locked(new JobId(rows.getObject(1)), rows.getLong(2)));
-                }
-                return locked;
-            }
-        }
-    }
-
-    private record Locked(JobId job, long epoch) {}
 }

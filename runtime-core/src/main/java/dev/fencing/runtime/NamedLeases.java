@@ -22,20 +22,33 @@ public final class NamedLeases {
 
     private final LeaseKeeper keeper;
     private final Arbiter arbiter;
+    private final Optional<Duration> maxRunTime;
 
-    private NamedLeases(LeaseKeeper keeper) {
+    private NamedLeases(LeaseKeeper keeper, Optional<Duration> maxRunTime) {
+        this.maxRunTime = maxRunTime;
         this.keeper = keeper;
         this.arbiter = keeper.arbiter();
     }
 
     /** Returns the leases in the table of this keeper's arbiter. The caller closes the keeper. */
     public static NamedLeases of(LeaseKeeper keeper) {
-        return new NamedLeases(keeper);
+        return new NamedLeases(keeper, Optional.empty());
     }
 
     /**
-     * Acquires a name without waiting for its holder. Pass the claim to {@link LeaseKeeper#run}, or renew and release
-     * it through the arbiter.
+     * Returns a copy whose {@link #runIfFree} gives up a name when its task has run for this long; see
+     * {@link LeaseKeeper#run(Claim, Duration, ExecutionHandler)}.
+     *
+     * @throws IllegalArgumentException if the duration is not positive
+     */
+    @CheckReturnValue
+    public NamedLeases withMaxRunTime(Duration limit) {
+        return new NamedLeases(keeper, Optional.of(LeaseKeeper.requireRunTime(limit)));
+    }
+
+    /**
+     * Acquires a name without waiting for a holder whose lease is valid. Pass the claim to {@link LeaseKeeper#run}, or
+     * renew and release it through the arbiter.
      *
      * @param worker recorded for diagnosis only
      * @param lease how long the name stays taken without a renewal; at least a millisecond
@@ -44,8 +57,9 @@ public final class NamedLeases {
     @CheckReturnValue
     public Optional<Claim> tryAcquire(String name, String worker, Duration lease) throws SQLException {
         JobId id = JobId.of(name);
-        boolean mayBeFree = Jdbc.inOwnStatement(arbiter.dataSource(), connection -> prepare(connection, id));
-        return mayBeFree ? arbiter.claim(id, worker, lease).map(Claim::asNamedLease) : Optional.empty();
+        ClaimRequest request = ClaimRequest.ofJob(id, worker, Arbiter.micros(lease), true);
+        Jdbc.inOwnStatement(arbiter.dataSource(), connection -> prepare(connection, id));
+        return arbiter.claimOne(request, lease);
     }
 
     /**
@@ -61,7 +75,7 @@ public final class NamedLeases {
             return false;
         }
         try {
-            return keeper.run(claim.get(), execution -> {
+            return keeper.runWithin(claim.get(), maxRunTime, execution -> {
                 task.run(execution);
                 return true;
             });
@@ -76,18 +90,16 @@ public final class NamedLeases {
         }
     }
 
-    /** Makes the row claimable if nobody holds it. Returns false if a claim would wait for the holder's transaction. */
-    private boolean prepare(Connection connection, JobId id) throws SQLException {
+    /** Makes the row claimable if nobody holds it. */
+    private JobId prepare(Connection connection, JobId id) throws SQLException {
         JobStatements statements = arbiter.statements();
         Optional<String> status = statements.status(connection, id);
         if (status.isEmpty()) {
             statements.enqueueIfAbsent(connection, id);
         } else if (arbiter.jobs().isEnded(status.get())) {
             statements.reopen(connection, id);
-        } else if (status.get().equals(arbiter.jobs().claimedStatus())) {
-            return statements.isUnlocked(connection, id);
         }
-        return true;
+        return id;
     }
 
     /** The work to do under a named lease. */

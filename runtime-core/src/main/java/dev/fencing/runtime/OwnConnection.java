@@ -1,9 +1,10 @@
 package dev.fencing.runtime;
 
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.SQLException;
 import javax.sql.DataSource;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A connection on which the runtime decides when to commit. Closing it rolls back what was not committed and returns
@@ -11,11 +12,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class OwnConnection implements AutoCloseable {
 
+    private static final Logger LOGGER = System.getLogger(OwnConnection.class.getName());
+
     private final Connection connection;
     private final boolean autoCommit;
     private final boolean originalAutoCommit;
     private boolean isCommitted;
-    private @Nullable PresentedEpoch presented;
+    private Jdbc.Cleanup afterTransaction = () -> {};
 
     private OwnConnection(Connection connection, boolean autoCommit) throws SQLException {
         this.connection = connection;
@@ -55,10 +58,9 @@ final class OwnConnection implements AutoCloseable {
         return connection;
     }
 
-    /** Presents the epoch to guards for the rest of the transaction. */
-    void present(Dialect dialect, FencingToken token) throws SQLException {
-        PresentedEpoch epoch = PresentedEpoch.on(connection, token);
-        presented = dialect.presentEpochLocally().isPresent() ? null : epoch;
+    /** Sets a step that restores the session after the commit or rollback. */
+    void afterTransaction(Jdbc.Cleanup step) {
+        afterTransaction = step;
     }
 
     void commit() throws SQLException {
@@ -72,6 +74,12 @@ final class OwnConnection implements AutoCloseable {
         boolean wasInterrupted = Thread.interrupted();
         try (connection) {
             Discard.unless(connection, this::reset);
+        } catch (SQLException e) {
+            if (!isCommitted) {
+                throw e;
+            }
+            // The caller would take an exception for a failed transaction.
+            LOGGER.log(Level.DEBUG, "A connection was discarded after its commit.", e);
         } finally {
             if (wasInterrupted) {
                 Thread.currentThread().interrupt();
@@ -84,9 +92,7 @@ final class OwnConnection implements AutoCloseable {
         if (!autoCommit && !isCommitted) {
             connection.rollback();
         }
-        if (presented != null) {
-            presented.close();
-        }
+        afterTransaction.close();
         if (originalAutoCommit != autoCommit) {
             connection.setAutoCommit(originalAutoCommit);
         }

@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -20,43 +21,35 @@ import java.util.Optional;
  */
 final class PostgreSql implements Dialect {
 
-    /** The id finds the row; see {@link JobStatements} for why the status is hidden from the planner. */
+    /**
+     * The id finds the row; see {@link JobStatements} for why the status is hidden from the planner. A shared epoch is
+     * drawn only once the row is locked: drawn earlier, it could be older than the one it replaces.
+     */
     private static final String CLAIM_ONE = """
-            UPDATE {jobs}
-               SET {status} = {claimed}, {worker} = ?, {epoch} = {epoch} + 1,
-                   {lease} = clock_timestamp() + ? * INTERVAL '1 microsecond'
-             WHERE {id} = ?
-               AND (CONCAT({status}, '') = {pending} AND {run_at} <= clock_timestamp()
-                    OR CONCAT({status}, '') = {claimed} AND {lease} < clock_timestamp())
-            RETURNING {id}, {epoch}
-            """;
-
-    /** Draws only once the row is locked: drawn earlier, the epoch could be older than the one it replaces. */
-    private static final String CLAIM_ONE_SHARED = """
             WITH free AS MATERIALIZED (
-                SELECT {id} AS job
+                SELECT {id} AS job, CASE WHEN {status} = {claimed} THEN {epoch} END AS replaced
                   FROM {jobs}
                  WHERE {id} = ?
                    AND (CONCAT({status}, '') = {pending} AND {run_at} <= clock_timestamp()
                         OR CONCAT({status}, '') = {claimed} AND {lease} < clock_timestamp())
-                   FOR UPDATE
+                   FOR NO KEY UPDATE SKIP LOCKED
             )
             UPDATE {jobs} AS j
                SET {status} = {claimed}, {worker} = ?, {epoch} = {next epoch},
                    {lease} = clock_timestamp() + ? * INTERVAL '1 microsecond'
               FROM {free}
              WHERE j.{id} = free.job
-            RETURNING j.{id}, j.{epoch}
+            RETURNING j.{id}, j.{epoch}, free.replaced
             """;
 
     private static final String CLAIM_DUE = """
             WITH {completion} lapsed AS MATERIALIZED (
-                SELECT {id} AS job
+                SELECT {id} AS job, {epoch} AS replaced
                   FROM {jobs}
                  WHERE {status} = {claimed} AND {lease} < (SELECT clock_timestamp()) {filter} {if completed}
                  ORDER BY {lease}
                  LIMIT {limit}
-                   FOR UPDATE SKIP LOCKED
+                   FOR NO KEY UPDATE SKIP LOCKED
             ), due AS MATERIALIZED (
                 SELECT {id} AS job
                   FROM {jobs}
@@ -65,9 +58,9 @@ final class PostgreSql implements Dialect {
                  LIMIT {limit}
                    FOR UPDATE SKIP LOCKED
             ), free AS MATERIALIZED (
-                SELECT job FROM lapsed
+                SELECT job, replaced FROM lapsed
                  UNION ALL
-                SELECT job FROM due
+                SELECT job, NULL FROM due
                  LIMIT {limit}
             )
             UPDATE {jobs} AS j
@@ -75,13 +68,13 @@ final class PostgreSql implements Dialect {
                    {lease} = clock_timestamp() + ? * INTERVAL '1 microsecond'
               FROM {free}
              WHERE j.{id} = free.job
-            RETURNING j.{id}, j.{epoch}, j.{run_at}
+            RETURNING j.{id}, j.{epoch}, free.replaced, j.{run_at}
             """;
 
     /** The usual case of a busy queue: enough jobs are due, and none of their entries is dead yet. */
     private static final String CLAIM_FROM_FRONT = """
             WITH {completion} free AS MATERIALIZED (
-                SELECT {id} AS job
+                SELECT {id} AS job, CAST(NULL AS bigint) AS replaced
                   FROM {jobs}
                  WHERE {status} = {pending} AND {run_at} BETWEEN ? AND (SELECT clock_timestamp()) {filter} {if completed}
                  ORDER BY {run_at}
@@ -93,7 +86,7 @@ final class PostgreSql implements Dialect {
                    {lease} = clock_timestamp() + ? * INTERVAL '1 microsecond'
               FROM {free}
              WHERE j.{id} = free.job
-            RETURNING j.{id}, j.{epoch}, j.{run_at}
+            RETURNING j.{id}, j.{epoch}, free.replaced, j.{run_at}
             """;
 
     /** A part of a claim, so that both wait for the disk together. */
@@ -117,8 +110,76 @@ final class PostgreSql implements Dialect {
                  ELSE CAST('{behind} ' || j.{epoch} AS bigint) END""";
 
     private static final String FREE_PER_JOB = "free";
-    private static final String FREE_SHARED = "(SELECT job, nextval('{counter}') AS drawn FROM free) AS free";
+    private static final String FREE_SHARED = "(SELECT job, replaced, nextval('{counter}') AS drawn FROM free) AS free";
     private static final String BEHIND = "the counter has fallen behind epoch";
+
+    /** An advisory lock's key: a parameter, made specific to the job table. Such locks belong to one database. */
+    private static final String KEY =
+            "(CAST(? AS bigint) # (CAST(CAST(to_regclass('{jobs}') AS oid) AS bigint) << 32))";
+
+    /**
+     * Takes one lock for the job and one that contains the epoch. Both end with the transaction, so they are safe
+     * behind PgBouncer. The job's lock is first tried exclusively, to see whether another transaction of the job is
+     * open.
+     */
+    private static final String MARK = """
+            SELECT txid_current(), CAST(EXTRACT(EPOCH FROM pg_postmaster_start_time()) * 1000 AS bigint),
+                   CAST(EXTRACT(EPOCH FROM now()) * 1000 AS bigint),
+                   set_config('fencing.epoch', CAST(? AS text), true),
+                   CASE WHEN pg_try_advisory_lock(job) THEN CAST(pg_advisory_unlock(job) AS text)
+                        WHEN current_setting('lock_timeout') = '0' THEN set_config('lock_timeout', ?, true) END,
+                   pg_advisory_xact_lock_shared(job), pg_advisory_xact_lock_shared({key})
+              FROM (SELECT {key} AS job) AS mark
+            """;
+
+    /** The transactions that hold the job's lock and that of an epoch up to the given one. */
+    private static final String MARKED = """
+            WITH held AS MATERIALIZED (
+                SELECT pid, virtualtransaction, (CAST(classid AS bigint) << 32) | CAST(objid AS bigint) AS key
+                  FROM pg_locks
+                 WHERE locktype = 'advisory' AND objsubid = 1 AND granted AND pid <> pg_backend_pid()
+                   AND database = (SELECT oid FROM pg_database WHERE datname = current_database())
+            )
+            SELECT DISTINCT pid
+              FROM held AS job JOIN held AS claim USING (pid, virtualtransaction)
+             WHERE job.key = {key} AND claim.key # {key} BETWEEN 1 AND ?
+             ORDER BY pid
+            """;
+
+    /** CASE orders the steps: close the gate, find the sessions, end them. */
+    private static final String END_MARKED = """
+            SELECT pid
+              FROM unnest(CASE WHEN set_config('lock_timeout', '1s', true) IS NULL THEN NULL
+                               WHEN pg_advisory_xact_lock({key}) IS NULL THEN NULL
+                               WHEN NOT EXISTS (SELECT FROM {jobs}
+                                                 WHERE {id} = ? AND {epoch} = ? AND {status} = {claimed}
+                                                   AND {lease} >= clock_timestamp())
+                               THEN ARRAY(%s) END) AS pid
+             WHERE pg_terminate_backend(pid)
+            """.formatted(MARKED);
+
+    /** Waits for a successor that may have found this session before its transaction ended. */
+    private static final String PASS_GATE = """
+            SELECT set_config('lock_timeout', '2s', true), pg_advisory_lock_shared(gate), pg_advisory_unlock_shared(gate)
+              FROM (SELECT {key} AS gate) AS mark
+            """;
+
+    private static final String ROW_LOCKER = """
+            SELECT pid FROM pg_locks WHERE granted AND transactionid = (SELECT xmax FROM {jobs} WHERE {id} = ?)
+            """;
+
+    /**
+     * After a crash or a failover, the id of a transaction that left no log is given to another one. A commit therefore
+     * counts only on the same server, and only if its statistics were not reset, as crash recovery does.
+     */
+    private static final String OUTCOME = """
+            SELECT CASE txid_status(?)
+                   WHEN 'aborted' THEN 0
+                   WHEN 'committed' THEN
+                       CASE WHEN CAST(EXTRACT(EPOCH FROM pg_postmaster_start_time()) * 1000 AS bigint) = ?
+                             AND EXTRACT(EPOCH FROM pg_stat_get_bgwriter_stat_reset_time()) * 1000 < ? THEN 1 END
+                   END
+            """;
 
     @Override
     public String now() {
@@ -153,22 +214,15 @@ final class PostgreSql implements Dialect {
 
     @Override
     public List<ClaimedJob> claim(Connection connection, JobTable jobs, ClaimRequest request) throws SQLException {
-        if (jobs.sharedCounter().isEmpty()) {
-            return request.job().isEmpty()
-                    ? claimDue(connection, jobs, request, NEXT_PER_JOB, FREE_PER_JOB)
-                    : Jdbc.claimed(
-                            connection,
-                            jobs.sql(CLAIM_ONE),
-                            request.worker(),
-                            request.leaseMicros(),
-                            bindable(request.job().get().value()));
-        }
+        boolean isShared = jobs.sharedCounter().isPresent();
+        String nextEpoch = isShared ? NEXT_SHARED : NEXT_PER_JOB;
+        String free = isShared ? FREE_SHARED : FREE_PER_JOB;
         try {
             return request.job().isEmpty()
-                    ? claimDue(connection, jobs, request, NEXT_SHARED, FREE_SHARED)
+                    ? claimDue(connection, jobs, request, nextEpoch, free)
                     : Jdbc.claimed(
                             connection,
-                            jobs.sql(numbered(CLAIM_ONE_SHARED, NEXT_SHARED, FREE_SHARED)),
+                            jobs.sql(numbered(CLAIM_ONE, nextEpoch, free)),
                             bindable(request.job().get().value()),
                             request.worker(),
                             request.leaseMicros());
@@ -196,9 +250,7 @@ final class PostgreSql implements Dialect {
                 .ifPresent(
                         done -> parameters.addAll(List.of(bindable(done.jobId().value()), done.epoch())));
         request.front().map(this::bindable).ifPresent(parameters::add);
-        List<Object> filter = request.filter().values().stream()
-                .map(value -> value instanceof String text ? new Jdbc.Untyped(text) : bindable(value))
-                .toList();
+        List<Object> filter = parameters(request.filter());
         parameters.addAll(filter);
         if (request.front().isEmpty()) {
             parameters.addAll(filter); // once for lapsed jobs, once for due ones
@@ -231,6 +283,13 @@ final class PostgreSql implements Dialect {
     @Override
     public Object bindable(Object value) {
         return value instanceof Instant instant ? instant.atOffset(ZoneOffset.UTC) : value;
+    }
+
+    @Override
+    public List<Object> parameters(JobFilter filter) {
+        return filter.values().stream()
+                .map(value -> value instanceof String text ? new Jdbc.Untyped(text) : bindable(value))
+                .toList();
     }
 
     @Override
@@ -342,6 +401,100 @@ final class PostgreSql implements Dialect {
             return Jdbc.exists(
                     connection,
                     "SELECT 1 FROM pg_lock_status() WHERE pid = pg_backend_pid() AND locktype <> 'virtualxid'");
+        }
+    }
+
+    @Override
+    public Marked mark(Connection connection, ClaimMark claim, int lockWaitSeconds) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql(MARK, claim))) {
+            long epochKey = claim.key("epoch") ^ claim.epoch();
+            Jdbc.bind(statement, claim.epoch(), lockWaitSeconds + "s", epochKey, claim.key("job"));
+            try (ResultSet row = statement.executeQuery()) {
+                row.next();
+                return new Transaction(connection, claim, row.getLong(1), row.getLong(2), row.getLong(3));
+            }
+        }
+    }
+
+    @Override
+    public List<Long> markedSessions(Connection connection, ClaimMark claim) throws SQLException {
+        return Jdbc.numbers(connection, sql(MARKED, claim), claim.key("job"), claim.key("epoch"), claim.epoch());
+    }
+
+    @Override
+    public List<Long> endSessions(Connection connection, ClaimMark claim) throws SQLException {
+        Savepoint savepoint = connection.getAutoCommit() ? null : connection.setSavepoint();
+        // Opens the gate at once, and keeps a refusal from aborting the transaction.
+        Jdbc.Cleanup undo = savepoint == null ? () -> {} : () -> connection.rollback(savepoint);
+        try (undo) {
+            return Jdbc.numbers(
+                    connection,
+                    sql(END_MARKED, claim),
+                    claim.key("gate"),
+                    bindable(claim.job().value()),
+                    claim.epoch(),
+                    claim.key("job"),
+                    claim.key("epoch"),
+                    claim.epoch());
+        }
+    }
+
+    @Override
+    public List<Long> blockingSessions(Connection connection, ClaimMark claim) throws SQLException {
+        List<Long> locker = Jdbc.numbers(
+                connection, sql(ROW_LOCKER, claim), bindable(claim.job().value()));
+        return locker.isEmpty() ? markedSessions(connection, claim) : locker;
+    }
+
+    @Override
+    public void signal(Connection connection, ClaimMark claim) throws SQLException {
+        Jdbc.exists(connection, sql("SELECT pg_advisory_xact_lock({key}), pg_sleep(0.03)", claim), signalKey(claim));
+    }
+
+    @Override
+    public boolean isSignalled(Connection connection, ClaimMark claim) throws SQLException {
+        return Jdbc.exists(
+                connection, sql("SELECT 1 WHERE NOT pg_try_advisory_xact_lock_shared({key})", claim), signalKey(claim));
+    }
+
+    @Override
+    public Jdbc.Cleanup limitIdleTime(Connection connection, int seconds) throws SQLException {
+        Jdbc.execute(connection, "SET LOCAL idle_in_transaction_session_timeout = '" + seconds + "s'");
+        return () -> {};
+    }
+
+    @Override
+    public boolean recordsOutcomes() {
+        return true;
+    }
+
+    private static long signalKey(ClaimMark claim) {
+        return claim.key("signal " + claim.epoch());
+    }
+
+    private static String sql(String statement, ClaimMark claim) {
+        return claim.jobs().sql(statement.replace("{key}", KEY));
+    }
+
+    private record Transaction(
+            Connection connection, ClaimMark claim, long id, long serverStartMillis, long startMillis)
+            implements Marked {
+
+        @Override
+        public void remove(boolean mayBeStale) throws SQLException {
+            if (mayBeStale && !connection.isClosed()) {
+                Jdbc.exists(connection, sql(PASS_GATE, claim), claim.key("gate"));
+                if (!connection.getAutoCommit()) {
+                    connection.rollback();
+                }
+            }
+        }
+
+        @Override
+        public Optional<Boolean> hasCommitted(Connection other) throws SQLException {
+            return Jdbc.numbers(other, OUTCOME, id, serverStartMillis, startMillis).stream()
+                    .findFirst()
+                    .map(outcome -> outcome == 1);
         }
     }
 }

@@ -3,7 +3,9 @@ package dev.fencing.runtime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Where the due jobs begin, as this process last saw it.
@@ -18,12 +20,21 @@ final class QueueFront {
 
     private static final long FULL_LOOK_NANOS = Duration.ofSeconds(1).toNanos();
 
+    private static final Duration SWEEP_INTERVAL = Duration.ofMillis(250);
+
+    private final AtomicReference<Deadline> nextSweep = new AtomicReference<>(Deadline.after(Duration.ofNanos(-1)));
     private volatile Front front = new Front(Optional.empty(), System.nanoTime());
 
     /** From where to look; empty for everywhere. */
     Optional<Instant> begin() {
         Front seen = front;
         return System.nanoTime() - seen.lookedNanos < FULL_LOOK_NANOS ? seen.begin : Optional.empty();
+    }
+
+    /** Whether it is time to look for expired jobs that claims skip. True for one caller per interval. */
+    boolean isSweepDue() {
+        Deadline next = Objects.requireNonNull(nextSweep.get());
+        return next.hasPassed() && nextSweep.compareAndSet(next, Deadline.after(SWEEP_INTERVAL));
     }
 
     /** Takes note of what a claim found. */

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * prevent the next.
  *
  * <p>A renewal does not wait for the lock of the job's row, which the handler's own transaction may hold for longer
- * than the lease. Nobody can take over a locked job, so the handler continues and the renewal is tried again.
+ * than the lease. The handler then continues, the renewal is tried again, and signals keep a {@link Takeover} from
+ * ending that transaction.
  */
 final class Renewal {
 
@@ -75,12 +76,52 @@ final class Renewal {
     }
 
     boolean isNeeded() {
-        return !token.state().isAcknowledged() && cancellation.reason().isEmpty();
+        return token.state().phase() != ClaimState.Step.ENDED
+                && cancellation.reason().isEmpty();
     }
 
     /** Makes one attempt in the background. */
     Result renew() {
-        return isNeeded() ? attempt(false) : Result.SETTLED;
+        if (!isNeeded()) {
+            return Result.SETTLED;
+        }
+        return token.state().isAcknowledged() ? awaitCommit() : attempt(false);
+    }
+
+    /** Shows other workers that this one is running, although its lease cannot be renewed. */
+    void signal() {
+        try {
+            use(connection -> {
+                arbiter.dialect().signal(connection, ClaimMark.of(arbiter.jobs(), token));
+                return true;
+            });
+        } catch (SQLException | RuntimeException e) {
+            lastFailure = e;
+        }
+    }
+
+    void cancelAsOverdue(Duration maxRunTime) {
+        if (isNeeded()) {
+            cancellation.cancel(new LeaseLapsedException(
+                    token, "it has run for longer than its maximum run time of " + maxRunTime.toMillis() + " ms"));
+        }
+    }
+
+    /** A job that was ended in an open transaction is no longer renewed, but that transaction needs the signals. */
+    private Result awaitCommit() {
+        long asked = System.nanoTime();
+        JobStatements statements = arbiter.statements();
+        try {
+            if (use(connection -> statements.isHeldAndUnlocked(connection, token)
+                    || !statements.read(connection, token).isAccepted())) {
+                return Result.SETTLED;
+            }
+        } catch (SQLException | RuntimeException e) {
+            lastFailure = e;
+            return Result.FAILED;
+        }
+        trustedUntil.accumulateAndGet(Deadline.of(asked, lease), Deadline::orLater);
+        return Result.ROW_LOCKED;
     }
 
     /** Called by the handler: after a lapse, it continues only once the database has confirmed the claim. */
@@ -127,6 +168,7 @@ final class Renewal {
         if (answer.get().isAccepted()) {
             deadline.accumulateAndGet(Deadline.of(asked, lease), Deadline::orLater);
             trustedUntil.accumulateAndGet(deadline(), Deadline::orLater);
+            token.state().leased(lease, deadline());
             arbiter.listener().renewed(token);
         } else if (endsExecution(answer.get(), isForHandler)) {
             arbiter.listener().refused(answer.get());
@@ -145,11 +187,12 @@ final class Renewal {
 
     private Optional<Acknowledgement> send() throws SQLException {
         int seconds = NetworkTimeout.seconds(interval());
-        return connections.use(
-                lease,
-                seconds,
-                connection ->
-                        arbiter.statements().renewUnlessLocked(connection, token, Arbiter.micros(lease), seconds));
+        return use(connection ->
+                arbiter.statements().renewUnlessLocked(connection, token, Arbiter.micros(lease), seconds));
+    }
+
+    private <T> T use(Jdbc.Work<T> work) throws SQLException {
+        return connections.use(lease, NetworkTimeout.seconds(interval()), work);
     }
 
     /** On the handler's thread, a framework's DataSource could return the handler's own connection. */

@@ -2,8 +2,6 @@ package dev.fencing.runtime;
 
 import java.sql.SQLException;
 import java.sql.SQLTransactionRollbackException;
-import java.util.Collections;
-import java.util.IdentityHashMap;
 import java.util.Set;
 
 /**
@@ -19,7 +17,7 @@ final class RetryableFailure {
     private static final Set<String> SQL_STATES = Set.of("40001", "40P01", "55P03", "HYT00", "90131");
     private static final Set<Integer> VENDOR_CODES = Set.of(1020, 1205, 1213, 3960, 50200, 90131);
 
-    private static final String UNKNOWN = "outcome unknown, not fenced out: retry in a fresh transaction";
+    private static final String ADVICE = "not fenced out: retry in a fresh transaction";
 
     private RetryableFailure() {}
 
@@ -34,20 +32,19 @@ final class RetryableFailure {
      * The failure as callers should see it: retryable ones under JDBC's name and with our words, others as they are.
      */
     static SQLException of(SQLException failure) {
-        boolean isTold = failure.getMessage() != null && failure.getMessage().startsWith(UNKNOWN);
+        boolean isTold = failure.getMessage() != null && failure.getMessage().startsWith(ADVICE);
         if (isTold || !is(failure)) {
             return failure;
         }
         return new SQLTransactionRollbackException(
-                UNKNOWN + " (" + failure.getMessage() + ")", failure.getSQLState(), failure.getErrorCode(), failure);
+                ADVICE + " (" + failure.getMessage() + ")", failure.getSQLState(), failure.getErrorCode(), failure);
     }
 
     /** Throws the retryable failure that a library such as JdbcTemplate has wrapped in this exception, if any. */
     static void throwIfCauseOf(RuntimeException wrapper) throws SQLTransactionRollbackException {
-        Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());
-        for (Throwable cause = wrapper; cause != null && seen.add(cause); cause = cause.getCause()) {
-            if (cause instanceof ExecutionCancelledException) {
-                return; // A lost claim is never retried, whatever led to it.
+        for (Throwable cause : Failures.causes(wrapper)) {
+            if (cause instanceof ExecutionCancelledException || cause instanceof OutcomeUnknownException) {
+                return; // Neither may be retried, whatever led to it.
             }
             if (cause instanceof SQLException failure && is(failure)) {
                 throw new SQLTransactionRollbackException(

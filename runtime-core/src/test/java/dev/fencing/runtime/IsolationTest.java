@@ -145,7 +145,7 @@ class IsolationTest {
                     .cause()
                     .cause()
                     .isInstanceOf(SQLTransactionRollbackException.class)
-                    .hasMessageStartingWith("outcome unknown, not fenced out: retry in a fresh transaction");
+                    .hasMessageStartingWith("not fenced out: retry in a fresh transaction");
             return true;
         }
     }

@@ -13,6 +13,7 @@ import dev.fencing.runtime.spring.IsolationPostProcessor;
 import dev.fencing.runtime.spring.NonJobWriterPostProcessor;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -55,7 +56,8 @@ public final class FencingAutoConfiguration {
             DataSource dataSource, FencingProperties properties, ObjectProvider<FencingListener> listeners)
             throws SQLException {
         check(pool(dataSource), properties);
-        Arbiter arbiter = Arbiter.of(pool(dataSource), properties.table());
+        Arbiter arbiter = Arbiter.of(pool(dataSource), properties.table())
+                .withSessionTermination(properties.sessionTermination());
         for (FencingListener listener : listeners.orderedStream().toList()) {
             arbiter = arbiter.withListener(listener);
         }
@@ -82,8 +84,11 @@ public final class FencingAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean
-    NamedLeases fencingNamedLeases(@Qualifier("fencingLeaseKeeper") LeaseKeeper keeper) {
-        return NamedLeases.of(keeper);
+    NamedLeases fencingNamedLeases(@Qualifier("fencingLeaseKeeper") LeaseKeeper keeper, FencingProperties properties) {
+        Duration maxRunTime = properties.maxRunTime();
+        return maxRunTime == null
+                ? NamedLeases.of(keeper)
+                : NamedLeases.of(keeper).withMaxRunTime(maxRunTime);
     }
 
     @Bean

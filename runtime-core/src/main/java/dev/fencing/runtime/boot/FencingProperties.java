@@ -22,6 +22,8 @@ record FencingProperties(
         @DefaultValue("30s") @DurationUnit(ChronoUnit.SECONDS)
         Duration lease,
 
+        @DurationUnit(ChronoUnit.SECONDS) @Nullable Duration maxRunTime,
+        @DefaultValue("true") boolean sessionTermination,
         @Nullable String worker,
         @Nullable String sharedCounter,
         @DefaultValue List<String> epochTables,
@@ -30,6 +32,10 @@ record FencingProperties(
     FencingProperties {
         if (lease.toMillis() < 1) {
             throw new IllegalArgumentException("fencing.runtime.lease must be at least 1ms, but is " + lease + ".");
+        }
+        if (maxRunTime != null && maxRunTime.toMillis() < 1) {
+            throw new IllegalArgumentException(
+                    "fencing.runtime.max-run-time must be at least 1ms, but is " + maxRunTime + ".");
         }
         List<String> known = Arrays.stream(StartupFinding.class.getPermittedSubclasses())
                 .map(Class::getSimpleName)

@@ -2,21 +2,31 @@ package dev.fencing.runtime.micrometer;
 
 import dev.fencing.runtime.Acknowledgement;
 import dev.fencing.runtime.Arbiter;
+import dev.fencing.runtime.BlockingSession;
 import dev.fencing.runtime.ExecutionCancelledException;
 import dev.fencing.runtime.FencingListener;
 import dev.fencing.runtime.FencingToken;
 import dev.fencing.runtime.WriteOutcome;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Counts the runtime's events. Pass it to {@link Arbiter#withListener} and bind it to a registry. The counters have no
- * tags, because the number of job ids is unbounded. Thread-safe.
+ * Counts the runtime's events. Pass it to {@link Arbiter#withListener} and bind it to a registry. The number of job ids
+ * is unbounded, so only {@code fencing.takeovers.blocked} has tags, and only for its first hundred sessions.
+ * Thread-safe.
  */
 public final class FencingMetrics implements FencingListener, MeterBinder {
+
+    private static final int MAX_TAGGED = 100;
+    private static final Tags OTHER = Tags.of("table", "other", "job", "other", "session", "other");
 
     private final LongAdder claims = new LongAdder();
     private final LongAdder renewals = new LongAdder();
@@ -24,12 +34,17 @@ public final class FencingMetrics implements FencingListener, MeterBinder {
     private final LongAdder rejectedWrites = new LongAdder();
     private final LongAdder cancellations = new LongAdder();
     private final LongAdder pauses = new LongAdder();
+    private final LongAdder endedSessions = new LongAdder();
+
+    // Both guarded by this.
+    private final Map<Tags, LongAdder> blocked = new HashMap<>(Map.of(OTHER, new LongAdder()));
+    private final List<MeterRegistry> registries = new ArrayList<>();
 
     /** Creates counters that start at zero. */
     public FencingMetrics() {}
 
     @Override
-    public void bindTo(MeterRegistry registry) {
+    public synchronized void bindTo(MeterRegistry registry) {
         register(registry, "fencing.claims", claims, "Jobs claimed and leases acquired");
         register(registry, "fencing.renewals", renewals, "Leases extended");
         register(
@@ -37,6 +52,13 @@ public final class FencingMetrics implements FencingListener, MeterBinder {
         register(registry, "fencing.writes.rejected", rejectedWrites, "Statements that a row's epoch rejected");
         register(registry, "fencing.cancellations", cancellations, "Executions that lost their claim");
         register(registry, "fencing.pauses", pauses, "Process pauses that delayed a renewal");
+        register(
+                registry,
+                "fencing.sessions.ended",
+                endedSessions,
+                "Database sessions of expired claims that were ended");
+        registries.add(registry);
+        blocked.forEach((tags, count) -> registerBlocked(registry, tags, count));
     }
 
     @Override
@@ -67,6 +89,29 @@ public final class FencingMetrics implements FencingListener, MeterBinder {
     @Override
     public void paused(Duration pause) {
         pauses.increment();
+    }
+
+    @Override
+    public void sessionEnded(BlockingSession session) {
+        endedSessions.increment();
+    }
+
+    @Override
+    public synchronized void takeoverBlocked(BlockingSession session) {
+        Tags own = Tags.of("table", session.table(), "job", session.job().toString(), "session", session.name());
+        blocked.computeIfAbsent(blocked.containsKey(own) || blocked.size() <= MAX_TAGGED ? own : OTHER, tags -> {
+                    LongAdder count = new LongAdder();
+                    registries.forEach(registry -> registerBlocked(registry, tags, count));
+                    return count;
+                })
+                .increment();
+    }
+
+    private static void registerBlocked(MeterRegistry registry, Tags tags, LongAdder count) {
+        FunctionCounter.builder("fencing.takeovers.blocked", count, LongAdder::doubleValue)
+                .description("Database sessions that may block a job and could not be ended")
+                .tags(tags)
+                .register(registry);
     }
 
     private static void register(MeterRegistry registry, String name, LongAdder count, String description) {

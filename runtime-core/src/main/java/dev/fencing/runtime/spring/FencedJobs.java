@@ -53,6 +53,13 @@ public final class FencedJobs {
     }
 
     /**
+     * Returns a copy that gives up a name when its job has run for this long; see {@link NamedLeases#withMaxRunTime}.
+     */
+    public FencedJobs withMaxRunTime(Duration limit) {
+        return new FencedJobs(leases.withMaxRunTime(limit), transactions, worker, lease);
+    }
+
+    /**
      * Acquires a name, runs the action in one fenced transaction, and frees the name.
      *
      * @return whether the action ran; false if the name is taken

@@ -4,6 +4,7 @@ import dev.fencing.runtime.Execution;
 import dev.fencing.runtime.ExecutionCancelledException;
 import dev.fencing.runtime.FencedTransaction;
 import dev.fencing.runtime.NonJobWrite;
+import dev.fencing.runtime.OutcomeUnknownException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Objects;
@@ -13,6 +14,7 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.jdbc.support.SQLExceptionSubclassTranslator;
 import org.springframework.transaction.ConfigurableTransactionManager;
+import org.springframework.transaction.HeuristicCompletionException;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.annotation.Isolation;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -63,6 +65,7 @@ public final class FencedTransactions {
      * @throws ExecutionCancelledException if the claim was lost
      * @throws IllegalStateException if a transaction is already open, or the work tries to suspend this one
      * @throws DataAccessException in place of an {@link SQLException}
+     * @throws HeuristicCompletionException if the answer to the commit was lost, and it may have taken effect
      */
     public <T extends @Nullable Object, X extends Exception> T inTransaction(
             Execution execution, FencedTransaction.Work<T, X> work) throws X {
@@ -121,7 +124,10 @@ public final class FencedTransactions {
         }
     }
 
-    static DataAccessException translate(SQLException failure) {
+    static RuntimeException translate(SQLException failure) {
+        if (failure instanceof OutcomeUnknownException) {
+            return new HeuristicCompletionException(HeuristicCompletionException.STATE_UNKNOWN, failure);
+        }
         DataAccessException known = new SQLExceptionSubclassTranslator().translate("Fencing", null, failure);
         return known != null ? known : new UncategorizedSQLException("Fencing", null, failure);
     }

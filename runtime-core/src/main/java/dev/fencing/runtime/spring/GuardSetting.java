@@ -31,13 +31,21 @@ final class GuardSetting implements TransactionSynchronization, PriorityOrdered 
 
     static void clearAtEnd(PlatformTransactionManager manager, Connection connection, Reset reset) throws SQLException {
         // On PostgreSQL the setting ends with the transaction.
-        boolean outlastsTransaction =
-                !connection.getMetaData().getDatabaseProductName().equals("PostgreSQL");
-        GuardSetting setting = new GuardSetting(connection, outlastsTransaction ? reset : () -> {});
+        releaseAtEnd(manager, connection, outlastsTransaction(connection) ? reset : () -> {});
+    }
+
+    /** As {@link #clearAtEnd}, for a step that PostgreSQL needs too. */
+    static void releaseAtEnd(PlatformTransactionManager manager, Connection connection, Reset reset)
+            throws SQLException {
+        GuardSetting setting = new GuardSetting(connection, reset);
         TransactionSynchronizationManager.registerSynchronization(setting);
-        if (outlastsTransaction && !seesRelease(manager, setting)) {
+        if (!seesRelease(manager, setting) && outlastsTransaction(connection)) {
             TransactionSynchronizationManager.registerSynchronization(new BeforeCommit(manager, setting));
         }
+    }
+
+    private static boolean outlastsTransaction(Connection connection) throws SQLException {
+        return !connection.getMetaData().getDatabaseProductName().equals("PostgreSQL");
     }
 
     private static boolean seesRelease(PlatformTransactionManager manager, GuardSetting setting) {

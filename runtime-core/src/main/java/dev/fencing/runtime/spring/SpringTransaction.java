@@ -3,11 +3,13 @@ package dev.fencing.runtime.spring;
 import dev.fencing.runtime.Execution;
 import dev.fencing.runtime.ExecutionCancelledException;
 import dev.fencing.runtime.FencedTransaction;
-import dev.fencing.runtime.PresentedEpoch;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.log.LogAccessor;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -19,13 +21,18 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 /** The steps of a fenced transaction on a Spring transaction manager. */
 record SpringTransaction(PlatformTransactionManager manager, DataSource dataSource, Isolation isolation) {
 
+    private static final LogAccessor LOGGER = new LogAccessor(FencedTransactions.class);
+
     /** Begins a transaction, runs the work, flushes, checks the claim and commits. */
     <T extends @Nullable Object, X extends Exception> T run(Execution execution, FencedTransaction.Work<T, X> work)
             throws X {
+        CommitProgress progress = new CommitProgress(execution.newFence());
         try {
-            return JobThread.run(execution, () -> attempt(execution, work));
+            return JobThread.run(execution, () -> attempt(progress, work));
         } catch (DataAccessException failure) {
-            throwIfSuperseded(execution, failure);
+            if (!progress.isCommitted()) {
+                throwIfSuperseded(execution, failure);
+            }
             throw failure;
         }
     }
@@ -41,29 +48,45 @@ record SpringTransaction(PlatformTransactionManager manager, DataSource dataSour
     }
 
     private <T extends @Nullable Object, X extends Exception> T attempt(
-            Execution execution, FencedTransaction.Work<T, X> work) throws SQLException, X {
+            CommitProgress progress, FencedTransaction.Work<T, X> work) throws SQLException, X {
+        List<T> result = new ArrayList<>(1);
+        try {
+            commit(progress, work, result);
+        } catch (Exception failure) {
+            // After the commit, the failure is a callback's own.
+            if (progress.isCommitted() || !progress.fence().resolve(failure)) {
+                throw failure;
+            }
+            LOGGER.warn(
+                    failure,
+                    "A transaction committed, but the answer was lost. Its after-commit callbacks did not run.");
+        }
+        return result.get(0);
+    }
+
+    private <T extends @Nullable Object, X extends Exception> void commit(
+            CommitProgress progress, FencedTransaction.Work<T, X> work, List<T> result) throws SQLException, X {
         DefaultTransactionDefinition definition = new DefaultTransactionDefinition();
         definition.setIsolationLevel(isolation.value());
         TransactionStatus status = manager.getTransaction(definition);
-        T result;
         try {
             Connection connection = connection();
-            GuardSetting.clearAtEnd(
-                    manager, connection, PresentedEpoch.inTransaction(connection, execution.token())::close);
+            TransactionSynchronizationManager.registerSynchronization(progress);
+            GuardSetting.releaseAtEnd(manager, connection, progress.fence()::release);
             PersistenceContexts.bypassCaches();
-            result = execution.<T, X>joinTransaction(connection, transaction -> {
+            result.add(progress.fence().<T, X>run(connection, transaction -> {
                 TransactionSynchronizationManager.registerSynchronization(new FencedScope(transaction, connection));
                 T value = work.run(transaction);
                 // A flush may wait for row locks. After the claim check, that would hold up renewals and takeovers.
                 status.flush();
                 return value;
-            });
+            }));
+            TransactionSynchronizationManager.registerSynchronization(progress.lastBeforeCommit());
         } catch (Throwable failure) {
             rollBack(status, failure);
             throw failure;
         }
         manager.commit(status);
-        return result;
     }
 
     private void rollBack(TransactionStatus status, Throwable failure) {
@@ -83,7 +106,7 @@ record SpringTransaction(PlatformTransactionManager manager, DataSource dataSour
     /** A stale worker often fails on a version or a unique key first, and must not take that for a reason to retry. */
     private void throwIfSuperseded(Execution execution, DataAccessException failure) {
         try {
-            JobThread.run(execution, () -> attempt(execution, transaction -> true));
+            JobThread.run(execution, () -> attempt(new CommitProgress(execution.newFence()), transaction -> true));
         } catch (ExecutionCancelledException lost) {
             lost.addSuppressed(failure);
             throw lost;

@@ -1,0 +1,88 @@
+package dev.fencing.runtime;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The statements by which a {@link Takeover} finds and rescues expired claims. None of them waits for a lock. */
+record ExpiredClaims(Dialect dialect, JobTable jobs) {
+
+    private static final String OLDEST = """
+            SELECT {id}, {epoch} FROM {jobs} WHERE {status} = {claimed} AND {lease} < {now} {filter}
+             ORDER BY {lease} LIMIT {limit}
+            """;
+
+    /** See {@link JobStatements} for why the status is hidden from the planner. */
+    private static final String CLAIMABLE = """
+            SELECT {epoch} FROM {jobs}
+             WHERE {id} = ?
+               AND (CONCAT({status}, '') = {pending} AND {run_at} <= {now}
+                    OR CONCAT({status}, '') = {claimed} AND {lease} < {now})
+            """;
+
+    private static final Instant RECORD_START = Instant.parse("2000-01-01T00:00:00Z");
+    private static final long RECORD_SECONDS = 600_000_000;
+
+    List<ClaimMark> oldest(Connection connection, JobFilter filter, int limit) throws SQLException {
+        return select(connection, filter, limit, "");
+    }
+
+    /** Returns the job's last claim if the job is due or its lease has expired. */
+    Optional<ClaimMark> claimable(Connection connection, JobId job) throws SQLException {
+        return Jdbc.numbers(connection, dialect.withClock(jobs.sql(CLAIMABLE)), dialect.bindable(job.value())).stream()
+                .findFirst()
+                .map(epoch -> new ClaimMark(jobs, job, epoch));
+    }
+
+    /** Whether only a lock on its row keeps this claim from being replaced. Requires auto-commit mode. */
+    boolean isBlocked(Connection connection, ClaimMark claim) throws SQLException {
+        String probe = jobs.sql("SELECT 1 FROM {jobs} WHERE {id} = ? ") + dialect.tryUpdateLock();
+        return !Jdbc.exists(connection, probe, id(claim))
+                && claimable(connection, claim.job()).equals(Optional.of(claim));
+    }
+
+    /** Makes expired jobs pending, except locked ones, and returns their claims. Requires a transaction. */
+    List<ClaimMark> rescue(Connection connection, int limit) throws SQLException {
+        List<ClaimMark> rescued = new ArrayList<>();
+        for (ClaimMark claim : select(connection, JobFilter.NONE, limit, dialect.tryUpdateLock())) {
+            if (Jdbc.update(connection, jobs.sql(JobStatements.RELEASE), id(claim), claim.epoch()) == 1) {
+                rescued.add(claim);
+            }
+        }
+        return rescued;
+    }
+
+    /**
+     * Records that a named lease was taken from this claim, which therefore never ended it. A newer epoch alone does
+     * not show that, since a name is also acquired after each run. The record is a due time in the past that is derived
+     * from the epoch, because later claims overwrite every other column.
+     */
+    void recordTakeover(Connection connection, ClaimMark claim) throws SQLException {
+        Jdbc.update(connection, jobs.sql("UPDATE {jobs} SET {run_at} = ? WHERE {id} = ?"), record(claim), id(claim));
+    }
+
+    boolean isTakeoverRecorded(Connection connection, ClaimMark claim) throws SQLException {
+        String sql = jobs.sql("SELECT 1 FROM {jobs} WHERE {run_at} = ? AND {id} = ?");
+        return Jdbc.exists(connection, sql, record(claim), id(claim));
+    }
+
+    private Object record(ClaimMark claim) {
+        long seconds = Math.floorMod(claim.key("takeover " + claim.epoch()), RECORD_SECONDS);
+        return dialect.bindable(RECORD_START.plusSeconds(seconds));
+    }
+
+    private List<ClaimMark> select(Connection connection, JobFilter filter, int limit, String lock)
+            throws SQLException {
+        String sql = dialect.withClock(filter.applyTo(jobs.sql(OLDEST, limit))) + lock;
+        return Jdbc.claimed(connection, sql, dialect.parameters(filter).toArray()).stream()
+                .map(row -> new ClaimMark(jobs, row.job(), row.epoch()))
+                .toList();
+    }
+
+    private Object id(ClaimMark claim) {
+        return dialect.bindable(claim.job().value());
+    }
+}

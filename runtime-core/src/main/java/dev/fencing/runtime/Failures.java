@@ -1,0 +1,54 @@
+package dev.fencing.runtime;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Classifies a failure by the SQL exceptions among its causes, since libraries wrap them. */
+final class Failures {
+
+    /**
+     * Connection exception, operator intervention (PostgreSQL), statement or session killed (MySQL), a driver's
+     * failover (MariaDB), and statement completion unknown.
+     */
+    private static final List<String> DOUBTFUL_STATES = List.of("08", "57", "70", "25S03", "40003");
+
+    private Failures() {}
+
+    /** Whether the statement may have taken effect although it failed. */
+    static boolean leavesDoubt(Throwable failure) {
+        return sqlCauses(failure)
+                .map(SQLException::getSQLState)
+                .anyMatch(state -> state == null || DOUBTFUL_STATES.stream().anyMatch(state::startsWith));
+    }
+
+    /** On PostgreSQL, on MySQL and MariaDB, or on H2. */
+    static boolean isLockTimeout(Throwable failure) {
+        return sqlCauses(failure)
+                .anyMatch(cause -> "55P03".equals(cause.getSQLState())
+                        || cause.getErrorCode() == 1205
+                        || cause.getErrorCode() == 50200);
+    }
+
+    static boolean isOutcomeUnknown(Throwable failure) {
+        return sqlCauses(failure).anyMatch(OutcomeUnknownException.class::isInstance);
+    }
+
+    /** Returns the failure and its causes, outermost first. */
+    static List<Throwable> causes(Throwable failure) {
+        List<Throwable> causes = new ArrayList<>();
+        Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+        for (Throwable cause = failure; cause != null && seen.add(cause); cause = cause.getCause()) {
+            causes.add(cause);
+        }
+        return causes;
+    }
+
+    private static Stream<SQLException> sqlCauses(Throwable failure) {
+        return causes(failure).stream().filter(SQLException.class::isInstance).map(SQLException.class::cast);
+    }
+}
