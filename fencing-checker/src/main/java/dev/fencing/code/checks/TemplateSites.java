@@ -22,7 +22,6 @@ import dev.fencing.text.Expansion;
 import dev.fencing.text.TextExpression;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Decides whether SQL that is built from parameters is checked in its method or at the call sites. */
@@ -56,12 +55,13 @@ record TemplateSites(ProgramIndex module, FenceChecker checker) {
                 .filter(each -> callee.isPrivate()
                         ? isLeftToCallers(owner, callee, each.text(), each.run())
                         : !isEach(each.text(), new Permission.None(), each.run(), TemplateSites::namesItsTables))
-                .map(each -> new SqlUse(
-                        new TextExpression.Applied(
-                                each.text(), arguments, call.spans().get(0).start()),
-                        call.call(),
-                        each.run(),
-                        Optional.empty()))
+                .map(each -> each.use()
+                        .atCallSite(
+                                new TextExpression.Applied(
+                                        each.text(),
+                                        arguments,
+                                        call.spans().get(0).start()),
+                                call.call()))
                 .toList();
     }
 

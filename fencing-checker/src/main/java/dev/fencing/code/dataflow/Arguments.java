@@ -38,7 +38,7 @@ record Arguments(MethodState body, ExpressionEvaluator evaluator) {
                     : closures.lambda(lambda, first);
             boolean kept =
                     Sequences.isRow(given) || (given instanceof Value.Prepared && first.isEmpty()) || given.isClaim();
-            return kept ? given : Value.unknown();
+            return kept ? given : supplied(argument, lambda, given);
         }
         if (argument instanceof Expression.Reference reference) {
             return new MethodReferences(body, evaluator).read(reference, first);
@@ -69,6 +69,23 @@ record Arguments(MethodState body, ExpressionEvaluator evaluator) {
             body.use(evaluator.text(value, argument.span()), argument.span(), true);
         }
         return value;
+    }
+
+    /** Keeps the statement of a supplier for a helper that returns a string, as a list of one element. */
+    private Value supplied(Expression argument, Expression.Lambda supplier, Value result) {
+        boolean followed = supplier.parameters().isEmpty()
+                && body.types()
+                        .syntax()
+                        .consumer(argument)
+                        .filter(body.callees()::hasSource)
+                        .flatMap(body.callees()::of)
+                        .filter(helper -> Names.isTextType(helper.result()))
+                        .isPresent()
+                && SqlShapes.isWhole(result);
+        return Value.DeclaredText.textOf(result)
+                .filter(any -> followed)
+                .<Value>map(text -> new Value.Row(List.of(new Value.DeclaredText(text))))
+                .orElseGet(Value::unknown);
     }
 
     /** Records the arguments of epoch parameters. */

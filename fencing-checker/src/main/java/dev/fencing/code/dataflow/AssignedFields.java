@@ -71,9 +71,12 @@ public final class AssignedFields {
         Variable cell = builders.computeIfAbsent(field.qualifiedName(), name -> {
             TextExpression any = TextExpression.hole(use.span().start());
             TextExpression first = evaluator.fields().initialString(field).orElse(any);
-            return body.memory()
-                    .preexisting(
-                            field.field().name(), new Value.Text(new TextExpression.Choice(first, any)), use.span());
+            TextExpression now = switch (BuilderFields.changes(body.module(), field)) {
+                case NONE -> first;
+                case APPENDS -> new TextExpression.Choice(first, first.then(any));
+                case ANY -> new TextExpression.Choice(first, any);
+            };
+            return body.memory().preexisting(field.field().name(), new Value.Text(now), use.span());
         });
         return cell.value().in(List.of(cell));
     }

@@ -17,6 +17,7 @@ import dev.fencing.code.value.Sequences;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
 import dev.fencing.rule.JavaPlace.Permission;
+import dev.fencing.text.Expansion;
 import dev.fencing.text.TextExpression;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,7 +64,7 @@ final class CallArguments {
 
     /** Records the call with its {@code result}, and leaves to the callee what is checked there. */
     void finish(Optional<Value> result) {
-        boolean followed = isFollowed()
+        boolean followed = isFollowed(result)
                 && (result.filter(SqlShapes::isWrite).isPresent()
                         || texts.stream()
                                 .allMatch(use -> call.arguments().stream()
@@ -200,11 +201,11 @@ final class CallArguments {
     }
 
     /** Whether the callee at most returns the strings passed to it, so that they are checked later, when complete. */
-    private boolean isFollowed() {
+    private boolean isFollowed(Optional<Value> result) {
         MethodState evaluated = body.inlined().get(call);
         return evaluated != null
                 && !texts.isEmpty()
-                && body.place().permission() instanceof Permission.FencedWrite
+                && (body.place().permission() instanceof Permission.FencedWrite || fillsPlaceholders(result))
                 && texts.stream().allMatch(use -> !use.isRun() && SqlShapes.isWrite(new Value.Text(use.text())))
                 && evaluated.uses().stream().allMatch(sql -> sql.is(SqlUse.Trait.RETURNED));
     }
@@ -240,5 +241,17 @@ final class CallArguments {
                                 .anyMatch(use ->
                                         use.span().start() > argument.span().end()))
                 .isPresent();
+    }
+
+    /** Whether the call turns patterns into a statement, which says more than they do. */
+    private boolean fillsPlaceholders(Optional<Value> result) {
+        return result.orElse(null) instanceof Value.Text filled
+                && texts.stream().allMatch(use -> hasPlaceholder(use.text()))
+                && SqlShapes.isWrite(filled)
+                && !hasPlaceholder(filled.text());
+    }
+
+    private static boolean hasPlaceholder(TextExpression text) {
+        return Expansion.strings(text).anyMatch(each -> each.contains("${"));
     }
 }

@@ -66,7 +66,8 @@ final class CallEvaluator {
         Optional<Value> known = receiver.flatMap(value -> evaluator
                         .firstModel(model -> model.onValue(call, value, owner))
                         .or(() -> claims.on(value, call)))
-                .or(() -> new ConstantObjects(body, evaluator).getter(call));
+                .or(() -> new ConstantObjects(body, evaluator).getter(call))
+                .or(() -> new StatementHolders(body, evaluator).getter(call));
         if (known.isPresent()) {
             return known.get();
         }

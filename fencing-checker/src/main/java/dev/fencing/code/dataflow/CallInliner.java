@@ -215,6 +215,10 @@ final class CallInliner {
         if (!(value instanceof Value.Text text)) {
             return Optional.of(value);
         }
+        // The callee only hands back a parameter of the caller.
+        if (text.text() instanceof TextExpression.Hole hole && hole.parameter().isPresent()) {
+            return Optional.of(new Value.Text(new TextExpression.Hole(call.start(), hole.parameter())));
+        }
         String name = callee.owner() + "." + callee.name();
         return Expansion.strings(text.text()).anyMatch(Alternative::isUnknown)
                 ? Optional.empty()

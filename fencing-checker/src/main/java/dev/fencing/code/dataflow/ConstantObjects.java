@@ -97,7 +97,7 @@ record ConstantObjects(MethodState body, ExpressionEvaluator evaluator) {
                                 use.start()));
     }
 
-    private Optional<String> returnedField(Known type, String getter) {
+    Optional<String> returnedField(Known type, String getter) {
         Optional<Method> declared = body.module().methods().of(type, getter).stream()
                 .filter(each -> each.parameters().isEmpty())
                 .findFirst();

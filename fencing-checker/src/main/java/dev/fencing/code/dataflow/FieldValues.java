@@ -160,7 +160,7 @@ public final class FieldValues {
     }
 
     /** Evaluates the constructors that take these arguments, and returns what they store in a field. */
-    private Value constructed(Known type, List<Value> arguments, String field) {
+    Value constructed(Known type, List<Value> arguments, String field) {
         List<Value> stored = new ArrayList<>();
         if (constructors(type).findAny().isEmpty() && !type.type().name().isEmpty()) {
             int index = Methods.components(type.type(), arguments.size()).indexOf(field);

@@ -30,8 +30,16 @@ import java.util.Set;
  */
 public record StringTemplates(Set<Integer> executed, Set<Integer> joined, List<Template> templates, boolean complete) {
 
-    /** A string whose holes are parameters, and whether the method executes it or only returns it. */
-    public record Template(TextExpression text, boolean run, boolean returned) {}
+    /** A use of a string whose holes are parameters, and whether the method only returns it. */
+    public record Template(SqlUse use, boolean returned) {
+        public TextExpression text() {
+            return use.text();
+        }
+
+        public boolean run() {
+            return use.isRun();
+        }
+    }
 
     private record Cache(Map<Callee, StringTemplates> byMethod) {}
 
@@ -95,9 +103,7 @@ public record StringTemplates(Set<Integer> executed, Set<Integer> joined, List<T
                 }
                 if (joins || (!each.isUnknown() && !each.parameters().isEmpty())) {
                     summary.templates.add(new Template(
-                            use.text(),
-                            use.isRun(),
-                            !use.isRun() && returned.contains(each.atUse().sourceOffset(0))));
+                            use, !use.isRun() && returned.contains(each.atUse().sourceOffset(0))));
                     break;
                 }
             }

@@ -201,6 +201,10 @@ final class ValueFlow implements Analysis<Store> {
     }
 
     private void enter(Statement.Loop loop) {
+        if (new ReplacementLoops(body).apply(loop)) {
+            unrolled.put(loop, new ArrayDeque<>());
+            return;
+        }
         loop.over()
                 .ifPresent(over -> new SetterLoops(body, evaluator)
                         .apply(over, loop.before().get(0), loop.body()));

@@ -6,6 +6,7 @@ import dev.fencing.code.models.jdbc.DeclaredStatementModel;
 import dev.fencing.code.models.jdbc.ScriptFileModel;
 import dev.fencing.code.models.jdbc.StatementModel;
 import dev.fencing.code.models.jdk.NamedParameterModel;
+import dev.fencing.code.models.jdk.StringCacheModel;
 import dev.fencing.code.models.jdk.StringListModel;
 import dev.fencing.code.models.jdk.StringModel;
 import dev.fencing.code.models.jdk.ValueListModel;
@@ -30,6 +31,7 @@ public final class Models {
         return List.of(
                 new StringModel(body, evaluator, stringLists),
                 stringLists,
+                new StringCacheModel(body, evaluator),
                 new ValueListModel(body, evaluator),
                 parameters,
                 new ScriptFileModel(body, evaluator),

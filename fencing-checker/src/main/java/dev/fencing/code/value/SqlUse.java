@@ -103,6 +103,16 @@ public final class SqlUse {
         this.library = library;
     }
 
+    /** Returns this use as a caller sees it, which has filled in its parameters. */
+    public SqlUse atCallSite(TextExpression filled, Span call) {
+        SqlUse use =
+                new SqlUse(filled, call, run, Optional.empty(), generated.isPresent() ? language : Language.UNKNOWN);
+        use.generated = generated;
+        use.kind = kind;
+        use.amongAll = amongAll;
+        return use;
+    }
+
     public TextExpression text() {
         return text;
     }

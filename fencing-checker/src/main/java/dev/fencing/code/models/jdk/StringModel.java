@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Models strings, string builders and formatting. */
 public record StringModel(MethodState body, Evaluator evaluator, StringListModel listed) implements LibraryModel {
@@ -60,6 +61,7 @@ public record StringModel(MethodState body, Evaluator evaluator, StringListModel
             "java.lang.Math.toIntExact",
             "java.math.BigDecimal.valueOf",
             "java.math.BigInteger.valueOf");
+    private static final Pattern PLACEHOLDER = Pattern.compile("%\\p{Lu}[\\p{Lu}_]+%|\\$\\{\\w+}");
     private static final Set<String> REPLACING = Set.of("replace", "replaceAll", "replaceFirst", "split");
 
     private static final Set<String> COMPARING = Set.of(
@@ -82,7 +84,31 @@ public record StringModel(MethodState body, Evaluator evaluator, StringListModel
 
     @Override
     public Optional<Value> onValue(Expression.Call call, Value receiver, Optional<String> owner) {
-        return onText(call, receiver instanceof Value.DeclaredText kept ? new Value.Text(kept.text()) : receiver);
+        return filledParameter(call, receiver)
+                .or(() -> onText(
+                        call, receiver instanceof Value.DeclaredText kept ? new Value.Text(kept.text()) : receiver));
+    }
+
+    /**
+     * Keeps a parameter in which a placeholder is replaced. The callers' strings are checked with that placeholder,
+     * which may stand for anything.
+     */
+    private Optional<Value> filledParameter(Expression.Call call, Value receiver) {
+        if (!(receiver instanceof Value.Plain plain
+                && plain.parameter().isPresent()
+                && call.name().equals("replace")
+                && call.arguments().size() == 2
+                && call.arguments().get(0) instanceof Expression.Text target
+                && PLACEHOLDER.matcher(target.text().text()).matches()
+                && call.receiver()
+                        .flatMap(body.types()::of)
+                        .filter(Names::isTextType)
+                        .isPresent())) {
+            return Optional.empty();
+        }
+        Expression replacement = call.arguments().get(1);
+        evaluator.consume(evaluator.read(replacement), replacement.span(), false);
+        return Optional.of(new Value.Text(evaluator.text(receiver, call.span())));
     }
 
     /** Whether a method only inspects a string. */
@@ -199,7 +225,12 @@ public record StringModel(MethodState body, Evaluator evaluator, StringListModel
                 && arguments.size() == 3) {
             Expression.Call onString = new Expression.Call(
                     call.span(), Optional.of(arguments.get(0)), call.name(), arguments.subList(1, 3), call.facts());
-            return Optional.of(replaced(onString, new Value.Text(evaluator.text(arguments.get(0)))));
+            Value pattern = evaluator.read(arguments.get(0));
+            return filledParameter(onString, pattern)
+                    .or(() -> Optional.of(replaced(
+                            onString,
+                            new Value.Text(
+                                    evaluator.text(pattern, arguments.get(0).span())))));
         }
         if (arguments.isEmpty()
                 && call.receiver().isPresent()

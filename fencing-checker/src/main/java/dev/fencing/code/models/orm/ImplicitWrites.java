@@ -14,6 +14,7 @@ import dev.fencing.code.spi.Evaluator;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.state.Problem;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.types.BodyTypes;
 import dev.fencing.code.types.LambdaParameters;
@@ -115,6 +116,13 @@ public record ImplicitWrites(MethodState body, Evaluator evaluator) {
         Optional<TableName> table = query.flatMap(ReadTables::only);
         if (table.isPresent()) {
             add(body, literal(table.get().toString(), call.span()), call.span(), call.name());
+            return;
+        }
+        // The callers of a private method are checked with the table that they pass.
+        Optional<Integer> parameter = query.flatMap(ReadTables::parameter)
+                .filter(any -> body.place().method().filter(Method::isPrivate).isPresent());
+        if (parameter.isPresent()) {
+            named(new TextExpression.Hole(call.span().start(), parameter), call.span(), call.name());
             return;
         }
         body.problems()

@@ -23,11 +23,30 @@ final class ReadTables {
 
     /** Returns the table of a query that provably reads only one. */
     static Optional<TableName> only(TextExpression query) {
-        List<Alternative> all = Expansion.of(query);
-        if (all.size() != 1 || all.get(0).atUse().hasHoles()) {
-            return Optional.empty();
-        }
-        SqlText text = all.get(0).atUse();
+        return single(query)
+                .filter(each -> !each.atUse().hasHoles())
+                .flatMap(each -> name(each.atUse()))
+                .flatMap(TableName::parse);
+    }
+
+    /** Returns the parameter of the method that is the only table of a query, and its only unknown part. */
+    static Optional<Integer> parameter(TextExpression query) {
+        String hole = String.valueOf(SqlText.HOLE);
+        return single(query)
+                .filter(each -> each.parameters().size() == 1
+                        && each.atUse().text().matches("[^" + hole + "]*\\s" + hole + "(\\s[^" + hole + "]*)?")
+                        && name(each.atUse()).equals(Optional.of(hole)))
+                .map(each -> each.parameters().get(0));
+    }
+
+    private static Optional<Alternative> single(TextExpression query) {
+        Expansion.Values all = Expansion.all(query);
+        return all.complete() && all.alternatives().size() == 1
+                ? Optional.of(all.alternatives().get(0))
+                : Optional.empty();
+    }
+
+    private static Optional<String> name(SqlText text) {
         Tokens tokens = Lexer.tokens(text, Dialects.detect(text));
         List<Integer> froms = IntStream.range(0, tokens.size())
                 .filter(at -> tokens.is(at, "FROM"))
@@ -45,7 +64,7 @@ final class ReadTables {
         int next = isName(tokens, alias) ? alias + 1 : alias;
         boolean alone = next >= tokens.size() || ENDS.stream().anyMatch(word -> tokens.is(next, word));
         return alone && end > first
-                ? TableName.parse(text.text()
+                ? Optional.of(text.text()
                         .substring(
                                 tokens.get(first).start(), tokens.get(end - 1).end()))
                 : Optional.empty();
