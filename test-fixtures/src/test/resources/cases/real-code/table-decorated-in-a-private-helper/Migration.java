@@ -17,6 +17,17 @@ abstract class Migration {
         reset(statement, "inventory");
     }
 
+    protected abstract String sqlForTable(String name);
+
+    void whole(Statement statement) throws SQLException {
+        runFor(statement, "inventory");
+    }
+
+    private void runFor(Statement statement, String name) throws SQLException {
+        // expect: UnverifiableSql
+        statement.executeUpdate(sqlForTable(name));
+    }
+
     private void reset(Statement statement, String name) throws SQLException {
         String table = qualifiedTable(name);
         statement.executeUpdate("UPDATE " + table + " SET owner = NULL");

@@ -77,6 +77,13 @@ record MethodCalls(MethodState body, ExpressionEvaluator evaluator) {
         if (body.callees().hasSource(call)) {
             evaluator.assignedFields().escape();
         }
+        Optional<Value> table =
+                inside.filter(value -> !(value instanceof Value.Plain)).isPresent()
+                        ? Optional.empty()
+                        : new DecoratedTables(body.module()).ofParameter(call, body.types(), values);
+        if (table.isPresent()) {
+            return table.get();
+        }
         if (inside.filter(value -> !SqlShapes.isUnknown(value)).isPresent()) {
             return inside.get();
         }

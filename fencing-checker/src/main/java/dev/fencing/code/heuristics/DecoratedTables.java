@@ -1,9 +1,12 @@
 package dev.fencing.code.heuristics;
 
+import dev.fencing.code.library.Operation;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.types.BodyTypes;
 import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.Value;
 import dev.fencing.text.Expansion;
@@ -35,22 +38,37 @@ public record DecoratedTables(ProgramIndex module) {
                         .isPresent())
                 .findFirst()
                 .or(() -> names.size() == 1 && isOfTable(call.name()) ? Optional.of(names.get(0)) : Optional.empty());
-        int at = call.span().start();
-        // The name in a parameter is filled in at the call sites.
-        Optional<TextExpression> parameter =
-                values.size() == 1 && isOfTable(call.name()) && values.get(0) instanceof Value.Plain plain
-                        ? plain.parameter()
-                                .filter(any -> callee.flatMap(taker -> module.parameter(taker, 0))
-                                        .filter(each -> Names.isTextType(each.type()))
-                                        .isPresent())
-                                .map(index -> new TextExpression.Hole(at, Optional.of(index)))
-                        : Optional.empty();
-        return table.map(i -> ((Value.Text) values.get(i)).text())
-                .or(() -> parameter)
-                .map(name -> {
-                    TextExpression prefix = TextExpression.hole(at);
-                    return new Value.Text(new TextExpression.Choice(name, prefix.then(name)));
-                });
+        return table.map(i -> decorated(((Value.Text) values.get(i)).text(), call));
+    }
+
+    /** Keeps a name that is a parameter of the calling method, so that it is filled in at the call sites. */
+    public Optional<Value> ofParameter(Expression.Call call, BodyTypes types, List<Value> values) {
+        return values.size() == 1
+                        && values.get(0) instanceof Value.Plain plain
+                        && plain.parameter().isPresent()
+                        && isOfTable(call.name())
+                        && types.of(call.arguments().get(0))
+                                .filter(Names::isTextType)
+                                .isPresent()
+                        && isUsedAsName(call, types)
+                ? Optional.of(decorated(new TextExpression.Hole(call.span().start(), plain.parameter()), call))
+                : Optional.empty();
+    }
+
+    private static Value decorated(TextExpression name, Expression.Call call) {
+        return new Value.Text(new TextExpression.Choice(
+                name, TextExpression.hole(call.span().start()).then(name)));
+    }
+
+    /** A method such as {@code sqlForTable(name)} returns a whole statement, which must stay unknown. */
+    private static boolean isUsedAsName(Expression value, BodyTypes types) {
+        BodySyntax syntax = types.syntax();
+        return syntax.initialized(value).map(syntax::uses).orElse(List.of(value)).stream()
+                .allMatch(use -> (syntax.container(use).orElse(null) instanceof Expression.Concatenation whole
+                                && BodySyntax.position(whole.parts(), use) > 0)
+                        || syntax.consumer(use).stream()
+                                .flatMap(call -> types.callees().operations(call).stream())
+                                .anyMatch(Operation.ReturnsName.class::isInstance));
     }
 
     private static boolean isName(Value value) {
