@@ -12,8 +12,8 @@ final class DialectHints {
     /** Beyond this a script has shown what it is, or never will. */
     private static final int ENOUGH = 200_000;
 
-    /** Inside a word no hint begins: most places are passed over at a glance, and no hint needs to look back. */
-    private static final String OUTSIDE_WORDS = "(?!(?<=\\w)\\w)";
+    /** No hint begins inside a word or a run of blanks, so most positions are rejected before any hint is tried. */
+    private static final String OUTSIDE_WORDS = "(?:^|(?=\\S))(?!(?<=\\w)\\w)";
 
     /** Each pattern begins with a fixed text or a line's start, and none can look at one place for long. */
     private static final Pattern HINTS = Pattern.compile(
@@ -36,14 +36,15 @@ final class DialectHints {
 
     /** The id of the one dialect that the text hints at; {@code auto} if there are none or several. */
     static String in(Chars text) {
-        Set<String> found = found(HINTS, NAMES, text);
-        Set<String> told = found.isEmpty() ? found(FAINT, List.of("oracle", "postgresql"), text) : found;
+        String head = text.substring(0, Math.min(text.length(), ENOUGH));
+        Set<String> found = found(HINTS, NAMES, head);
+        Set<String> told = found.isEmpty() ? found(FAINT, List.of("oracle", "postgresql"), head) : found;
         return told.size() == 1 ? told.iterator().next() : "auto";
     }
 
-    private static Set<String> found(Pattern pattern, List<String> names, Chars text) {
+    private static Set<String> found(Pattern pattern, List<String> names, String text) {
         Set<String> found = new HashSet<>();
-        Matcher hints = pattern.matcher(text).region(0, Math.min(text.length(), ENOUGH));
+        Matcher hints = pattern.matcher(text);
         while (found.size() < 2 && hints.find()) {
             names.stream().filter(name -> hints.start(name) >= 0).forEach(found::add);
         }

@@ -1,6 +1,7 @@
 package dev.fencing.code.library;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -14,10 +15,12 @@ import java.util.stream.Stream;
  * @param parts the types of columns and conditions
  * @param writers the types that write with generated SQL
  * @param operations by type and method, as in {@code java.sql.Connection#prepareStatement}; a final star is a wildcard
+ * @param wildcards for each type, the method names that end in a star, without it and the longest first
  */
 public record Library(
         String name,
         Map<String, List<Operation>> operations,
+        Map<String, List<String>> wildcards,
         Set<String> types,
         Set<String> parts,
         Set<String> writers) {
@@ -31,10 +34,9 @@ public record Library(
         if (exact != null) {
             return exact;
         }
-        for (int end = method.length(); end >= 0; end--) {
-            List<Operation> all = operations.get(type + "#" + method.substring(0, end) + "*");
-            if (all != null) {
-                return all;
+        for (String prefix : wildcards.getOrDefault(type, List.of())) {
+            if (method.startsWith(prefix)) {
+                return operations.getOrDefault(type + "#" + prefix + "*", List.of());
             }
         }
         return List.of();
@@ -86,7 +88,21 @@ public record Library(
         }
 
         Library build() {
-            return new Library(name, Map.copyOf(operations), Set.copyOf(all), Set.copyOf(parts), Set.copyOf(writers));
+            return new Library(
+                    name, Map.copyOf(operations), wildcards(), Set.copyOf(all), Set.copyOf(parts), Set.copyOf(writers));
+        }
+
+        private Map<String, List<String>> wildcards() {
+            Map<String, List<String>> prefixes = new HashMap<>();
+            for (String key : operations.keySet()) {
+                if (key.endsWith("*")) {
+                    int hash = key.indexOf('#');
+                    prefixes.computeIfAbsent(key.substring(0, hash), type -> new ArrayList<>())
+                            .add(key.substring(hash + 1, key.length() - 1));
+                }
+            }
+            prefixes.values().forEach(each -> each.sort(Comparator.comparingInt(prefix -> -prefix.length())));
+            return Map.copyOf(prefixes);
         }
     }
 

@@ -16,7 +16,6 @@ import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Facts;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Trees;
-import dev.fencing.code.tree.TypeDeclaration;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -186,11 +185,7 @@ public final class BodyTypes {
     public List<String> possibleOwners(Expression access) {
         StaticType type = type(receiver(access));
         if (type.isAny()) {
-            return Entities.of(module).all().stream()
-                    .map(each -> each.in().type())
-                    .filter(each -> member.in().file().text().contains(each.name()))
-                    .map(TypeDeclaration::qualifiedName)
-                    .toList();
+            return Entities.of(module).namedIn(member.in().file());
         }
         return Trees.isThis(receiver(access)) ? owners(access) : List.of(type.name());
     }

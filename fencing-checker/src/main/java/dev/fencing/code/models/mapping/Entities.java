@@ -13,6 +13,7 @@ import dev.fencing.table.MappedClass;
 import dev.fencing.table.TableName;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -50,6 +51,7 @@ public final class Entities {
     private final NamingStrategies strategies;
     private final Map<String, Entity> entities = new LinkedHashMap<>();
     private final Map<String, List<Entity>> below = new HashMap<>();
+    private final IdentityHashMap<SourceFile, Map<String, Boolean>> searched = new IdentityHashMap<>();
 
     private Entities(ProgramIndex module) {
         this.module = module;
@@ -77,6 +79,19 @@ public final class Entities {
 
     public List<Entity> all() {
         return List.copyOf(entities.values());
+    }
+
+    /** Returns the qualified names of the entities whose simple names occur in the text of a file. */
+    public List<String> namedIn(SourceFile file) {
+        Map<String, Boolean> occurs = searched.computeIfAbsent(file, any -> new HashMap<>());
+        List<String> named = new ArrayList<>();
+        for (Entity entity : entities.values()) {
+            TypeDeclaration type = entity.in().type();
+            if (occurs.computeIfAbsent(type.name(), file.text()::contains)) {
+                named.add(type.qualifiedName());
+            }
+        }
+        return named;
     }
 
     public Optional<Entity> of(String qualifiedType) {

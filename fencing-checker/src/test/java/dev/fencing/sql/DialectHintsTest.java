@@ -1,0 +1,24 @@
+package dev.fencing.sql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class DialectHintsTest {
+
+    /** A tilde stands for a line break. */
+    @ParameterizedTest
+    @CsvSource({
+        "'SELECT 1~   GO~', sqlserver",
+        "'  DELIMITER //', mysql",
+        "'END;~ /', oracle",
+        "'SELECT   a::text', postgresql",
+        "'SELECT 1 GO', auto",
+        "'SELECT my_sysdate', auto",
+        "'SELECT `a`, GETDATE()', auto"
+    })
+    void aHintBeginsAtALineAWordOrASymbol(String text, String dialect) {
+        assertThat(DialectHints.in(Chars.of(text.replace('~', '\n')))).isEqualTo(dialect);
+    }
+}
