@@ -9,6 +9,7 @@ import dev.fencing.report.Report;
 import dev.fencing.report.SarifReport;
 import dev.fencing.report.WriteStatus;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -93,6 +94,23 @@ class ControlsTest extends CheckedFolder {
                 .isEqualTo(findings(config()).stream()
                         .filter(finding -> finding.startsWith("db/Job.java"))
                         .toList());
+    }
+
+    @Test
+    void anExcludedJavaFileIsNotEvaluated() throws IOException {
+        String body = " { void run(java.sql.Statement s) throws Exception { s.execute(\"DELETE FROM inventory\"); } }";
+        write("db/Checked.java", "class Checked" + body);
+        write("db/Skipped.java", "class Skipped" + body);
+        Path statistics = folder.resolve("statistics.tsv");
+
+        System.setProperty("fencing.statistics", statistics.toString());
+        try {
+            CheckRun.of(excludes("db/Skipped.java"));
+        } finally {
+            System.clearProperty("fencing.statistics");
+        }
+
+        assertThat(statistics).content().contains("Checked.run").doesNotContain("Skipped");
     }
 
     @Test
