@@ -7,11 +7,16 @@ import dev.fencing.code.resolve.Generics;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.tree.TypeDeclaration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Finds the entity type of a repository. */
 public record Repositories(ProgramIndex module) {
+    private record Assumed(Map<StaticType, Optional<StaticType>> entities) {}
+
     /** Returns the entity of a repository, which may be a type variable. */
     public Optional<StaticType> entity(StaticType repository) {
         // A service lists its mapper before its entity.
@@ -56,7 +61,23 @@ public record Repositories(ProgramIndex module) {
                 .map(each -> LibraryTypes.DEFAULT_REPOSITORY);
     }
 
+    /** Every call asks about its receiver, and finding the arguments of a type variable scans the module. */
     private Optional<StaticType> assumedEntity(StaticType repository) {
+        if (module.type(repository.name()).isEmpty()) {
+            return Optional.empty();
+        }
+        Map<StaticType, Optional<StaticType>> known = module.shared(
+                        Assumed.class, "", () -> new Assumed(new HashMap<>()))
+                .entities();
+        Optional<StaticType> entity = known.get(repository);
+        if (entity == null) {
+            entity = findAssumedEntity(repository);
+            known.put(repository, entity);
+        }
+        return entity;
+    }
+
+    private Optional<StaticType> findAssumedEntity(StaticType repository) {
         Generics generics = new Generics(module);
         return module.type(repository.name())
                 .flatMap(in -> module.withSupertypes(repository.name()).stream()
@@ -78,7 +99,7 @@ public record Repositories(ProgramIndex module) {
     }
 
     private boolean isMissing(String type) {
-        return !type.startsWith("java.")
+        return Stream.of("java.", "javax.", "jakarta.").noneMatch(type::startsWith)
                 && module.type(type).isEmpty()
                 && !Libraries.ALL.knows(type)
                 && !module.outside().exists(type);
