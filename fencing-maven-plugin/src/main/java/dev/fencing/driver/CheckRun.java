@@ -215,7 +215,7 @@ public final class CheckRun {
                 today,
                 mappers.answering(inputs.statements()),
                 progress.counting("Java file", sources.size()))));
-        return Variants.all(results);
+        return TemplateStatements.resolve(Variants.all(results), inputs.texts());
     }
 
     /** The declared tables, as declared. */

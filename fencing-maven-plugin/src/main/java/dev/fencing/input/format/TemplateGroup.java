@@ -28,6 +28,8 @@ public final class TemplateGroup {
     private static final Pattern ESCAPE = Pattern.compile("\\\\(?=[<>\\\\\"])");
     private static final Pattern WORD = Pattern.compile("[\\w.]++");
 
+    private static final Pattern WRITE = Pattern.compile("(?i)\\s*+(?:update|delete\\s++from|insert\\s++into)\\s");
+
     private TemplateGroup() {}
 
     /** The texts of a group, in the order in which they stand. */
@@ -62,5 +64,16 @@ public final class TemplateGroup {
             case "else", "endif" -> " ";
             default -> words.getOrDefault(name, "${" + name.replaceAll("\\W", "_") + "}");
         };
+    }
+
+    /** Whether a group has a template of this name that starts with the verb of a write. */
+    public static boolean definesWrite(CharSequence text, String name) {
+        Matcher template = TEMPLATE.matcher(text);
+        while (template.find()) {
+            if (template.group(1).equals(name)) {
+                return WRITE.matcher(text).region(template.end(), text.length()).lookingAt();
+            }
+        }
+        return false;
     }
 }
