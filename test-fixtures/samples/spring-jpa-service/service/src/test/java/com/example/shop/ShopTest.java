@@ -3,6 +3,7 @@ package com.example.shop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.zaxxer.hikari.HikariDataSource;
 import dev.fencing.runtime.FencedOutException;
 import dev.fencing.runtime.FencedRows;
 import dev.fencing.runtime.spring.FencedJobs;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -49,6 +51,8 @@ class ShopTest {
                 "--server.address=127.0.0.1",
                 "--server.port=0",
                 "--spring.data.rest.base-path=/rest",
+                "--spring.jpa.open-in-view=true",
+                "--spring.datasource.connection-fetch=lazy",
                 "--shop.repricing=-",
                 "--fencing.runtime.lease=1h",
                 "--fencing.runtime.ignored-findings=ForgetfulCommits");
@@ -100,6 +104,26 @@ class ShopTest {
 
         assertThatThrownBy(write::run).hasStackTraceContaining("Fenced out:");
         assertThatThrownBy(() -> jobs.runIfFree("other", tx -> write.run())).hasMessageContaining("would leave");
+    }
+
+    @Test
+    void aJobThatARequestStartsReadsFreshEntities() throws Exception {
+        new Repricing(jobs, products, () -> Map.of("mate", 1000)).run();
+        try {
+            assertThat(put("/products/mate/surcharge", "text/plain", "")).isEqualTo(200);
+            assertThat(jdbc.queryForObject("SELECT price FROM product WHERE sku = 'mate'", Integer.class))
+                    .isEqualTo(1101);
+        } finally {
+            new Repricing(jobs, products, () -> Map.of("mate", 0)).run();
+        }
+    }
+
+    @Test
+    void aRealConnectionIsReservedForRenewalsDespiteLazyFetching() throws Exception {
+        var pool = context.getBean(DataSource.class).unwrap(HikariDataSource.class).getHikariPoolMXBean();
+
+        assertThat(jobs.executeIfFree("idle", execution -> assertThat(pool.getActiveConnections()).isPositive()))
+                .isTrue();
     }
 
     @Test
