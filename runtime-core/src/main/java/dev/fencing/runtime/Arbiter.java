@@ -226,8 +226,12 @@ public final class Arbiter {
 
     private List<Claim> claim(ClaimRequest request, Duration lease) throws SQLException {
         long asked = System.nanoTime();
+        List<Route> route = new ArrayList<>(1);
         Jdbc.Work<List<ClaimedJob>> claiming = connection -> {
             List<ClaimedJob> rows = dialect.claim(connection, jobs, request);
+            if (!rows.isEmpty()) {
+                route.add(Route.of(connection, rows.get(0).schema()));
+            }
             for (ClaimedJob row : rows) {
                 takeover.replaced(connection, request, row);
             }
@@ -243,6 +247,7 @@ public final class Arbiter {
         List<Claim> claims = claimed.stream()
                 .map(row -> new Claim(epochs.token(row.job(), row.epoch()), lease, deadline, Optional.of(this)))
                 .toList();
+        claims.forEach(claim -> claim.token().state().route(route.get(0)));
         if (request.isNamedLease()) {
             claims.forEach(claim -> claim.token().state().markAsNamedLease());
         }
@@ -253,8 +258,14 @@ public final class Arbiter {
     /**
      * Extends the lease from the database's current time. It never reacquires a job that was completed, released,
      * rescued or claimed again. An expired lease can be renewed until one of those happens.
+     *
+     * @throws IllegalStateException during a fenced transaction above READ COMMITTED on PostgreSQL
      */
     public Acknowledgement renew(FencingToken token, Duration lease) throws SQLException {
+        if (token.state().snapshots().get() > 0) {
+            throw new IllegalStateException("A renewal would fail the open fenced transaction, which runs above READ"
+                    + " COMMITTED. Renew before the transaction, or run the job with a LeaseKeeper.");
+        }
         long micros = micros(lease);
         int seconds = NetworkTimeout.seconds(lease);
         Deadline expiry = Deadline.after(lease);

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * What this process has done to end a claim. It travels with the token, so an execution also learns of an
@@ -36,6 +37,8 @@ final class ClaimState {
     private volatile Duration lease = Duration.ZERO;
     private volatile Deadline expiry = Deadline.after(Duration.ZERO);
     private volatile boolean isNamedLease;
+    private volatile Optional<Route> route = Optional.empty();
+    private final AtomicInteger snapshots = new AtomicInteger();
 
     /** Call after a claim or a renewal. */
     void leased(Duration length, Deadline end) {
@@ -59,6 +62,20 @@ final class ClaimState {
 
     void markAsNamedLease() {
         isNamedLease = true;
+    }
+
+    /** Where the claim was made. */
+    Optional<Route> route() {
+        return route;
+    }
+
+    void route(Route claimedAt) {
+        route = Optional.of(claimedAt);
+    }
+
+    /** Counts the open fenced transactions that would fail if the job's row changed. */
+    AtomicInteger snapshots() {
+        return snapshots;
     }
 
     Phase phase() {

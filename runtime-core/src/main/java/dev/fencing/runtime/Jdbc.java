@@ -91,7 +91,10 @@ final class Jdbc {
         }
     }
 
-    /** Runs a query for the id and epoch of jobs, optionally followed by the replaced epoch and the due time. */
+    /**
+     * Runs a query for the id and epoch of jobs, optionally followed by the replaced epoch, the due time and the
+     * schema.
+     */
     static List<ClaimedJob> claimed(Connection connection, String sql, Object... parameters) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             bind(statement, parameters);
@@ -101,14 +104,16 @@ final class Jdbc {
                 while (rows.next()) {
                     // A job may be due since '-infinity', which is no place to begin from.
                     Optional<Instant> dueSince = columns > 3
-                            ? Optional.of(rows.getObject(4, OffsetDateTime.class))
+                            ? Optional.ofNullable(rows.getObject(4, OffsetDateTime.class))
                                     .filter(since -> !since.equals(OffsetDateTime.MIN))
                                     .map(OffsetDateTime::toInstant)
                             : Optional.empty();
                     OptionalLong replaced = columns > 2 && rows.getObject(3) != null
                             ? OptionalLong.of(rows.getLong(3))
                             : OptionalLong.empty();
-                    claimed.add(new ClaimedJob(new JobId(rows.getObject(1)), rows.getLong(2), replaced, dueSince));
+                    Optional<String> schema = Optional.ofNullable(columns > 4 ? rows.getString(5) : null);
+                    claimed.add(
+                            new ClaimedJob(new JobId(rows.getObject(1)), rows.getLong(2), replaced, dueSince, schema));
                 }
                 return claimed;
             }

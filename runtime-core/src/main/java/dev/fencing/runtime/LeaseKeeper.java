@@ -37,20 +37,21 @@ public final class LeaseKeeper implements AutoCloseable {
     private final Arbiter arbiter;
     private final ExecutorService workers = Executors.newCachedThreadPool(daemons("fencing-renewal"));
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, daemons("fencing-watch"));
-    private final RenewalConnections connections;
+    private final Routes routes;
     private final ScheduledFuture<?> housekeeping;
     private final AtomicInteger running = new AtomicInteger();
     private volatile boolean isClosed;
 
     private LeaseKeeper(Arbiter arbiter, Optional<DataSource> renewals) {
         this.arbiter = arbiter;
-        this.connections = renewals.isPresent()
+        RenewalConnections shared = renewals.isPresent()
                 ? new RenewalConnections.Dedicated(renewals.get())
                 : new ReservedConnection(arbiter.dataSource(), workers);
+        this.routes = new Routes(arbiter.dataSource(), workers, shared);
         // A finished execution is not kept in memory until its next renewal would have been due.
         timer.setRemoveOnCancelPolicy(true);
         this.housekeeping =
-                timer.scheduleWithFixedDelay(() -> workers.execute(connections::releaseIfIdle), 1, 1, TimeUnit.SECONDS);
+                timer.scheduleWithFixedDelay(() -> workers.execute(routes::releaseIfIdle), 1, 1, TimeUnit.SECONDS);
     }
 
     /**
@@ -133,6 +134,7 @@ public final class LeaseKeeper implements AutoCloseable {
     private <R> R execute(Claim claim, Optional<Duration> maxRunTime, ExecutionHandler<R> handler) throws Exception {
         ClaimState state = claim.token().state();
         Cancellation cancellation = new Cancellation(arbiter.listener(), Thread.currentThread());
+        RenewalConnections connections = routes.of(claim);
         Renewal renewal = new Renewal(arbiter, claim, cancellation, connections, workers);
         Execution execution = new Execution(arbiter, claim, renewal, cancellation);
         LeaseWatch watch = new LeaseWatch(renewal, arbiter.listener(), timer, workers, () -> isClosed);
@@ -167,7 +169,7 @@ public final class LeaseKeeper implements AutoCloseable {
             housekeeping.cancel(false);
             timer.shutdown();
             workers.shutdown();
-            connections.releaseIfIdle();
+            routes.releaseIfIdle();
         }
     }
 
@@ -188,7 +190,8 @@ public final class LeaseKeeper implements AutoCloseable {
     private static ThreadFactory daemons(String name) {
         AtomicLong count = new AtomicLong();
         return task -> {
-            Thread thread = new Thread(task, name + "-" + count.incrementAndGet());
+            // An inherited thread-local could route this thread to the tenant of whichever handler started it.
+            Thread thread = new Thread(null, task, name + "-" + count.incrementAndGet(), 0, false);
             thread.setDaemon(true);
             return thread;
         };

@@ -159,7 +159,8 @@ final class MariaDb implements Dialect {
             if (statement.executeUpdate() == 0) {
                 return List.of();
             }
-            return List.of(new ClaimedJob(job, newEpoch(statement), OptionalLong.empty(), Optional.empty()));
+            return List.of(
+                    new ClaimedJob(job, newEpoch(statement), OptionalLong.empty(), Optional.empty(), Optional.empty()));
         }
     }
 

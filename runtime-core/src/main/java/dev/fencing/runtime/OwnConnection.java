@@ -43,6 +43,18 @@ final class OwnConnection implements AutoCloseable {
         return borrow(dataSource, true);
     }
 
+    /** As {@link #withAutoCommit}, but makes a lazy proxy take its connection from the pool now. */
+    static OwnConnection toKeep(DataSource dataSource) throws SQLException {
+        OwnConnection own = withAutoCommit(dataSource);
+        try {
+            own.connection.getMetaData();
+            return own;
+        } catch (SQLException | RuntimeException failure) {
+            own.closeQuietly();
+            throw failure;
+        }
+    }
+
     private static OwnConnection borrow(DataSource dataSource, boolean autoCommit) throws SQLException {
         Connection connection = dataSource.getConnection();
         try {
@@ -84,6 +96,14 @@ final class OwnConnection implements AutoCloseable {
             if (wasInterrupted) {
                 Thread.currentThread().interrupt();
             }
+        }
+    }
+
+    void closeQuietly() {
+        try {
+            close();
+        } catch (SQLException e) {
+            LOGGER.log(Level.DEBUG, "A connection could not be closed.", e);
         }
     }
 

@@ -39,7 +39,7 @@ final class PostgreSql implements Dialect {
                    {lease} = clock_timestamp() + ? * INTERVAL '1 microsecond'
               FROM {free}
              WHERE j.{id} = free.job
-            RETURNING j.{id}, j.{epoch}, free.replaced
+            RETURNING j.{id}, j.{epoch}, free.replaced, CAST(NULL AS timestamptz), current_schema()
             """;
 
     private static final String CLAIM_DUE = """
@@ -68,7 +68,7 @@ final class PostgreSql implements Dialect {
                    {lease} = clock_timestamp() + ? * INTERVAL '1 microsecond'
               FROM {free}
              WHERE j.{id} = free.job
-            RETURNING j.{id}, j.{epoch}, free.replaced, j.{run_at}
+            RETURNING j.{id}, j.{epoch}, free.replaced, j.{run_at}, current_schema()
             """;
 
     /** The usual case of a busy queue: enough jobs are due, and none of their entries is dead yet. */
@@ -86,7 +86,7 @@ final class PostgreSql implements Dialect {
                    {lease} = clock_timestamp() + ? * INTERVAL '1 microsecond'
               FROM {free}
              WHERE j.{id} = free.job
-            RETURNING j.{id}, j.{epoch}, free.replaced, j.{run_at}
+            RETURNING j.{id}, j.{epoch}, free.replaced, j.{run_at}, current_schema()
             """;
 
     /** A part of a claim, so that both wait for the disk together. */

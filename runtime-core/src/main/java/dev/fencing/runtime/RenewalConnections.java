@@ -5,7 +5,7 @@ import java.time.Duration;
 import javax.sql.DataSource;
 
 /** Where a keeper gets the connections for its renewals. */
-sealed interface RenewalConnections permits RenewalConnections.Dedicated, ReservedConnection {
+sealed interface RenewalConnections permits RenewalConnections.Dedicated, ReservedConnection, TenantConnection {
 
     /**
      * Runs the work on a connection in auto-commit mode.

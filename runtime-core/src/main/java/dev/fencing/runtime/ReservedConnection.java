@@ -2,7 +2,6 @@ package dev.fencing.runtime;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.time.Duration;
@@ -102,7 +101,7 @@ final class ReservedConnection implements RenewalConnections {
             if (isHealthy) {
                 offer(own);
             } else {
-                close(own);
+                own.closeQuietly();
             }
             synchronized (this) {
                 inUse--;
@@ -111,7 +110,7 @@ final class ReservedConnection implements RenewalConnections {
     }
 
     private boolean reserve() throws SQLException {
-        OwnConnection own = OwnConnection.withAutoCommit(pool);
+        OwnConnection own = OwnConnection.toKeep(pool);
         isMeasuring = !isPoolLargeEnough;
         try {
             offer(own); // renewals use it while the probe occupies the rest of a small pool
@@ -131,9 +130,9 @@ final class ReservedConnection implements RenewalConnections {
      */
     private void measurePool() {
         Future<?> probe = workers.submit(() -> {
-            Connection first = pool.getConnection();
+            OwnConnection first = OwnConnection.toKeep(pool);
             try (first) {
-                pool.getConnection().close();
+                OwnConnection.toKeep(pool).close();
             }
             return true;
         });
@@ -187,7 +186,7 @@ final class ReservedConnection implements RenewalConnections {
 
     private void borrow(AtomicReference<@Nullable SQLException> failure) {
         try {
-            offer(OwnConnection.withAutoCommit(pool));
+            offer(OwnConnection.toKeep(pool));
         } catch (SQLException e) {
             failure.set(e);
         } catch (RuntimeException e) {
@@ -211,15 +210,7 @@ final class ReservedConnection implements RenewalConnections {
                 surplus.add(idle.remove());
             }
         }
-        surplus.forEach(ReservedConnection::close);
-    }
-
-    private static void close(OwnConnection own) {
-        try {
-            own.close();
-        } catch (SQLException e) {
-            LOGGER.log(Level.DEBUG, "A renewal connection could not be closed.", e);
-        }
+        surplus.forEach(OwnConnection::closeQuietly);
     }
 
     private static boolean succeedsWithin(Future<?> task, Duration timeout) {
