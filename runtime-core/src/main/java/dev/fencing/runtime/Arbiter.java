@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -259,7 +260,7 @@ public final class Arbiter {
      * Extends the lease from the database's current time. It never reacquires a job that was completed, released,
      * rescued or claimed again. An expired lease can be renewed until one of those happens.
      *
-     * @throws IllegalStateException during a fenced transaction above READ COMMITTED on PostgreSQL
+     * @throws IllegalStateException during a fenced transaction above READ COMMITTED that a renewal would fail
      */
     public Acknowledgement renew(FencingToken token, Duration lease) throws SQLException {
         if (token.state().snapshots().get() > 0) {
@@ -368,7 +369,8 @@ public final class Arbiter {
     @CanIgnoreReturnValue
     public <T extends @Nullable Object, X extends Exception> T inTransaction(
             DataSource pool, FencingToken token, FencedTransaction.Work<T, X> work) throws SQLException, X {
-        return FencedTransaction.run(new TransactionFence(this, token, Optional.empty()), pool, work);
+        return FencedTransaction.run(
+                new TransactionFence(this, token, Optional.empty()), pool, OptionalInt.empty(), work);
     }
 
     /** Renews in a transaction that has held up the keeper's renewals, so that it does not commit an expired lease. */

@@ -18,7 +18,7 @@ sealed interface Dialect extends Sessions permits PostgreSql, MariaDb, H2 {
         String product = connection.getMetaData().getDatabaseProductName();
         return switch (product.toLowerCase(Locale.ROOT)) {
             case "postgresql" -> new PostgreSql();
-            case "mariadb", "mysql" -> new MariaDb(true);
+            case "mariadb", "mysql" -> new MariaDb(true, false);
             case "h2" -> new H2();
             default -> throw new UnsupportedDatabaseException(product);
         };
@@ -118,6 +118,13 @@ sealed interface Dialect extends Sessions permits PostgreSql, MariaDb, H2 {
 
     /** Locks a shared counter until the transaction ends and moves it to at least this epoch; gives where it stands. */
     long moveSharedCounter(Connection connection, JobTable jobs, long atLeast) throws SQLException;
+
+    /** Sets the JDBC isolation level of the next transaction, and returns what to run after it. */
+    default Jdbc.Cleanup isolate(Connection connection, int level) throws SQLException {
+        int original = connection.getTransactionIsolation();
+        connection.setTransactionIsolation(level);
+        return () -> connection.setTransactionIsolation(original);
+    }
 
     /** Presents an epoch, the one parameter, to the guards of tables. */
     String presentEpoch();

@@ -4,6 +4,8 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +20,12 @@ import org.jspecify.annotations.Nullable;
  * <p>Attach statements with {@link FencedStatement#bind(Execution)}. Thread-safe.
  */
 public final class Execution {
+
+    private static final Set<Integer> ISOLATION_LEVELS = Set.of(
+            Connection.TRANSACTION_READ_UNCOMMITTED,
+            Connection.TRANSACTION_READ_COMMITTED,
+            Connection.TRANSACTION_REPEATABLE_READ,
+            Connection.TRANSACTION_SERIALIZABLE);
 
     private final Arbiter arbiter;
     private final Claim claim;
@@ -90,7 +98,22 @@ public final class Execution {
      */
     public <T extends @Nullable Object, X extends Exception> T inTransaction(
             DataSource dataSource, FencedTransaction.Work<T, X> work) throws SQLException, X {
-        return FencedTransaction.run(newFence(), dataSource, work);
+        return FencedTransaction.run(newFence(), dataSource, OptionalInt.empty(), work);
+    }
+
+    /**
+     * As {@link #inTransaction(DataSource, FencedTransaction.Work)}, at this isolation level instead of the pool's.
+     *
+     * @param isolation a level such as {@link Connection#TRANSACTION_SERIALIZABLE}
+     * @throws IllegalArgumentException if it is not one of JDBC's four levels
+     */
+    public <T extends @Nullable Object, X extends Exception> T inTransaction(
+            DataSource dataSource, int isolation, FencedTransaction.Work<T, X> work) throws SQLException, X {
+        if (!ISOLATION_LEVELS.contains(isolation)) {
+            throw new IllegalArgumentException(
+                    isolation + " is not an isolation level. Pass one such as Connection.TRANSACTION_SERIALIZABLE.");
+        }
+        return FencedTransaction.run(newFence(), dataSource, OptionalInt.of(isolation), work);
     }
 
     /**
@@ -148,10 +171,20 @@ public final class Execution {
         });
     }
 
+    /** As {@link #inTransaction(DataSource, int, FencedTransaction.Work)}, for work without a result. */
+    public <X extends Exception> void runInTransaction(
+            DataSource dataSource, int isolation, FencedTransaction.Action<X> action) throws SQLException, X {
+        this.<Boolean, X>inTransaction(dataSource, isolation, transaction -> {
+            action.run(transaction);
+            return true;
+        });
+    }
+
     /**
      * Checks that the claim is current and locks it until the caller's transaction ends, which fences that
      * transaction's inserts. Call it last, because the lock blocks background renewals. If this transaction has already
-     * delayed a renewal, the lease is renewed in it.
+     * delayed a renewal, the lease is renewed in it. On PostgreSQL above READ COMMITTED, call it first instead: a
+     * renewal after the snapshot would fail it.
      *
      * @throws FencedOutException if the claim was lost
      */

@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -66,9 +67,10 @@ public final class FencedTransaction {
     }
 
     static <T extends @Nullable Object, X extends Exception> T run(
-            TransactionFence fence, DataSource dataSource, Work<T, X> work) throws SQLException, X {
+            TransactionFence fence, DataSource dataSource, OptionalInt isolation, Work<T, X> work)
+            throws SQLException, X {
         try {
-            return commit(fence, dataSource, work);
+            return commit(fence, dataSource, isolation, work);
         } catch (SQLException e) {
             throw RetryableFailure.of(e);
         } catch (RuntimeException e) {
@@ -78,15 +80,25 @@ public final class FencedTransaction {
     }
 
     private static <T extends @Nullable Object, X extends Exception> T commit(
-            TransactionFence fence, DataSource dataSource, Work<T, X> work) throws SQLException, X {
+            TransactionFence fence, DataSource dataSource, OptionalInt isolation, Work<T, X> work)
+            throws SQLException, X {
         List<T> result = new ArrayList<>(1);
         try (OwnConnection own = OwnConnection.forTransaction(dataSource)) {
-            own.afterTransaction(fence::release);
+            Jdbc.Cleanup restore = isolation.isPresent()
+                    ? Dialect.of(own.connection()).isolate(own.connection(), isolation.getAsInt())
+                    : () -> {};
+            own.afterTransaction(() -> {
+                fence.release();
+                restore.close();
+            });
             result.add(fence.<T, X>run(own.connection(), work));
             fence.beforeCommit();
             own.commit();
             fence.afterCommit();
         } catch (Exception failure) {
+            if (fence.restart()) {
+                return commit(fence, dataSource, isolation, work);
+            }
             if (!fence.resolve(failure)) {
                 throw failure;
             }

@@ -155,6 +155,11 @@ final class H2 implements Dialect {
         return mayBeStale -> Jdbc.execute(connection, withdrawEpoch());
     }
 
+    @Override
+    public boolean failsOnChangedRows(Connection connection, Marked transaction) throws SQLException {
+        return connection.getTransactionIsolation() > Connection.TRANSACTION_READ_COMMITTED;
+    }
+
     /** Only an administrator sees other sessions. */
     @Override
     public List<Long> blockingSessions(Connection connection, ClaimMark claim) throws SQLException {

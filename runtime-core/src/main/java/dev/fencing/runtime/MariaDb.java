@@ -93,7 +93,11 @@ final class MariaDb implements Dialect {
 
     private final boolean usesUtc;
 
-    MariaDb(boolean usesUtc) {
+    /** MariaDB's {@code innodb_snapshot_isolation}, which is on by default in its newer releases. */
+    private final boolean hasSnapshotIsolation;
+
+    MariaDb(boolean usesUtc, boolean hasSnapshotIsolation) {
+        this.hasSnapshotIsolation = hasSnapshotIsolation;
         this.usesUtc = usesUtc;
     }
 
@@ -104,7 +108,10 @@ final class MariaDb implements Dialect {
         String schema = jobs.name().substring(0, Math.max(0, dot));
         String table = jobs.name().substring(dot + 1);
         return new MariaDb(
-                !Jdbc.exists(connection, DATETIME_COLUMNS, schema, table, jobs.leaseColumn(), jobs.runAtColumn()));
+                !Jdbc.exists(connection, DATETIME_COLUMNS, schema, table, jobs.leaseColumn(), jobs.runAtColumn()),
+                Jdbc.exists(
+                        connection,
+                        "SHOW VARIABLES WHERE Variable_name = 'innodb_snapshot_isolation' AND Value = 'ON'"));
     }
 
     /**
@@ -309,6 +316,11 @@ final class MariaDb implements Dialect {
             Jdbc.update(connection, presentEpoch(), claim.epoch());
             return mayBeStale -> Jdbc.execute(connection, withdrawEpoch());
         }
+    }
+
+    @Override
+    public boolean failsOnChangedRows(Connection connection, Marked transaction) throws SQLException {
+        return hasSnapshotIsolation && connection.getTransactionIsolation() > Connection.TRANSACTION_READ_COMMITTED;
     }
 
     /** Older claims cannot be listed. Their sessions were ended in the transaction that replaced them. */

@@ -125,6 +125,7 @@ final class PostgreSql implements Dialect {
     private static final String MARK = """
             SELECT txid_current(), CAST(EXTRACT(EPOCH FROM pg_postmaster_start_time()) * 1000 AS bigint),
                    CAST(EXTRACT(EPOCH FROM now()) * 1000 AS bigint),
+                   current_setting('transaction_isolation') IN ('repeatable read', 'serializable'),
                    set_config('fencing.epoch', CAST(? AS text), true),
                    CASE WHEN pg_try_advisory_lock(job) THEN CAST(pg_advisory_unlock(job) AS text)
                         WHEN current_setting('lock_timeout') = '0' THEN set_config('lock_timeout', ?, true) END,
@@ -373,6 +374,18 @@ final class PostgreSql implements Dialect {
         }
     }
 
+    /** The driver would set the session's level, which PgBouncer may apply to another client. */
+    @Override
+    public Jdbc.Cleanup isolate(Connection connection, int level) throws SQLException {
+        String name = switch (level) {
+            case Connection.TRANSACTION_SERIALIZABLE -> "SERIALIZABLE";
+            case Connection.TRANSACTION_REPEATABLE_READ -> "REPEATABLE READ";
+            default -> "READ COMMITTED";
+        };
+        Jdbc.execute(connection, "SET TRANSACTION ISOLATION LEVEL " + name);
+        return () -> {};
+    }
+
     @Override
     public String presentEpoch() {
         return "SELECT set_config('fencing.epoch', CAST(? AS text), false)";
@@ -411,9 +424,15 @@ final class PostgreSql implements Dialect {
             Jdbc.bind(statement, claim.epoch(), lockWaitSeconds + "s", epochKey, claim.key("job"));
             try (ResultSet row = statement.executeQuery()) {
                 row.next();
-                return new Transaction(connection, claim, row.getLong(1), row.getLong(2), row.getLong(3));
+                return new Transaction(
+                        connection, claim, row.getLong(1), row.getLong(2), row.getLong(3), row.getBoolean(4));
             }
         }
+    }
+
+    @Override
+    public boolean failsOnChangedRows(Connection connection, Marked transaction) {
+        return transaction instanceof Transaction own && own.hasOneSnapshot();
     }
 
     @Override
@@ -477,7 +496,12 @@ final class PostgreSql implements Dialect {
     }
 
     private record Transaction(
-            Connection connection, ClaimMark claim, long id, long serverStartMillis, long startMillis)
+            Connection connection,
+            ClaimMark claim,
+            long id,
+            long serverStartMillis,
+            long startMillis,
+            boolean hasOneSnapshot)
             implements Marked {
 
         @Override

@@ -18,6 +18,9 @@ interface Sessions {
      */
     Marked mark(Connection connection, ClaimMark claim, int lockWaitSeconds) throws SQLException;
 
+    /** Whether the transaction fails if it locks a row that has changed since its snapshot, as by a renewal. */
+    boolean failsOnChangedRows(Connection connection, Marked transaction) throws SQLException;
+
     /** Returns the other sessions that carry this claim's mark, or that of an older claim of the job. */
     default List<Long> markedSessions(Connection connection, ClaimMark claim) throws SQLException {
         return List.of();

@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.sql.SQLTransactionRollbackException;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@link #run}, and <b>roll back if it throws</b>;
  *   <li>{@link #beforeCommit}, the commit, and {@link #afterCommit} if it succeeds;
  *   <li>{@link #release} after the commit or rollback, before the connection returns to its pool;
- *   <li>{@link #resolve}, if anything has failed, after the connection has returned to its pool.
+ *   <li>if anything has failed, after the connection has returned to its pool: {@link #restart}, and unless that
+ *       returns true, {@link #resolve}.
  * </ol>
  *
  * <p>Not thread-safe.
@@ -28,6 +30,9 @@ public final class TransactionFence {
         COMMITTED
     }
 
+    /** Only a renewal causes a restart, and renewals are a third of a lease apart. */
+    private static final int MOST_RESTARTS = 3;
+
     private final Arbiter arbiter;
     private final FencingToken token;
     private final Optional<Execution> execution;
@@ -36,6 +41,8 @@ public final class TransactionFence {
     private Optional<ClaimState.Uncommitted> ending = Optional.empty();
     private Stage stage = Stage.OPEN;
     private boolean hasSessionSurvived;
+    private boolean hasOutdatedSnapshot;
+    private int restarts;
 
     TransactionFence(Arbiter arbiter, FencingToken token, Optional<Execution> execution) {
         arbiter.requireOwn(token);
@@ -59,11 +66,15 @@ public final class TransactionFence {
         Jdbc.requireTransaction(transaction);
         connection = transaction;
         FencedTransaction fenced = new FencedTransaction(token, transaction);
+        Runnable snapshot = () -> {};
         try {
             int lockWait = NetworkTimeout.seconds(token.state().lease());
             marked = arbiter.dialect().mark(transaction, ClaimMark.of(arbiter.jobs(), token), lockWait);
             // A successor that came before the mark will not look for it again, so no lock may be taken after one.
             execution.ifPresent(Execution::throwIfCancelled);
+            if (arbiter.dialect().failsOnChangedRows(transaction, marked)) {
+                snapshot = keepRowUnchanged(transaction);
+            }
             T result = fenced.<T, X>runAndCheck(
                     arbiter,
                     transaction,
@@ -74,7 +85,25 @@ public final class TransactionFence {
             throw cancel(refused);
         } catch (SQLException e) {
             throw RetryableFailure.of(e);
+        } finally {
+            snapshot.run();
         }
+    }
+
+    /**
+     * Returns true if {@link #run} has failed before the work began, because a renewal overtook its snapshot. Begin
+     * another transaction then, and call {@code run} again.
+     */
+    @CheckReturnValue
+    public boolean restart() {
+        if (!hasOutdatedSnapshot || restarts++ == MOST_RESTARTS) {
+            return false;
+        }
+        hasOutdatedSnapshot = false;
+        hasSessionSurvived = false;
+        connection = null;
+        marked = null;
+        return true;
     }
 
     /** Call just before the commit. Takes a round trip only if the lease has run out. Roll back if it throws. */
@@ -150,6 +179,24 @@ public final class TransactionFence {
                     "the connection broke, and the transaction was rolled back", "40000", failure));
         }
         return false;
+    }
+
+    /**
+     * A renewal would fail the claim check. A keeper does not renew a locked row, and signals to rivals instead.
+     * Renewals by the application are refused until the returned step runs.
+     */
+    private Runnable keepRowUnchanged(Connection transaction) throws SQLException {
+        if (execution.isPresent()) {
+            try {
+                arbiter.confirm(transaction, token).orThrow();
+            } catch (SQLTransactionRollbackException e) {
+                hasOutdatedSnapshot = !Failures.isLockTimeout(e);
+                throw e;
+            }
+        }
+        AtomicInteger snapshots = token.state().snapshots();
+        snapshots.incrementAndGet();
+        return snapshots::decrementAndGet;
     }
 
     private FencedOutException cancel(FencedOutException refused) {

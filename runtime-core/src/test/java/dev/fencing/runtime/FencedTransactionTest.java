@@ -10,7 +10,6 @@ import com.zaxxer.hikari.HikariDataSource;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.ResultSet;
-import java.sql.SQLTransactionRollbackException;
 import java.sql.Savepoint;
 import java.sql.Statement;
 import java.util.ArrayList;
@@ -206,16 +205,5 @@ class FencedTransactionTest {
                 })
                 .orThrow();
         assertThat(service.quantity()).isEqualTo(11);
-    }
-
-    @Test
-    void atRepeatableReadARenewalMakesPostgreSqlAskForARetry() throws Exception {
-        JobService service = JobService.on(
-                TestDatabase.POSTGRESQL, "&options=-cdefault_transaction_isolation%3Drepeatable%5C%20read");
-        service.enqueue(7);
-        Arbiter arbiter = service.arbiter();
-        assertThatThrownBy(() -> arbiter.inTransaction(
-                        service.dataSource, service.claim(7).token(), tx -> arbiter.renew(tx.token(), MINUTE)))
-                .isInstanceOf(SQLTransactionRollbackException.class);
     }
 }

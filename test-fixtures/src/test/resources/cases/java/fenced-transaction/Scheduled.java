@@ -39,6 +39,18 @@ class Scheduled {
         }
     }
 
+    @FencedWrite("ledger")
+    void serializable(Execution execution) throws SQLException {
+        execution.runInTransaction(pool, Connection.TRANSACTION_SERIALIZABLE, tx -> {
+            ledger.add(tx);
+            tx.connection().prepareStatement("DELETE FROM ledger WHERE total = 0").executeUpdate();
+        });
+        execution.inTransaction(pool, Connection.TRANSACTION_REPEATABLE_READ, tx -> {
+            // expect: UnfencedWrite
+            return pool.getConnection().prepareStatement("DELETE FROM ledger").executeUpdate();
+        });
+    }
+
     void withToken(Arbiter arbiter, FencingToken token) throws SQLException {
         arbiter.inTransaction(pool, token, tx -> ledger.add(tx));
     }

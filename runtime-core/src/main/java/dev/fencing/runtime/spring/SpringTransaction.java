@@ -53,6 +53,9 @@ record SpringTransaction(PlatformTransactionManager manager, DataSource dataSour
         try {
             commit(progress, work, result);
         } catch (Exception failure) {
+            if (progress.fence().restart()) {
+                return attempt(progress, work);
+            }
             // After the commit, the failure is a callback's own.
             if (progress.isCommitted() || !progress.fence().resolve(failure)) {
                 throw failure;
