@@ -2,6 +2,7 @@ package dev.fencing.runtime;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.time.Duration;
@@ -85,22 +86,32 @@ final class TenantConnection implements RenewalConnections {
         acquire(patience);
         try {
             OwnConnection current = own;
-            if (current == null) {
-                throw new SQLException("no connection to " + route + " is reserved, because " + whyAbsent);
-            }
-            try {
-                return NetworkTimeout.within(current.connection(), seconds, work);
-            } catch (SQLException e) {
-                if (!current.connection().isValid(seconds)) {
-                    release("it broke: " + e.getMessage());
-                }
-                throw e;
+            if (current != null) {
+                return useReserved(current.connection(), seconds, work);
             }
         } finally {
             lock.unlock();
             if (handlers.get() == 0) {
                 releaseIfIdle();
             }
+        }
+        // The pool may not route at all, and only have been down when the handler started.
+        return new Dedicated(pool).use(patience, seconds, connection -> {
+            if (!Route.of(connection).equals(route)) {
+                throw new SQLException("no connection to " + route + " is reserved, because " + whyAbsent);
+            }
+            return work.run(connection);
+        });
+    }
+
+    private <T> T useReserved(Connection connection, int seconds, Jdbc.Work<T> work) throws SQLException {
+        try {
+            return NetworkTimeout.within(connection, seconds, work);
+        } catch (SQLException e) {
+            if (!connection.isValid(seconds)) {
+                release("it broke: " + e.getMessage());
+            }
+            throw e;
         }
     }
 
