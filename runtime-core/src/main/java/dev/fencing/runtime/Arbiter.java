@@ -98,7 +98,7 @@ public final class Arbiter {
 
     /** Returns a copy that also notifies this listener. */
     public Arbiter withListener(FencingListener added) {
-        return with(Listeners.both(listener, added), takeover.endsSessions());
+        return with(Listeners.both(listener, added), takeover.sessions().canBeEnded());
     }
 
     /**

@@ -95,6 +95,10 @@ final class ClaimState {
         openTransactions.add(transaction);
     }
 
+    boolean hasOpenTransaction() {
+        return !openTransactions.isEmpty();
+    }
+
     void closed(RestrictedConnection transaction) {
         openTransactions.remove(transaction);
     }

@@ -1,5 +1,7 @@
 package dev.fencing.runtime;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
@@ -21,6 +23,8 @@ final class LeaseWatch {
      */
     private static final Duration LOCKED_RETRY = Duration.ofMillis(20);
 
+    private static final long RELIEF_MILLIS = 400;
+
     private final Renewal renewal;
     private final FencingListener listener;
     private final ScheduledExecutorService timer;
@@ -29,7 +33,7 @@ final class LeaseWatch {
     private long lastTick = System.nanoTime();
     private boolean wasLapsed;
     private @Nullable ScheduledFuture<?> next;
-    private @Nullable ScheduledFuture<?> limit;
+    private final List<ScheduledFuture<?>> others = new ArrayList<>();
     private boolean hasEnded;
 
     LeaseWatch(
@@ -49,21 +53,21 @@ final class LeaseWatch {
     synchronized void begin() {
         tickAfter(renewal.deadline().remaining().toNanos()
                 - 2 * renewal.interval().toNanos());
+        others.add(timer.scheduleWithFixedDelay(
+                () -> workers.execute(renewal::relieve), RELIEF_MILLIS, RELIEF_MILLIS, TimeUnit.MILLISECONDS));
     }
 
     /** Cancels the execution after this time, which stops its renewals. */
     synchronized void limit(Duration maxRunTime) {
-        limit = timer.schedule(
+        others.add(timer.schedule(
                 () -> workers.execute(() -> renewal.cancelAsOverdue(maxRunTime)),
                 TimeUnit.NANOSECONDS.convert(maxRunTime),
-                TimeUnit.NANOSECONDS);
+                TimeUnit.NANOSECONDS));
     }
 
     synchronized void end() {
         hasEnded = true;
-        if (limit != null) {
-            limit.cancel(false);
-        }
+        others.forEach(task -> task.cancel(false));
         if (next != null) {
             next.cancel(false);
         }

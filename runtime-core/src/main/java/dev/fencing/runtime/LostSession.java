@@ -50,7 +50,7 @@ record LostSession(Arbiter arbiter, FencingToken token, Sessions.Marked marked, 
 
     void reportLockTimeout() {
         ask(connection -> {
-            arbiter.takeover().reportLockTimeout(connection, claim());
+            arbiter.takeover().sessions().reportLockTimeout(connection, claim());
             return Optional.empty();
         });
     }

@@ -365,6 +365,18 @@ final class MariaDb implements Dialect {
         }
     }
 
+    /** Lock waits are visible only with the PROCESS privilege, so any statement that has run for a second counts. */
+    @Override
+    public boolean isWaiting(Connection connection, ClaimMark claim) throws SQLException {
+        String sql = "SELECT 1 FROM information_schema.processlist WHERE id = ? AND command <> 'Sleep' AND time >= 1";
+        for (long session : markedSessions(connection, claim)) {
+            if (Jdbc.exists(connection, sql, session)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     @Override
     public List<Long> blockingSessions(Connection connection, ClaimMark claim) throws SQLException {
         return owners(connection, "IS_USED_LOCK(" + lock(claim, jobName(claim)) + ")");

@@ -459,6 +459,12 @@ final class PostgreSql implements Dialect {
     }
 
     @Override
+    public boolean isWaiting(Connection connection, ClaimMark claim) throws SQLException {
+        String sql = sql("SELECT 1 FROM pg_locks WHERE NOT granted AND pid IN (" + MARKED + ")", claim);
+        return Jdbc.exists(connection, sql, claim.key("job"), claim.key("epoch"), claim.epoch());
+    }
+
+    @Override
     public List<Long> blockingSessions(Connection connection, ClaimMark claim) throws SQLException {
         List<Long> locker = Jdbc.numbers(
                 connection, sql(ROW_LOCKER, claim), bindable(claim.job().value()));
@@ -478,7 +484,9 @@ final class PostgreSql implements Dialect {
 
     @Override
     public Jdbc.Cleanup limitIdleTime(Connection connection, int seconds) throws SQLException {
-        Jdbc.execute(connection, "SET LOCAL idle_in_transaction_session_timeout = '" + seconds + "s'");
+        if (!connection.getAutoCommit()) {
+            Jdbc.execute(connection, "SET LOCAL idle_in_transaction_session_timeout = '" + seconds + "s'");
+        }
         return () -> {};
     }
 

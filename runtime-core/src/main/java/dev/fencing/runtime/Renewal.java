@@ -1,5 +1,8 @@
 package dev.fencing.runtime;
 
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.lang.System.Logger.Level;
+import java.lang.System.Logger;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.time.Duration;
@@ -29,6 +32,8 @@ final class Renewal {
         FAILED
     }
 
+    private static final Logger LOGGER = System.getLogger(LeaseKeeper.class.getName());
+
     private final Arbiter arbiter;
     private final FencingToken token;
     private final Duration lease;
@@ -40,6 +45,7 @@ final class Renewal {
     /** One lease after the database last showed the claim to be current, whether or not it could be renewed. */
     private final AtomicReference<Deadline> trustedUntil;
 
+    private final AtomicBoolean isRelieving = new AtomicBoolean();
     private volatile @Nullable Exception lastFailure;
 
     Renewal(
@@ -97,6 +103,21 @@ final class Renewal {
             });
         } catch (SQLException | RuntimeException e) {
             lastFailure = e;
+        }
+    }
+
+    /** Frees the handler's transaction if it waits for a paused holder of another job. */
+    void relieve() {
+        // After a pause of this process, its other claims have expired too, and are about to be renewed.
+        if (!token.state().hasOpenTransaction() || trustedUntil().hasPassed() || !isRelieving.compareAndSet(false, true)) {
+            return;
+        }
+        try {
+            arbiter.takeover().relieve(connections, this::use, ClaimMark.of(arbiter.jobs(), token));
+        } catch (SQLException | RuntimeException e) {
+            LOGGER.log(Level.DEBUG, "Looking for paused holders of other jobs failed.", e);
+        } finally {
+            isRelieving.set(false);
         }
     }
 

@@ -37,6 +37,11 @@ interface Sessions {
         return List.of();
     }
 
+    /** Whether one of the {@link #markedSessions} may be waiting for a lock. */
+    default boolean isWaiting(Connection connection, ClaimMark claim) throws SQLException {
+        return false;
+    }
+
     /** Returns other sessions that may hold locks for the job. They are only reported, never ended. */
     List<Long> blockingSessions(Connection connection, ClaimMark claim) throws SQLException;
 

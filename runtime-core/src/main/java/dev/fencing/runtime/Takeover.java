@@ -1,5 +1,7 @@
 package dev.fencing.runtime;
 
+import org.jspecify.annotations.Nullable;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.sql.Connection;
@@ -23,8 +25,6 @@ import javax.sql.DataSource;
  */
 final class Takeover {
 
-    private static final Logger LOGGER = System.getLogger(Takeover.class.getName());
-
     /** A running holder gives about twenty signals in this time. */
     private static final Duration SILENCE = Duration.ofSeconds(1);
 
@@ -33,8 +33,8 @@ final class Takeover {
 
     private static final Duration PROBE_INTERVAL = Duration.ofMillis(10);
     private static final Duration ROLLBACK_WAIT = Duration.ofSeconds(1);
-    private static final Duration REPORT_INTERVAL = Duration.ofSeconds(30);
-    private static final Duration IDLE_LIMIT = Duration.ofSeconds(1);
+    private static final Duration QUIET_TIME = Duration.ofMillis(250);
+    private static final int IDLE_SECONDS = 1;
     private static final Duration RESCUE_IDLE_LIMIT = Duration.ofSeconds(5);
     private static final int BATCH = 100;
 
@@ -42,23 +42,20 @@ final class Takeover {
     private final JobTable jobs;
     private final Dialect dialect;
     private final ExpiredClaims expired;
-    private final FencingListener listener;
-    private final boolean endsSessions;
-
-    /** Locked rows about which nothing could be done. Claims do not wait for them again until the next report. */
-    private final Map<ClaimMark, Reported> reported = new ConcurrentHashMap<>();
+    private final StaleSessions sessions;
+    private final AtomicBoolean isRelieving = new AtomicBoolean();
+    private volatile @Nullable Quiet quiet;
 
     Takeover(DataSource dataSource, JobTable jobs, Dialect dialect, FencingListener listener, boolean endsSessions) {
         this.dataSource = dataSource;
         this.jobs = jobs;
         this.dialect = dialect;
         this.expired = new ExpiredClaims(dialect, jobs);
-        this.listener = listener;
-        this.endsSessions = endsSessions;
+        this.sessions = new StaleSessions(jobs, dialect, listener, endsSessions);
     }
 
-    boolean endsSessions() {
-        return endsSessions;
+    StaleSessions sessions() {
+        return sessions;
     }
 
     ExpiredClaims expired() {
@@ -75,14 +72,14 @@ final class Takeover {
         if (request.isNamedLease() && !dialect.recordsOutcomes()) {
             expired.recordTakeover(connection, stale);
         }
-        end(connection, stale);
+        sessions.end(connection, stale);
     }
 
     /** After a claim by id found nothing: whether the job is free, once a paused holder's lock has been removed. */
     boolean makeClaimable(JobId job) throws SQLException {
         Optional<ClaimMark> free = Jdbc.inOwnStatement(dataSource, connection -> expired.claimable(connection, job));
         if (free.isPresent()) {
-            unlock(List.of(free.get()));
+            unlock(this::borrow, List.of(free.get()));
         }
         return free.isPresent();
     }
@@ -101,7 +98,7 @@ final class Takeover {
             return found;
         });
         if (!locked.isEmpty()) {
-            unlock(locked);
+            unlock(this::borrow, locked);
         }
         return !locked.isEmpty();
     }
@@ -112,12 +109,49 @@ final class Takeover {
         return sweep(JobFilter.NONE) ? count + rescueUnlocked() : count;
     }
 
-    /** Reports the sessions for which a transaction of this claim may have waited in vain. */
-    void reportLockTimeout(Connection connection, ClaimMark claim) throws SQLException {
-        report(
-                claim,
-                ids(dialect.blockingSessions(connection, claim)),
-                "a fenced transaction timed out waiting for a lock");
+    /**
+     * For a running job that may be waiting for a paused holder of another job. If all workers wait like this, none is
+     * left to claim that job, so its sessions are ended here. The job itself is left as it is.
+     */
+    void relieve(RenewalConnections source, Connections connections, ClaimMark waiting) throws SQLException {
+        Quiet last = quiet;
+        if (last != null && last.source().equals(source) && !last.until().hasPassed()) {
+            return;
+        }
+        List<ClaimMark> locked = connections.use(connection -> {
+            List<ClaimMark> claims = expired.oldest(connection, JobFilter.NONE, BATCH);
+            if (claims.isEmpty()) {
+                quiet = new Quiet(source, Deadline.after(QUIET_TIME));
+            }
+            return claims.isEmpty() || !dialect.isWaiting(connection, waiting)
+                    ? List.of()
+                    : endUnlocked(connection, sessions.unreported(connection, claims), waiting);
+        });
+        if (!locked.isEmpty() && isRelieving.compareAndSet(false, true)) {
+            try {
+                unlock(connections, locked);
+            } finally {
+                isRelieving.set(false);
+            }
+        }
+    }
+
+    /** Ends the fenced transactions of other jobs, and returns the claims that must be watched for signals first. */
+    private List<ClaimMark> endUnlocked(Connection connection, List<ClaimMark> claims, ClaimMark waiting)
+            throws SQLException {
+        List<ClaimMark> locked = new ArrayList<>();
+        for (ClaimMark claim : claims) {
+            if (claim.job().toString().equals(waiting.job().toString())
+                    || dialect.markedSessions(connection, claim).isEmpty()) {
+                continue;
+            }
+            if (expired.isBlocked(connection, claim)) {
+                locked.add(claim);
+            } else {
+                endSilent(connection, claim);
+            }
+        }
+        return locked;
     }
 
     private long rescueUnlocked() throws SQLException {
@@ -127,7 +161,7 @@ final class Takeover {
             count = Jdbc.inShortTransaction(dataSource, dialect, RESCUE_IDLE_LIMIT, connection -> {
                 List<ClaimMark> rescued = expired.rescue(connection, BATCH);
                 for (ClaimMark claim : rescued) {
-                    end(connection, claim);
+                    sessions.end(connection, claim);
                 }
                 return rescued.size();
             });
@@ -136,109 +170,63 @@ final class Takeover {
         return total;
     }
 
-    private void unlock(List<ClaimMark> claims) throws SQLException {
-        List<ClaimMark> silent = Jdbc.inOwnStatement(
-                dataSource, connection -> stillBlocked(connection, unreported(connection, claims), SILENCE));
+    private void unlock(Connections connections, List<ClaimMark> claims) throws SQLException {
+        List<ClaimMark> unreported = connections.use(connection -> sessions.unreported(connection, claims));
         List<ClaimMark> ended = new ArrayList<>();
-        for (ClaimMark claim : silent) {
-            if (Jdbc.inShortTransaction(
-                    dataSource, dialect, IDLE_LIMIT, connection -> endOrRemember(connection, claim))) {
+        for (ClaimMark claim : stillBlocked(connections, unreported, SILENCE)) {
+            if (connections.use(connection -> endSilent(connection, claim))) {
                 ended.add(claim);
             }
         }
-        if (!ended.isEmpty()) {
-            Jdbc.inOwnStatement(dataSource, connection -> stillBlocked(connection, ended, ROLLBACK_WAIT));
-        }
+        stillBlocked(connections, ended, ROLLBACK_WAIT);
     }
 
-    private List<ClaimMark> unreported(Connection connection, List<ClaimMark> claims) throws SQLException {
-        reported.values().removeIf(report -> report.until().hasPassed());
-        List<ClaimMark> unreported = new ArrayList<>();
-        for (ClaimMark claim : claims) {
-            Reported report = reported.get(claim);
-            if (report == null || !report.sessions().equals(dialect.markedSessions(connection, claim))) {
-                unreported.add(claim);
-            }
+    /** The limit keeps a pause of this process from stopping other successors. */
+    private boolean endSilent(Connection connection, ClaimMark claim) throws SQLException {
+        Jdbc.Cleanup limit = dialect.limitIdleTime(connection, IDLE_SECONDS);
+        Jdbc.Cleanup restore = () -> Discard.unless(connection, limit);
+        try (restore) {
+            return sessions.endOrRemember(connection, claim);
         }
-        return unreported;
     }
 
     /** Returns the claims whose rows stay locked for the whole time, without a renewal or a signal. */
-    private List<ClaimMark> stillBlocked(Connection connection, List<ClaimMark> claims, Duration time)
+    private List<ClaimMark> stillBlocked(Connections connections, List<ClaimMark> claims, Duration time)
             throws SQLException {
         Deadline end = Deadline.after(time);
-        List<ClaimMark> blocked = claims;
-        for (int probe = 0; probe < MIN_PROBES || !end.hasPassed(); probe++) {
-            List<ClaimMark> next = new ArrayList<>();
-            for (ClaimMark claim : blocked) {
-                if (expired.isBlocked(connection, claim) && !dialect.isSignalled(connection, claim)) {
-                    next.add(claim);
+        List<ClaimMark> blocked = new ArrayList<>(claims);
+        for (int probe = 0; !blocked.isEmpty() && (probe < MIN_PROBES || !end.hasPassed()); probe++) {
+            if (probe > 0) {
+                LockSupport.parkNanos(PROBE_INTERVAL.toNanos());
+                if (Thread.currentThread().isInterrupted()) {
+                    return List.of();
                 }
             }
-            blocked = next;
-            if (blocked.isEmpty() || Thread.currentThread().isInterrupted()) {
-                return List.of();
-            }
-            LockSupport.parkNanos(PROBE_INTERVAL.toNanos());
+            List<ClaimMark> suspects = blocked;
+            blocked = connections.use(connection -> silent(connection, suspects));
         }
         return blocked;
     }
 
-    private boolean endOrRemember(Connection connection, ClaimMark claim) throws SQLException {
-        List<Long> marked = dialect.markedSessions(connection, claim);
-        if (marked.isEmpty()) {
-            List<Long> blocking = dialect.blockingSessions(connection, claim);
-            report(
-                    claim,
-                    blocking.isEmpty() ? List.of(OptionalLong.empty()) : ids(blocking),
-                    "it has locked the job's row, and is not known to be a fenced transaction of the expired claim");
-        } else if (end(connection, claim)) {
-            return true;
-        }
-        reported.put(claim, new Reported(marked, Deadline.after(REPORT_INTERVAL)));
-        return false;
-    }
-
-    /** Returns false if a session is left. A failure is only reported, since it must not cost the caller its claim. */
-    private boolean end(Connection connection, ClaimMark claim) {
-        List<Long> marked = List.of();
-        try {
-            marked = dialect.markedSessions(connection, claim);
-            if (!endsSessions) {
-                report(claim, ids(marked), "session termination is switched off");
-            } else if (!marked.isEmpty()) {
-                dialect.endSessions(connection, claim).forEach(session -> ended(claim, session));
+    private List<ClaimMark> silent(Connection connection, List<ClaimMark> claims) throws SQLException {
+        List<ClaimMark> silent = new ArrayList<>();
+        for (ClaimMark claim : claims) {
+            if (expired.isBlocked(connection, claim) && !dialect.isSignalled(connection, claim)) {
+                silent.add(claim);
             }
-            return endsSessions;
-        } catch (SQLException e) {
-            List<OptionalLong> sessions = marked.isEmpty() ? List.of(OptionalLong.empty()) : ids(marked);
-            report(claim, sessions, "it could not be ended (" + e.getMessage() + ")");
-            return false;
         }
+        return silent;
     }
 
-    private void ended(ClaimMark claim, long session) {
-        LOGGER.log(
-                Level.WARNING,
-                "Ended database session " + session + ", which was in a transaction of the expired claim of job "
-                        + claim.job() + " of " + jobs + ".");
-        listener.sessionEnded(new BlockingSession(jobs.name(), claim.job(), OptionalLong.of(session)));
+    private <T> T borrow(Jdbc.Work<T> work) throws SQLException {
+        return Jdbc.inOwnStatement(dataSource, work);
     }
 
-    private void report(ClaimMark claim, List<OptionalLong> sessions, String why) {
-        for (OptionalLong id : sessions) {
-            BlockingSession session = new BlockingSession(jobs.name(), claim.job(), id);
-            LOGGER.log(
-                    Level.WARNING,
-                    "Database session " + session.name() + " may block job " + claim.job() + " of " + jobs + ": " + why
-                            + ". End that session or its worker.");
-            listener.takeoverBlocked(session);
-        }
+    /** Lends a connection in auto-commit mode. */
+    interface Connections {
+        <T> T use(Jdbc.Work<T> work) throws SQLException;
     }
 
-    private static List<OptionalLong> ids(List<Long> sessions) {
-        return sessions.stream().map(OptionalLong::of).toList();
-    }
-
-    private record Reported(List<Long> sessions, Deadline until) {}
+    /** The database behind these connections had no expired claim, so other waiting jobs need not ask yet. */
+    private record Quiet(RenewalConnections source, Deadline until) {}
 }

@@ -7,6 +7,7 @@ import static dev.fencing.runtime.PausedWorker.IN_BODY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.params.provider.CsvSource;
 import com.zaxxer.hikari.HikariDataSource;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -136,6 +137,26 @@ class TakeoverTest {
             assertThat(neighbour.finish()).isEmpty();
             assertThat(namesake.finish()).isEmpty();
         }
+    }
+
+    /** Nobody claims the paused job, as when every worker thread waits for the same row. */
+    @ParameterizedTest
+    @CsvSource({"POSTGRESQL, false", "POSTGRESQL, true", "MARIADB, true", "MYSQL_DRIVER, false"})
+    void anotherJobThatWaitsForThePausedHolderFinishes(TestDatabase database, boolean isAtCommit) throws Exception {
+        JobService service = JobService.withJobAndItem(database);
+        service.enqueue(8, 9);
+        Claim idle = service.claimAndLapse(9);
+        try (HikariDataSource renewals = service.pool(1);
+                LeaseKeeper keeper = LeaseKeeper.of(service.arbiter(), renewals);
+                PausedWorker holder =
+                        PausedWorker.in(service, service.claimAndLapse(7), "A", isAtCommit ? AT_COMMIT : IN_BODY)) {
+            keeper.run(service.claim(8), execution -> execution.inTransaction(service.dataSource, tx -> increment(tx, "A")));
+            service.claim(7);
+
+            assertThat(holder.finish()).containsInstanceOf(FencedOutException.class);
+        }
+        assertThat(service.quantity()).isEqualTo(11);
+        assertThat(service.arbiter().renew(idle.token(), MINUTE).isAccepted()).isTrue();
     }
 
     @OnServers

@@ -1,0 +1,117 @@
+package dev.fencing.runtime;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Ends the sessions of a claim that a {@link Takeover} has given up, and reports those that it cannot end. */
+final class StaleSessions {
+
+    private static final Logger LOGGER = System.getLogger(Takeover.class.getName());
+    private static final Duration REPORT_INTERVAL = Duration.ofSeconds(30);
+
+    private final JobTable jobs;
+    private final Dialect dialect;
+    private final FencingListener listener;
+    private final boolean endsSessions;
+
+    /** Claims about which nothing could be done. Nobody waits for them again until the next report is due. */
+    private final Map<ClaimMark, Reported> reported = new ConcurrentHashMap<>();
+
+    StaleSessions(JobTable jobs, Dialect dialect, FencingListener listener, boolean endsSessions) {
+        this.jobs = jobs;
+        this.dialect = dialect;
+        this.listener = listener;
+        this.endsSessions = endsSessions;
+    }
+
+    boolean canBeEnded() {
+        return endsSessions;
+    }
+
+    /** Reports the sessions for which a transaction of this claim may have waited in vain. */
+    void reportLockTimeout(Connection connection, ClaimMark claim) throws SQLException {
+        report(
+                claim,
+                ids(dialect.blockingSessions(connection, claim)),
+                "a fenced transaction timed out waiting for a lock");
+    }
+
+    List<ClaimMark> unreported(Connection connection, List<ClaimMark> claims) throws SQLException {
+        reported.values().removeIf(report -> report.until().hasPassed());
+        List<ClaimMark> unreported = new ArrayList<>();
+        for (ClaimMark claim : claims) {
+            Reported report = reported.get(claim);
+            if (report == null || !report.sessions().equals(dialect.markedSessions(connection, claim))) {
+                unreported.add(claim);
+            }
+        }
+        return unreported;
+    }
+
+    /** As {@link #end}, for a claim that will be found again. Returns whether its locks are being released. */
+    boolean endOrRemember(Connection connection, ClaimMark claim) throws SQLException {
+        List<Long> marked = dialect.markedSessions(connection, claim);
+        if (marked.isEmpty()) {
+            List<Long> blocking = dialect.blockingSessions(connection, claim);
+            report(
+                    claim,
+                    blocking.isEmpty() ? List.of(OptionalLong.empty()) : ids(blocking),
+                    "it has locked the job's row, and is not known to be a fenced transaction of the expired claim");
+        } else if (end(connection, claim)) {
+            return true;
+        }
+        reported.put(claim, new Reported(marked, Deadline.after(REPORT_INTERVAL)));
+        return false;
+    }
+
+    /** Returns false if a session is left. A failure is only reported, since it must not cost the caller its claim. */
+    boolean end(Connection connection, ClaimMark claim) {
+        List<Long> marked = List.of();
+        try {
+            marked = dialect.markedSessions(connection, claim);
+            if (!endsSessions) {
+                report(claim, ids(marked), "session termination is switched off");
+            } else if (!marked.isEmpty()) {
+                dialect.endSessions(connection, claim).forEach(session -> ended(claim, session));
+            }
+            return endsSessions;
+        } catch (SQLException e) {
+            List<OptionalLong> sessions = marked.isEmpty() ? List.of(OptionalLong.empty()) : ids(marked);
+            report(claim, sessions, "it could not be ended (" + e.getMessage() + ")");
+            return false;
+        }
+    }
+
+    private void ended(ClaimMark claim, long session) {
+        LOGGER.log(
+                Level.WARNING,
+                "Ended database session " + session + ", which was in a transaction of the expired claim of job "
+                        + claim.job() + " of " + jobs + ".");
+        listener.sessionEnded(new BlockingSession(jobs.name(), claim.job(), OptionalLong.of(session)));
+    }
+
+    private void report(ClaimMark claim, List<OptionalLong> sessions, String why) {
+        for (OptionalLong id : sessions) {
+            BlockingSession session = new BlockingSession(jobs.name(), claim.job(), id);
+            LOGGER.log(
+                    Level.WARNING,
+                    "Database session " + session.name() + " may block job " + claim.job() + " of " + jobs + ": " + why
+                            + ". End that session or its worker.");
+            listener.takeoverBlocked(session);
+        }
+    }
+
+    private static List<OptionalLong> ids(List<Long> sessions) {
+        return sessions.stream().map(OptionalLong::of).toList();
+    }
+
+    private record Reported(List<Long> sessions, Deadline until) {}
+}
