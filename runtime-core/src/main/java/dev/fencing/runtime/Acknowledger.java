@@ -78,6 +78,9 @@ record Acknowledger(DataSource dataSource, Dialect dialect, JobStatements statem
         try {
             return answered(statements.acknowledge(connection, statement, token, values), next);
         } catch (SQLException e) {
+            if (next instanceof ClaimState.Uncommitted) {
+                token.state().notEnded();
+            }
             throw RetryableFailure.of(e);
         }
     }

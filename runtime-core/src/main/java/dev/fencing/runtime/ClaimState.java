@@ -140,7 +140,14 @@ final class ClaimState {
     synchronized void answered(Acknowledgement answer, Phase ifAccepted) {
         if (answer.isAccepted()) {
             phase = ifAccepted;
-        } else if (phase == Step.ENDING) {
+        } else {
+            notEnded();
+        }
+    }
+
+    /** The acknowledgement had no effect, so a refused renewal again means that the claim is lost. */
+    synchronized void notEnded() {
+        if (phase == Step.ENDING) {
             phase = Step.RUNNING;
         }
     }
