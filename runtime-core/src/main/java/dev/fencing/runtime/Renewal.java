@@ -1,8 +1,7 @@
 package dev.fencing.runtime;
 
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.lang.System.Logger.Level;
 import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.time.Duration;
@@ -12,6 +11,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -109,7 +109,9 @@ final class Renewal {
     /** Frees the handler's transaction if it waits for a paused holder of another job. */
     void relieve() {
         // After a pause of this process, its other claims have expired too, and are about to be renewed.
-        if (!token.state().hasOpenTransaction() || trustedUntil().hasPassed() || !isRelieving.compareAndSet(false, true)) {
+        if (!token.state().hasOpenTransaction()
+                || trustedUntil().hasPassed()
+                || !isRelieving.compareAndSet(false, true)) {
             return;
         }
         try {

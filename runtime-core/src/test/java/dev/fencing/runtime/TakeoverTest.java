@@ -7,7 +7,6 @@ import static dev.fencing.runtime.PausedWorker.IN_BODY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.junit.jupiter.params.provider.CsvSource;
 import com.zaxxer.hikari.HikariDataSource;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -29,6 +28,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -150,7 +150,9 @@ class TakeoverTest {
                 LeaseKeeper keeper = LeaseKeeper.of(service.arbiter(), renewals);
                 PausedWorker holder =
                         PausedWorker.in(service, service.claimAndLapse(7), "A", isAtCommit ? AT_COMMIT : IN_BODY)) {
-            keeper.run(service.claim(8), execution -> execution.inTransaction(service.dataSource, tx -> increment(tx, "A")));
+            keeper.run(
+                    service.claim(8),
+                    execution -> execution.inTransaction(service.dataSource, tx -> increment(tx, "A")));
             service.claim(7);
 
             assertThat(holder.finish()).containsInstanceOf(FencedOutException.class);
