@@ -25,7 +25,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** What the caller is told agrees with the database, wherever the connection breaks. */
 @Timeout(300)
-@org.junit.jupiter.api.parallel.Execution(ExecutionMode.CONCURRENT)
 class OutcomeTest {
 
     enum Form {
@@ -59,6 +58,7 @@ class OutcomeTest {
     }
 
     @ParameterizedTest
+    @org.junit.jupiter.api.parallel.Execution(ExecutionMode.CONCURRENT)
     @MethodSource("cases")
     void theConnectionBreaksBeforeAndAfterEachCall(TestDatabase database, Form form) throws Exception {
         JobService direct = JobService.withShippedTables(database);
@@ -119,6 +119,7 @@ class OutcomeTest {
     }
 
     @ParameterizedTest
+    @org.junit.jupiter.api.parallel.Execution(ExecutionMode.CONCURRENT)
     @EnumSource
     void aCompletionWhoseAnswerIsLostIsAccepted(TestDatabase database) throws Exception {
         JobService service = JobService.on(database);

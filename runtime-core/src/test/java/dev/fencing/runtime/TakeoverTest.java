@@ -34,7 +34,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A successor ends the session of a paused holder, and no other. */
 @Timeout(120)
-@org.junit.jupiter.api.parallel.Execution(ExecutionMode.CONCURRENT)
 class TakeoverTest {
 
     private static final Duration SHORT = Duration.ofMillis(500);
@@ -50,6 +49,7 @@ class TakeoverTest {
 
     @Retention(RetentionPolicy.RUNTIME)
     @ParameterizedTest
+    @org.junit.jupiter.api.parallel.Execution(ExecutionMode.CONCURRENT)
     @EnumSource(names = {"POSTGRESQL", "MARIADB", "MYSQL_DRIVER"})
     @interface OnServers {}
 
@@ -61,6 +61,7 @@ class TakeoverTest {
     }
 
     @ParameterizedTest
+    @org.junit.jupiter.api.parallel.Execution(ExecutionMode.CONCURRENT)
     @MethodSource("takeovers")
     void theSuccessorFinishesWhileTheHolderStaysPaused(TestDatabase database, Way way, boolean isAtCommit)
             throws Exception {
@@ -141,6 +142,7 @@ class TakeoverTest {
 
     /** Nobody claims the paused job, as when every worker thread waits for the same row. */
     @ParameterizedTest
+    @org.junit.jupiter.api.parallel.Execution(ExecutionMode.CONCURRENT)
     @CsvSource({"POSTGRESQL, false", "POSTGRESQL, true", "MARIADB, true", "MYSQL_DRIVER, false"})
     void anotherJobThatWaitsForThePausedHolderFinishes(TestDatabase database, boolean isAtCommit) throws Exception {
         JobService service = JobService.withJobAndItem(database);
@@ -297,6 +299,7 @@ class TakeoverTest {
     }
 
     @ParameterizedTest
+    @org.junit.jupiter.api.parallel.Execution(ExecutionMode.CONCURRENT)
     @EnumSource
     void ifSwitchedOffOrOnH2TheWaitIsBoundedAndReported(TestDatabase database) throws Exception {
         JobService service = JobService.withJobAndItem(database);
@@ -333,6 +336,7 @@ class TakeoverTest {
     }
 
     @ParameterizedTest
+    @org.junit.jupiter.api.parallel.Execution(ExecutionMode.CONCURRENT)
     @EnumSource
     void aRowLockedByTheApplicationsOwnTransactionIsReportedOnceAndNotEnded(TestDatabase database) throws Exception {
         JobService service = JobService.withJobAndItem(database);
@@ -354,6 +358,7 @@ class TakeoverTest {
     }
 
     @ParameterizedTest
+    @org.junit.jupiter.api.parallel.Execution(ExecutionMode.CONCURRENT)
     @EnumSource(names = {"MARIADB", "MYSQL_DRIVER"})
     void aWorkerThatIsPausedInsideItsClaimDoesNotKeepTheJob(TestDatabase database) throws Exception {
         JobService service = JobService.withJobAndItem(database);
@@ -391,6 +396,7 @@ class TakeoverTest {
     }
 
     @ParameterizedTest
+    @org.junit.jupiter.api.parallel.Execution(ExecutionMode.CONCURRENT)
     @EnumSource
     void aHealthyTransactionTakesNoRoundTripForItsMark(TestDatabase database) throws Exception {
         JobService service = JobService.withJobAndItem(database);
@@ -408,6 +414,7 @@ class TakeoverTest {
     }
 
     @ParameterizedTest
+    @org.junit.jupiter.api.parallel.Execution(ExecutionMode.CONCURRENT)
     @EnumSource(names = {"MARIADB", "MYSQL_DRIVER"})
     void aPooledSessionKeepsNoLockAndNoTimeout(TestDatabase database) throws Exception {
         JobService service = JobService.withJobAndItem(database);
