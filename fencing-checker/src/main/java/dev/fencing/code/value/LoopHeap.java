@@ -20,11 +20,13 @@ final class LoopHeap {
     private final int lastBeforeLoop;
     private final Map<List<?>, Variable> bySite = new HashMap<>();
     private final Set<Variable> kept = new LinkedHashSet<>();
-    private boolean weakened;
+    private int sharedBefore;
+private boolean weakened;
 
     LoopHeap(Memory memory) {
         this.memory = memory;
         this.lastBeforeLoop = memory.lastId();
+this.sharedBefore = memory.shared().size();
     }
 
     /** Whether a variable belongs to the state at the loop head. There are finitely many. */
@@ -32,7 +34,7 @@ final class LoopHeap {
         return variable.id <= lastBeforeLoop || kept.contains(variable);
     }
 
-    /** Whether the last fold changed how a cell is updated or read, which the store does not show. */
+    /** Whether the last pass changed how a cell is updated or read, which the store does not show. */
     boolean hasWeakened() {
         return weakened;
     }
@@ -48,6 +50,9 @@ final class LoopHeap {
         Map<Variable, Variable> folded = collect(store, live);
         weakened = false;
         folded.forEach((cell, summary) -> weakened |= summary.absorb(cell));
+        List<Variable> shared = memory.shared();
+        weakened |= shared.subList(sharedBefore, shared.size()).stream().anyMatch(this::outlivesIteration);
+        sharedBefore = shared.size();
         Store result = store;
         for (Variable variable : changed) {
             // The next iteration declares its own locals, and the old ones must not count as references.

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 public final class Memory {
 
     private Store store = Store.EMPTY;
-    private int lastId;
+    private final List<Variable> shared = new ArrayList<>();
+private int lastId;
     private int combinations = 1;
     private @Nullable Site context;
     private final Deque<Map<Variable, Deque<Value>>> observers = new ArrayDeque<>();
@@ -40,6 +41,11 @@ public final class Memory {
 
     Site site(Span at) {
         return new Site(at, context);
+    }
+
+    /** Returns the cells whose references are no longer all followed, in the order in which that happened. */
+    List<Variable> shared() {
+        return shared;
     }
 
     int lastId() {

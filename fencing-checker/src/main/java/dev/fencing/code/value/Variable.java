@@ -117,9 +117,9 @@ public final class Variable implements Mutable {
                 || references.stream().anyMatch(others -> !others.equals(cells));
     }
 
-    /** Lets this cell also stand for another object of its site, and returns whether that weakens what it proves. */
+    /** Lets this cell also stand for another object of its site, and returns whether that changes how it is updated. */
     boolean absorb(Variable other) {
-        boolean weakened = !summary || (other.shared && !shared) || (other.element && !element);
+        boolean weakened = !summary || (other.element && !element);
         summary = true;
         element |= other.element;
         readers.addAll(other.readers);
@@ -148,6 +148,7 @@ public final class Variable implements Mutable {
         if (!shared) {
             Set<Mutable> elements = Mutable.in(value());
             shared = true;
+memory.shared().add(this);
             elements.forEach(Mutable::share);
         }
     }
