@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -75,6 +76,15 @@ public final class Expansion {
                 .flatMap(each -> each.pieces(expression).stream())
                 .map(piece -> piece.plain().text())
                 .distinct();
+    }
+
+    /** Returns every value without source positions, or nothing if {@link #all} would be incomplete. */
+    public static Optional<Set<String>> allStrings(TextExpression expression) {
+        Expansion expansion = new Expansion(MAX_COMBINATIONS);
+        List<Piece> pieces = expansion.pieces(expression);
+        return expansion.complete
+                ? Optional.of(pieces.stream().map(piece -> piece.plain().text()).collect(Collectors.toSet()))
+                : Optional.empty();
     }
 
     private List<Piece> pieces(TextExpression expression) {

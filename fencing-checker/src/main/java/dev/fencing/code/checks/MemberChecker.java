@@ -14,6 +14,7 @@ import dev.fencing.code.state.MethodState;
 import dev.fencing.code.state.Problem;
 import dev.fencing.code.summary.BodyCalls;
 import dev.fencing.code.summary.MethodSummaries;
+import dev.fencing.code.summary.SqlLiterals;
 import dev.fencing.code.summary.WriteClassifier;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.SourceFile;
@@ -61,6 +62,7 @@ public final class MemberChecker {
     private final TemplateSites templates;
     private final FileFindings inFile;
     private final MessageStrings messages;
+    private final SqlLiterals literals;
     private final EntityQueries queries;
     private final FencedTransactions transactions;
     private final NonJobWriters nonJobWriters;
@@ -85,6 +87,7 @@ public final class MemberChecker {
         this.orm = new OrmCheck(analysis, file, inFile);
         this.findings = new SqlCheck(module, file, declarations, checker, queries, transactions, orm);
         this.messages = new MessageStrings(module);
+        this.literals = new SqlLiterals(declarations);
         this.templates = new TemplateSites(module, checker);
         this.summaries = summaries;
         this.claimMethods = new ClaimMethodCheck(module, declarations, summaries);
@@ -129,7 +132,7 @@ public final class MemberChecker {
         new EntityCheck(module, declarations).updates(body);
         Set<SqlUse> counted = new HashSet<>();
         for (SqlUse use : body.uses()) {
-            if (!orm.accepts(use) && use(body, use)) {
+            if (!isGeneratedText(use) && !orm.accepts(use) && use(body, use)) {
                 counted.add(use);
             }
         }
@@ -148,6 +151,15 @@ public final class MemberChecker {
             }
             inFile.add(body.place(), problem);
         }
+    }
+
+    /** Markup and messages can have very many values. Unless one is like a write, they are not worth parsing. */
+    private boolean isGeneratedText(SqlUse use) {
+        if (use.isRun()) {
+            return false;
+        }
+        List<String> values = Expansion.strings(use.text()).toList();
+        return values.size() > SAMPLE_THRESHOLD && values.stream().noneMatch(literals::looksLikeSql);
     }
 
     /** Whether all of a query is known, and a declared table is not in it. */

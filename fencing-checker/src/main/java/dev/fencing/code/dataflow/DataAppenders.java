@@ -86,6 +86,6 @@ final class DataAppenders {
     private static boolean isData(TextExpression text) {
         return Expansion.strings(text).noneMatch(WORD.asPredicate())
                 && Expansion.strings(text).anyMatch(each -> each.indexOf(SqlText.HOLE) >= 0)
-                && !Expansion.all(text).complete();
+                && Expansion.allStrings(text).isEmpty();
     }
 }

@@ -17,6 +17,7 @@ public final class Implementations {
     private final ProgramIndex module;
     private final Map<String, List<Known>> named = new HashMap<>();
     private final Map<String, List<Known>> all = new HashMap<>();
+    private final Map<Callee, List<Member>> overrides = new HashMap<>();
     private final Map<Integer, Boolean> lambdas = new HashMap<>();
 
     Implementations(ProgramIndex module) {
@@ -25,6 +26,10 @@ public final class Implementations {
 
     /** Returns the overrides of a method, or none if a lambda may implement it too. */
     public List<Member> of(Callee open) {
+        return overrides.computeIfAbsent(open, this::find);
+    }
+
+    private List<Member> find(Callee open) {
         if (module.type(open.owner())
                 .filter(in ->
                         module.methods().declaration(open).flatMap(Method::body).isPresent()

@@ -27,6 +27,7 @@ public final class Methods {
     private static final int MAX_COMPILED_PARAMETERS = 8;
 
     private final ProgramIndex module;
+    private final Map<Callee, Optional<Member>> signatures = new HashMap<>();
     private final IdentityHashMap<Method, Callee> described = new IdentityHashMap<>();
     private final Map<String, List<Callee>> callees = new HashMap<>();
     private final Map<String, Map<String, List<Method>>> declared = new HashMap<>();
@@ -220,6 +221,10 @@ public final class Methods {
 
     /** Returns the declaration of exactly this overload, in the sources or on the class path. */
     public Optional<Member> signature(Callee callee) {
+        return signatures.computeIfAbsent(callee, this::findSignature);
+    }
+
+    private Optional<Member> findSignature(Callee callee) {
         return module.signature(callee.owner())
                 .flatMap(in -> of(in, callee.name()).stream()
                         .filter(each -> each.parameters().size() == callee.parameters()

@@ -18,7 +18,10 @@ public final class Evaluation {
     private static final long CALLEE_STEPS_FOR_PROOFS = Budget.MAX_STEPS / 10;
 
     /** Where no write is permitted, callees only have to show which table is written. */
-    private static final long CALLEE_STEPS = Budget.MAX_STEPS / 100;
+    private static final long CALLEE_STEPS = Budget.MAX_STEPS / 1_000;
+
+    /** What a small helper takes. It does not count against the callees' part, so a long method may call many. */
+    private static final long STEPS_PER_CALL = 5_000;
 
     private final Memory memory = new Memory();
     private final Map<List<?>, Optional<Value>> activeCalls = new HashMap<>();
@@ -55,7 +58,7 @@ public final class Evaluation {
         }
         T result = callee.get();
         if (--depth == 0) {
-            remaining -= Budget.spent() - outermostCallStart;
+            remaining -= Math.max(0, Budget.spent() - outermostCallStart - STEPS_PER_CALL);
         }
         return result;
     }

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Recognises the string literals that may be part of a write: those with a write verb or a declared table. */
-final class SqlLiterals {
+public final class SqlLiterals {
     private static final List<String> VERBS =
             List.of("update", "delete", "insert", "merge", "replace", "truncate", "upsert", "copy", "load");
 
@@ -19,7 +19,7 @@ final class SqlLiterals {
 
     private final Set<String> tables = new HashSet<>();
 
-    SqlLiterals(Declarations declared) {
+    public SqlLiterals(Declarations declared) {
         declared.fenced().forEach(table -> tables.add(table.name().name()));
         declared.claims().forEach(table -> tables.add(table.name().name()));
     }
@@ -30,7 +30,7 @@ final class SqlLiterals {
                 : expression.facts().constant().filter(this::looksLikeSql).isPresent();
     }
 
-    private boolean looksLikeSql(String text) {
+    public boolean looksLikeSql(String text) {
         String lower = text.toLowerCase(Locale.ROOT);
         for (String table : tables) {
             if (lower.contains(table)) {

@@ -21,12 +21,12 @@ final class LoopHeap {
     private final Map<List<?>, Variable> bySite = new HashMap<>();
     private final Set<Variable> kept = new LinkedHashSet<>();
     private int sharedBefore;
-private boolean weakened;
+    private boolean weakened;
 
     LoopHeap(Memory memory) {
         this.memory = memory;
         this.lastBeforeLoop = memory.lastId();
-this.sharedBefore = memory.shared().size();
+        this.sharedBefore = memory.shared().size();
     }
 
     /** Whether a variable belongs to the state at the loop head. There are finitely many. */

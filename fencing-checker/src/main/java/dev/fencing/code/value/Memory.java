@@ -17,7 +17,7 @@ public final class Memory {
 
     private Store store = Store.EMPTY;
     private final List<Variable> shared = new ArrayList<>();
-private int lastId;
+    private int lastId;
     private int combinations = 1;
     private @Nullable Site context;
     private final Deque<Map<Variable, Deque<Value>>> observers = new ArrayDeque<>();

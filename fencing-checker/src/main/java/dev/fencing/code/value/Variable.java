@@ -148,7 +148,7 @@ public final class Variable implements Mutable {
         if (!shared) {
             Set<Mutable> elements = Mutable.in(value());
             shared = true;
-memory.shared().add(this);
+            memory.shared().add(this);
             elements.forEach(Mutable::share);
         }
     }

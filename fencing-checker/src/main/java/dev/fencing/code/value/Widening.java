@@ -5,7 +5,6 @@ import dev.fencing.text.Expansion;
 import dev.fencing.text.TextExpression;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -111,16 +110,10 @@ public final class Widening {
     }
 
     private static boolean covers(TextExpression known, TextExpression other) {
-        Expansion.Values values = Expansion.all(known);
-        if (!values.complete()) {
-            return true;
-        }
-        Set<String> strings =
-                values.alternatives().stream().map(each -> each.atUse().text()).collect(Collectors.toSet());
-        Expansion.Values others = Expansion.all(other);
-        return others.complete()
-                && others.alternatives().stream()
-                        .allMatch(each -> strings.contains(each.atUse().text()));
+        return Expansion.allStrings(known)
+                .map(strings ->
+                        Expansion.allStrings(other).filter(strings::containsAll).isPresent())
+                .orElse(true);
     }
 
     /** Returns what a pass must leave unchanged about a value. There are finitely many shapes. */

@@ -350,13 +350,7 @@ public record NamedParameterModel(MethodState body, Evaluator evaluator) impleme
 
     /** Returns a test for the names that a computed key may have, going by its known prefix. */
     public static Predicate<String> mayEqual(TextExpression key) {
-        Expansion.Values values = Expansion.all(key);
-        return new ComputedKey(
-                values.complete()
-                        ? values.alternatives().stream()
-                                .map(each -> each.atUse().text())
-                                .collect(Collectors.toSet())
-                        : Set.of(String.valueOf(SqlText.HOLE)));
+        return new ComputedKey(Expansion.allStrings(key).orElse(Set.of(String.valueOf(SqlText.HOLE))));
     }
 
     /** Compared by value, so that each pass through a loop computes the same key. */
