@@ -187,9 +187,10 @@ final class PostgreSql implements Dialect {
         return "clock_timestamp()";
     }
 
+    /** Not the moving clock: a paused worker's renewal that waited for a lock would begin a whole new lease. */
     @Override
     public String later() {
-        return "clock_timestamp() + ? * INTERVAL '1 microsecond'";
+        return "statement_timestamp() + ? * INTERVAL '1 microsecond'";
     }
 
     @Override

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
@@ -435,6 +436,30 @@ class TakeoverTest {
                 assertThat(Jdbc.numbers(connection, "SELECT RELEASE_ALL_LOCKS()"))
                         .containsExactly(0L);
             }
+        }
+    }
+
+    /** A paused holder's last renewal may be queued behind the lock of its own transaction. */
+    @Test
+    void aRenewalThatWaitedForTheRowCountsFromWhenItWasSent() throws Exception {
+        JobService service = JobService.withJobAndItem(TestDatabase.POSTGRESQL);
+        Arbiter arbiter = service.arbiter();
+        FencingToken token = service.claim(7).token();
+        String now = "SELECT EXTRACT(EPOCH FROM clock_timestamp()) * 1000000";
+        try (Connection locker = service.transaction(Connection.TRANSACTION_READ_COMMITTED)) {
+            FutureTask<Acknowledgement> renewal = new FutureTask<>(() -> Jdbc.inOwnStatement(
+                    service.dataSource, connection -> arbiter.statements().renew(connection, token, 1, 0)));
+            Jdbc.update(locker, "UPDATE jobs SET status = 'claimed'");
+            new Thread(renewal).start();
+            while (!Jdbc.exists(locker, "SELECT 1 FROM pg_locks WHERE pg_backend_pid() = ANY (pg_blocking_pids(pid))")) {
+                Thread.sleep(10);
+            }
+            long beforeRelease = service.number(now);
+            locker.commit();
+
+            renewal.get().orThrow();
+            assertThat(service.number("SELECT EXTRACT(EPOCH FROM lease_expires_at) * 1000000 FROM jobs"))
+                    .isLessThan(beforeRelease);
         }
     }
 
