@@ -451,7 +451,8 @@ class TakeoverTest {
                     service.dataSource, connection -> arbiter.statements().renew(connection, token, 1, 0)));
             Jdbc.update(locker, "UPDATE jobs SET status = 'claimed'");
             new Thread(renewal).start();
-            while (!Jdbc.exists(locker, "SELECT 1 FROM pg_locks WHERE pg_backend_pid() = ANY (pg_blocking_pids(pid))")) {
+            while (!Jdbc.exists(
+                    locker, "SELECT 1 FROM pg_locks WHERE pg_backend_pid() = ANY (pg_blocking_pids(pid))")) {
                 Thread.sleep(10);
             }
             long beforeRelease = service.number(now);
