@@ -63,6 +63,7 @@ public final class MemberChecker {
     private final FileFindings inFile;
     private final MessageStrings messages;
     private final SqlLiterals literals;
+    private final MissingConstants missingConstants;
     private final EntityQueries queries;
     private final FencedTransactions transactions;
     private final NonJobWriters nonJobWriters;
@@ -88,6 +89,7 @@ public final class MemberChecker {
         this.findings = new SqlCheck(module, file, declarations, checker, queries, transactions, orm);
         this.messages = new MessageStrings(module);
         this.literals = new SqlLiterals(declarations);
+        this.missingConstants = new MissingConstants(file);
         this.templates = new TemplateSites(module, checker);
         this.summaries = summaries;
         this.claimMethods = new ClaimMethodCheck(module, declarations, summaries);
@@ -308,7 +310,9 @@ public final class MemberChecker {
         CheckResult found = MapperScripts.merged(text, results);
         Map<String, Allowance> allowed = new HashMap<>();
         for (Finding finding : found.findings()) {
-            inFile.add(body.place(), text.constants(), finding)
+            missingConstants
+                    .report(finding, use, text)
+                    .flatMap(reported -> inFile.add(body.place(), text.constants(), reported))
                     .ifPresent(allowance -> allowed.put(finding.table().orElse(""), allowance));
         }
         for (WriteSite each : found.sites()) {

@@ -151,7 +151,7 @@ public record ImplicitWrites(MethodState body, Evaluator evaluator) {
         }
     }
 
-    /** Records a call that only its name shows to be a write, so that it is a warning. */
+    /** Records a call that only its name suggests to be a write, which is therefore unverifiable. */
     private void assumed(StaticType rows, Span at, String method) {
         Entities entities = Entities.of(body.module());
         List<TableName> tables = new Generics(body.module())
