@@ -73,6 +73,11 @@ public final class LibraryTypes {
         return WRAPPED.contains(method);
     }
 
+    /** Whether a type belongs to the JDK or Jakarta EE, whose repositories are all known. */
+    public static boolean isStandard(String type) {
+        return Stream.of("java.", "javax.", "jakarta.").anyMatch(type::startsWith);
+    }
+
     /** Whether a constant of this type may be a table, column or condition. */
     public static boolean mayBeFragment(String type) {
         return type.startsWith("org.jooq.");

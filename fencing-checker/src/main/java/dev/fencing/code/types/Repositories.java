@@ -11,7 +11,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Finds the entity type of a repository. */
 public record Repositories(ProgramIndex module) {
@@ -99,7 +98,7 @@ public record Repositories(ProgramIndex module) {
     }
 
     private boolean isMissing(String type) {
-        return Stream.of("java.", "javax.", "jakarta.").noneMatch(type::startsWith)
+        return !LibraryTypes.isStandard(type)
                 && module.type(type).isEmpty()
                 && !Libraries.ALL.knows(type)
                 && !module.outside().exists(type);
