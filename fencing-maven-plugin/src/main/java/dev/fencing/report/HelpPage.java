@@ -21,6 +21,7 @@ public final class HelpPage {
             "claims",
             "cli",
             "compatibility",
+            "corpus",
             "executions",
             "fenced-transactions",
             "fenced-writes",
