@@ -1,7 +1,10 @@
 package dev.fencing.runtime;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledFuture;
@@ -38,7 +41,8 @@ public final class LeaseKeeper implements AutoCloseable {
     private final ExecutorService workers = Executors.newCachedThreadPool(daemons("fencing-renewal"));
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, daemons("fencing-watch"));
     private final Routes routes;
-    private final ScheduledFuture<?> housekeeping;
+    private final List<ScheduledFuture<?>> housekeeping;
+    private final Set<LeaseWatch> watches = ConcurrentHashMap.newKeySet();
     private final AtomicInteger running = new AtomicInteger();
     private volatile boolean isClosed;
 
@@ -50,8 +54,11 @@ public final class LeaseKeeper implements AutoCloseable {
         this.routes = new Routes(arbiter.dataSource(), workers, shared);
         // A finished execution is not kept in memory until its next renewal would have been due.
         timer.setRemoveOnCancelPolicy(true);
-        this.housekeeping =
-                timer.scheduleWithFixedDelay(() -> workers.execute(routes::releaseIfIdle), 1, 1, TimeUnit.SECONDS);
+        long interval = LeaseWatch.RELIEF_INTERVAL.toMillis();
+        this.housekeeping = List.of(
+                timer.scheduleWithFixedDelay(() -> workers.execute(routes::releaseIfIdle), 1, 1, TimeUnit.SECONDS),
+                timer.scheduleWithFixedDelay(
+                        () -> watches.forEach(LeaseWatch::relieve), interval, interval, TimeUnit.MILLISECONDS));
     }
 
     /**
@@ -139,6 +146,7 @@ public final class LeaseKeeper implements AutoCloseable {
         Execution execution = new Execution(arbiter, claim, renewal, cancellation);
         LeaseWatch watch = new LeaseWatch(renewal, arbiter.listener(), timer, workers, () -> isClosed);
         watch.begin();
+        watches.add(watch);
         try {
             connections.prepare();
             maxRunTime.ifPresent(watch::limit);
@@ -157,6 +165,7 @@ public final class LeaseKeeper implements AutoCloseable {
         } catch (Exception thrown) {
             throw reasonFor(thrown, claim, cancellation);
         } finally {
+            watches.remove(watch);
             watch.end();
             state.set(ClaimState.Step.ENDED);
             cancellation.handlerReturned();
@@ -166,7 +175,7 @@ public final class LeaseKeeper implements AutoCloseable {
 
     private void stopIfUnused() {
         if (isClosed && running.get() == 0) {
-            housekeeping.cancel(false);
+            housekeeping.forEach(task -> task.cancel(false));
             timer.shutdown();
             workers.shutdown();
             routes.releaseIfIdle();

@@ -1,8 +1,6 @@
 package dev.fencing.runtime;
 
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
@@ -23,17 +21,18 @@ final class LeaseWatch {
      */
     private static final Duration LOCKED_RETRY = Duration.ofMillis(20);
 
-    private static final long RELIEF_MILLIS = 400;
+    static final Duration RELIEF_INTERVAL = Duration.ofMillis(400);
 
     private final Renewal renewal;
     private final FencingListener listener;
     private final ScheduledExecutorService timer;
     private final ExecutorService workers;
     private final BooleanSupplier isKeeperClosed;
+    private final Deadline firstRelief = Deadline.after(RELIEF_INTERVAL);
     private long lastTick = System.nanoTime();
     private boolean wasLapsed;
     private @Nullable ScheduledFuture<?> next;
-    private final List<ScheduledFuture<?>> others = new ArrayList<>();
+    private @Nullable ScheduledFuture<?> overdue;
     private boolean hasEnded;
 
     LeaseWatch(
@@ -53,21 +52,30 @@ final class LeaseWatch {
     synchronized void begin() {
         tickAfter(renewal.deadline().remaining().toNanos()
                 - 2 * renewal.interval().toNanos());
-        others.add(timer.scheduleWithFixedDelay(
-                () -> workers.execute(renewal::relieve), RELIEF_MILLIS, RELIEF_MILLIS, TimeUnit.MILLISECONDS));
+    }
+
+    /**
+     * The keeper calls this for all executions at once. A task for each would wake the timer's thread for every job.
+     */
+    void relieve() {
+        if (firstRelief.hasPassed()) {
+            workers.execute(renewal::relieve);
+        }
     }
 
     /** Cancels the execution after this time, which stops its renewals. */
     synchronized void limit(Duration maxRunTime) {
-        others.add(timer.schedule(
+        overdue = timer.schedule(
                 () -> workers.execute(() -> renewal.cancelAsOverdue(maxRunTime)),
                 TimeUnit.NANOSECONDS.convert(maxRunTime),
-                TimeUnit.NANOSECONDS));
+                TimeUnit.NANOSECONDS);
     }
 
     synchronized void end() {
         hasEnded = true;
-        others.forEach(task -> task.cancel(false));
+        if (overdue != null) {
+            overdue.cancel(false);
+        }
         if (next != null) {
             next.cancel(false);
         }

@@ -120,17 +120,17 @@ final class PostgreSql implements Dialect {
     /**
      * Takes one lock for the job and one that contains the epoch. Both end with the transaction, so they are safe
      * behind PgBouncer. The job's lock is first tried exclusively, to see whether another transaction of the job is
-     * open.
+     * open. OFFSET keeps the planner from computing that lock's key once for each use.
      */
     private static final String MARK = """
-            SELECT txid_current(), CAST(EXTRACT(EPOCH FROM pg_postmaster_start_time()) * 1000 AS bigint),
-                   CAST(EXTRACT(EPOCH FROM now()) * 1000 AS bigint),
+            SELECT txid_current(), CAST(date_part('epoch', pg_postmaster_start_time()) * 1000 AS bigint),
+                   CAST(date_part('epoch', now()) * 1000 AS bigint),
                    current_setting('transaction_isolation') IN ('repeatable read', 'serializable'),
                    set_config('fencing.epoch', CAST(? AS text), true),
                    CASE WHEN pg_try_advisory_lock(job) THEN CAST(pg_advisory_unlock(job) AS text)
                         WHEN current_setting('lock_timeout') = '0' THEN set_config('lock_timeout', ?, true) END,
                    pg_advisory_xact_lock_shared(job), pg_advisory_xact_lock_shared({key})
-              FROM (SELECT {key} AS job) AS mark
+              FROM (SELECT {key} AS job OFFSET 0) AS mark
             """;
 
     /** The transactions that hold the job's lock and that of an epoch up to the given one. */
@@ -177,7 +177,7 @@ final class PostgreSql implements Dialect {
             SELECT CASE txid_status(?)
                    WHEN 'aborted' THEN 0
                    WHEN 'committed' THEN
-                       CASE WHEN CAST(EXTRACT(EPOCH FROM pg_postmaster_start_time()) * 1000 AS bigint) = ?
+                       CASE WHEN CAST(date_part('epoch', pg_postmaster_start_time()) * 1000 AS bigint) = ?
                              AND EXTRACT(EPOCH FROM pg_stat_get_bgwriter_stat_reset_time()) * 1000 < ? THEN 1 END
                    END
             """;
