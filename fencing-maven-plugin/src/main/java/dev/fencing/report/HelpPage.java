@@ -41,6 +41,7 @@ public final class HelpPage {
             "schedulers",
             "shared-counter",
             "spring",
+            "takeover",
             "writes");
 
     private static final String RULES = "rules/README";
