@@ -19,8 +19,8 @@ import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.FenceChecker;
-import dev.fencing.rule.Outcomes;
 import dev.fencing.rule.Rule;
+import dev.fencing.rule.check.UpdateCountRules;
 import dev.fencing.table.Declarations;
 import java.time.LocalDate;
 import java.util.List;
@@ -74,7 +74,8 @@ public final class JavaChecker {
         this.checker = checker;
         this.queries = EntityQueries.of(Entities.of(module), declarations, today);
         this.summaries = new MethodSummaries(
-                module, new WriteClassifier(new Outcomes(declarations), new Outcomes(queries.declarations())));
+                module,
+                new WriteClassifier(new UpdateCountRules(declarations), new UpdateCountRules(queries.declarations())));
         this.demand = new Demand(module, summaries, answering, declarations);
         this.orm = new OrmAnalysis(module, declarations);
         this.jobCalls = new JobCalls(orm, summaries);

@@ -1,8 +1,8 @@
 package dev.fencing.mapper;
 
-import dev.fencing.sql.Dialects;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.StatementDigest;
+import dev.fencing.sql.dialect.Dialects;
 import dev.fencing.xml.XmlNode.Element;
 import java.util.ArrayList;
 import java.util.List;

@@ -13,7 +13,7 @@ import java.util.List;
  * Where each parenthesis, bracket and {@code CASE} of a clause ends, so that the clause can be read at one level
  * without looking at what lies inside.
  */
-final class Groups {
+public final class Groups {
 
     private static final int NONE = -1;
 
@@ -27,7 +27,7 @@ final class Groups {
         this.balanced = balanced;
     }
 
-    static Groups of(Tokens tokens) {
+    public static Groups of(Tokens tokens) {
         int[] close = new int[tokens.size()];
         Arrays.fill(close, NONE);
         Deque<Integer> open = new ArrayDeque<>();
@@ -50,7 +50,7 @@ final class Groups {
     }
 
     /** Whether every group that begins ends. */
-    boolean balanced() {
+    public boolean balanced() {
         return balanced;
     }
 
@@ -60,17 +60,17 @@ final class Groups {
     }
 
     /** The last token of the group that begins at {@code index}. */
-    int closeOf(int index) {
+    public int closeOf(int index) {
         return close[index];
     }
 
     /** The token after the one at {@code index}, or after the group that begins there. */
-    int after(int index) {
+    public int after(int index) {
         return close[index] == NONE ? index + 1 : close[index] + 1;
     }
 
     /** The parts between the commas from {@code from} up to {@code to}; none if that is empty. */
-    List<Tokens> list(int from, int to) {
+    public List<Tokens> list(int from, int to) {
         List<Tokens> parts = new ArrayList<>();
         if (from >= to) {
             return parts;
@@ -89,7 +89,7 @@ final class Groups {
     /**
      * Where the first of the words stands from {@code from} up to {@code to} outside any group; {@code to} if nowhere.
      */
-    int find(int from, int to, String... words) {
+    public int find(int from, int to, String... words) {
         for (int i = from; i < to; i = after(i)) {
             for (String word : words) {
                 if (tokens.is(i, word) && !tokens.is(i - 1, ".")) {

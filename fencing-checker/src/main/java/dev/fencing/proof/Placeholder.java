@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * A value's text with a named parameter in the place of everything that its reader need not understand: parameters of
  * any style, text known at run time, subqueries, and what is nested too deep.
  */
-final class Placeholder {
+public final class Placeholder {
 
     /** A longer or deeper value is nobody's epoch. 64 tokens 4 deep were read in at most 64 ms, whatever they were. */
     private static final int LONGEST = 64;
@@ -84,7 +84,7 @@ final class Placeholder {
         };
     }
 
-    static boolean isQuery(Tokens tokens, int index) {
+    public static boolean isQuery(Tokens tokens, int index) {
         return List.of("SELECT", "WITH", "VALUES", "TABLE").stream().anyMatch(word -> tokens.is(index, word))
                 && !tokens.is(index + 1, ",")
                 && !tokens.is(index + 1, ")");

@@ -23,24 +23,24 @@ import java.util.Optional;
  * @param derived rows that the statement itself makes up, by name: for each column its value in each row
  * @param tokens which values are tokens where such rows are made up
  */
-record Scope(
+public record Scope(
         String target,
         Optional<String> schema,
         String epoch,
         Optional<String> sequence,
         List<TableReference> others,
         Map<String, Map<String, List<Tokens>>> derived,
-        TokenNames tokens) {
+        EpochNames tokens) {
 
     /** The name of the row that {@code VALUES(column)} reads. No table is called so. */
-    static final String INCOMING = "values()";
+    public static final String INCOMING = "values()";
 
-    Scope {
+    public Scope {
         others = List.copyOf(others);
         derived = Map.copyOf(derived);
     }
 
-    static Scope of(
+    public static Scope of(
             Write.ToTable write,
             String epoch,
             Optional<String> sequence,
@@ -56,7 +56,7 @@ record Scope(
                 sequence,
                 others.stream().filter(other -> !isTarget(other, target, name)).toList(),
                 derived(others, write.surroundings().loops()),
-                new TokenNames(
+                new EpochNames(
                         write.surroundings()
                                 .with(write.surroundings().variables().claiming(rules.claimTables())),
                         rules,
@@ -64,14 +64,14 @@ record Scope(
     }
 
     /** The same names, and rows that are made up under another name. */
-    Scope with(String name, Map<String, List<Tokens>> columns) {
+    public Scope with(String name, Map<String, List<Tokens>> columns) {
         Map<String, Map<String, List<Tokens>>> all = new HashMap<>(derived);
         all.put(name, columns);
         return new Scope(target, schema, epoch, sequence, others, all, tokens);
     }
 
     /** Whether the value is the epoch of the row that is written. */
-    boolean isEpoch(Term term) {
+    public boolean isEpoch(Term term) {
         return isColumn(term, epoch) && !(tokens.names(epoch) && isUnqualified(term));
     }
 
@@ -81,7 +81,7 @@ record Scope(
     }
 
     /** Whether the value is a column of the row that is written. */
-    boolean isColumn(Term term, String name) {
+    public boolean isColumn(Term term, String name) {
         return term instanceof Term.Column column && column.name().equals(name) && isTarget(column.qualifiers());
     }
 
@@ -91,7 +91,7 @@ record Scope(
     }
 
     /** Whether names with these qualifiers are columns of the row that is written. */
-    boolean isTarget(List<String> qualifiers) {
+    public boolean isTarget(List<String> qualifiers) {
         if (qualifiers.isEmpty()) {
             // If another table had a column of that name as well, every database would refuse the statement.
             return true;
@@ -107,7 +107,7 @@ record Scope(
     }
 
     /** Whether the value is a column of a table that the statement itself names. */
-    boolean isRow(Term term) {
+    public boolean isRow(Term term) {
         return term instanceof Term.Column column
                 && (isTarget(column.qualifiers())
                         || others.stream()
@@ -116,7 +116,7 @@ record Scope(
     }
 
     /** The columns of the rows that the statement makes up under a name. */
-    Optional<List<Tokens>> derivedValues(Term.Column column) {
+    public Optional<List<Tokens>> derivedValues(Term.Column column) {
         if (column.qualifiers().size() == 1) {
             return derivedValues(column.qualifiers().get(0), column.name());
         }
@@ -131,7 +131,7 @@ record Scope(
                 : Optional.empty();
     }
 
-    Optional<List<Tokens>> derivedValues(String row, String column) {
+    public Optional<List<Tokens>> derivedValues(String row, String column) {
         Map<String, List<Tokens>> columns = derived.getOrDefault(row, Map.of());
         return Optional.ofNullable(columns.get(column))
                 .or(() -> Optional.ofNullable(columns.get(Parts.EVERY))
@@ -141,7 +141,7 @@ record Scope(
     }
 
     /** The name by which the statement calls a table. */
-    static Optional<String> exposedName(TableReference reference) {
+    public static Optional<String> exposedName(TableReference reference) {
         return reference.alias().or(() -> reference.name().map(TableName::name));
     }
 

@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param where its condition; empty if it has none
  * @param tail what follows the condition: grouping, order, limit, locks
  */
-record Select(List<Tokens> items, Tokens from, Tokens where, Tokens tail) {
+public record Select(List<Tokens> items, Tokens from, Tokens where, Tokens tail) {
 
     private static final String[] SET_OPERATIONS = {"UNION", "INTERSECT", "EXCEPT", "MINUS"};
 
@@ -41,12 +41,12 @@ record Select(List<Tokens> items, Tokens from, Tokens where, Tokens tail) {
     private static final List<String> MODIFIERS =
             List.of("ALL", "DISTINCT", "DISTINCTROW", "HIGH_PRIORITY", "STRAIGHT_JOIN", "SQL_NO_CACHE");
 
-    Select {
+    public Select {
         items = List.copyOf(items);
     }
 
     /** All branches of a query, of which each gives rows; empty if the query cannot be taken apart. */
-    static Optional<List<Select>> branches(Tokens query) {
+    public static Optional<List<Select>> branches(Tokens query) {
         Tokens inner = query;
         Groups groups = Groups.of(inner);
         while (groups.balanced() && inner.is(0, "(") && groups.closeOf(0) == inner.size() - 1) {

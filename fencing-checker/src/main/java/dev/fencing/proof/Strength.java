@@ -1,7 +1,7 @@
 package dev.fencing.proof;
 
 /** What a condition implies about a row's epoch and a token, from weak to strong. */
-enum Strength {
+public enum Strength {
     /** The epoch is at most the token. */
     AT_MOST,
     /** The epoch is older, or it is the token and the row's sequence number is smaller. */

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** A value, as far as a proof can use it. */
-sealed interface Term {
+public sealed interface Term {
 
     /**
      * A column, or whatever else a name may stand for.
@@ -47,7 +47,7 @@ sealed interface Term {
             arguments = List.copyOf(arguments);
         }
 
-        Optional<Term> argument(int index) {
+        public Optional<Term> argument(int index) {
             return index < arguments.size() ? Optional.of(arguments.get(index)) : Optional.empty();
         }
     }

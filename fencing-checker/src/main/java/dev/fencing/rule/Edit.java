@@ -14,16 +14,16 @@ import java.util.List;
  */
 public record Edit(int start, int end, String text) {
 
-    static Edit insert(int at, String text) {
+    public static Edit insert(int at, String text) {
         return new Edit(at, at, text);
     }
 
-    static Edit replace(Tokens tokens, String text) {
+    public static Edit replace(Tokens tokens, String text) {
         return new Edit(tokens.start(), tokens.end(), text);
     }
 
     /** The edits in the order of their places; what is inserted at the same place keeps its order. */
-    static List<Edit> inOrder(List<Edit> edits) {
+    public static List<Edit> inOrder(List<Edit> edits) {
         List<Edit> sorted = new ArrayList<>(edits);
         sorted.sort(Comparator.comparingInt(Edit::start));
         return List.copyOf(sorted);

@@ -1,8 +1,25 @@
 package dev.fencing.rule;
 
+import dev.fencing.rule.allowance.Allowances;
+import dev.fencing.rule.allowance.SharedAllowances;
+import dev.fencing.rule.check.ScriptChecker;
+import dev.fencing.rule.check.UnknownSql;
+import dev.fencing.rule.check.WriteChecker;
+import dev.fencing.rule.context.ConfiguredTables;
+import dev.fencing.rule.context.DeclaredTable;
+import dev.fencing.rule.context.DeclaredTables;
+import dev.fencing.rule.context.EpochBindings;
+import dev.fencing.rule.context.EpochRestarts;
+import dev.fencing.rule.context.HistoryLoader;
+import dev.fencing.rule.context.ParsedScript;
+import dev.fencing.rule.context.ProtectionTimeline;
+import dev.fencing.rule.context.SqlOrigin;
+import dev.fencing.rule.context.TableNamePrefilter;
+import dev.fencing.rule.result.PendingResult;
+import dev.fencing.rule.result.ResultMerger;
 import dev.fencing.schema.Schema;
+import dev.fencing.schema.SchemaBuilder;
 import dev.fencing.schema.SchemaChange;
-import dev.fencing.schema.SchemaFold;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableName;
@@ -30,10 +47,10 @@ public final class FenceChecker {
     private static final Set<Rule> OF_SCHEMA =
             Set.of(Rule.EpochColumnChanged, Rule.EpochColumnMissing, Rule.EpochColumnNullable);
 
-    private final Guards guards;
+    private final DeclaredTables guards;
     private final LocalDate today;
     private final Schema known;
-    private final Relevance relevance;
+    private final TableNamePrefilter relevance;
 
     /** Present only for the duration of {@link #acrossStatements}. */
     private final Optional<EpochRestarts> restarts;
@@ -49,15 +66,15 @@ public final class FenceChecker {
      * @param today the date used to expire allowances
      */
     public FenceChecker(Declarations declarations, LocalDate today) {
-        this(new Guards(declarations), today, Schema.unknown(), Optional.empty());
+        this(new DeclaredTables(declarations), today, Schema.unknown(), Optional.empty());
     }
 
-    private FenceChecker(Guards guards, LocalDate today, Schema known, Optional<EpochRestarts> restarts) {
+    private FenceChecker(DeclaredTables guards, LocalDate today, Schema known, Optional<EpochRestarts> restarts) {
         this.restarts = restarts;
         this.guards = guards;
         this.today = today;
         this.known = known;
-        this.relevance = Relevance.to(names());
+        this.relevance = TableNamePrefilter.to(names());
     }
 
     private FenceChecker(FenceChecker other, EpochRestarts restarts) {
@@ -93,12 +110,12 @@ public final class FenceChecker {
 
     /** Checks a standalone script. It has no migration history, so every write is checked. */
     public CheckResult script(SqlSource source) {
-        return always(source, new Place.Script(), Bindings.unknown(), true);
+        return always(source, new SqlOrigin.Script(), Bindings.unknown(), true);
     }
 
     /** Checks SQL that a shell script passes to a database client. Shell variables are not bind parameters. */
     public CheckResult command(SqlSource source) {
-        return always(source, new Place.Command(), Bindings.unknown(), true);
+        return always(source, new SqlOrigin.Command(), Bindings.unknown(), true);
     }
 
     /**
@@ -113,11 +130,11 @@ public final class FenceChecker {
     }
 
     private CheckResult inOrder(List<Migration> migrations) {
-        List<Unit> units = HistoryReader.read(migrations, names());
-        Protection protection = Protection.since(guards, migrations, units, known);
-        WriteJudge judge = new WriteJudge(
-                guards, protection, new Place.Migration(), TokenBindings.unknown(), restarts.orElseThrow());
-        HistoryCheck check = new HistoryCheck(guards, protection, judge, known);
+        List<ParsedScript> units = HistoryLoader.read(migrations, names());
+        ProtectionTimeline protection = ProtectionTimeline.since(guards, migrations, units, known);
+        WriteChecker judge = new WriteChecker(
+                guards, protection, new SqlOrigin.Migration(), EpochBindings.unknown(), restarts.orElseThrow());
+        ScriptChecker check = new ScriptChecker(guards, protection, judge, known);
         List<CheckResult> results = new ArrayList<>();
         results.add(allowed(units, check.run(units), true));
         FenceChecker afterwards = knowing(check.schema());
@@ -129,16 +146,17 @@ public final class FenceChecker {
                     .forEach(undo ->
                             results.add(afterwards.undoing(undo, guard -> protection.holdsAfter(guard, migration))));
         }
-        return Variants.all(results);
+        return ResultMerger.all(results);
     }
 
     /** Returns, for each migration of a history, the declared tables that can be protected when it runs. */
     public List<Set<TableName>> protectedTables(List<Migration> migrations) {
-        Protection protection = Protection.since(guards, migrations, HistoryReader.read(migrations, names()), known);
+        ProtectionTimeline protection =
+                ProtectionTimeline.since(guards, migrations, HistoryLoader.read(migrations, names()), known);
         List<Set<TableName>> tables = new ArrayList<>();
         for (int i = 0; i < migrations.size(); i++) {
             Set<TableName> names = new HashSet<>();
-            for (Guard guard : guards.all()) {
+            for (DeclaredTable guard : guards.all()) {
                 if (protection.holdsIn(guard, i)) {
                     names.add(guard.name());
                 }
@@ -150,9 +168,9 @@ public final class FenceChecker {
 
     /** Returns the schema after these migrations, for {@link #knowing}. */
     public Schema schemaAfter(List<Migration> migrations) {
-        SchemaFold fold = SchemaFold.from(known);
-        for (Unit unit : HistoryReader.read(migrations, names())) {
-            for (Unit.Step step : unit.schemaSteps()) {
+        SchemaBuilder fold = SchemaBuilder.from(known);
+        for (ParsedScript unit : HistoryLoader.read(migrations, names())) {
+            for (ParsedScript.Step step : unit.schemaSteps()) {
                 for (SchemaChange change : step.changes()) {
                     fold.apply(change);
                 }
@@ -171,7 +189,7 @@ public final class FenceChecker {
         if (guards.all().isEmpty()) {
             return CheckResult.empty();
         }
-        CheckResult result = always(source, new Place.Code(place, notation), place.bindings(), false);
+        CheckResult result = always(source, new SqlOrigin.Code(place, notation), place.bindings(), false);
         return place.run() && result.isAccepted() && UnknownSql.begins(source)
                 ? result.and(UnknownSql.finding(source))
                 : result;
@@ -184,12 +202,12 @@ public final class FenceChecker {
      *     must still store the epoch.
      */
     public CheckResult mapper(SqlSource source, Optional<JavaPlace> method, Notation notation) {
-        Place place =
-                method.<Place>map(java -> new Place.Code(java, notation)).orElseGet(() -> new Place.Mapper(notation));
+        SqlOrigin place = method.<SqlOrigin>map(java -> new SqlOrigin.Code(java, notation))
+                .orElseGet(() -> new SqlOrigin.Mapper(notation));
         return always(source, place, method.map(JavaPlace::bindings).orElseGet(Bindings::unknown), true);
     }
 
-    private CheckResult always(SqlSource written, Place place, Bindings bindings, boolean comments) {
+    private CheckResult always(SqlSource written, SqlOrigin place, Bindings bindings, boolean comments) {
         SqlSource source = new SqlSource(
                 written.path(),
                 ConfiguredTables.resolve(written.text(), place.context().configuredTables(), guards.declarations()),
@@ -197,34 +215,39 @@ public final class FenceChecker {
         if (!relevance.mayMatter(source.text().chars())) {
             return CheckResult.empty();
         }
-        Unit unit = Unit.of(source, 0);
-        Protection protection = Protection.always(guards, List.of(unit), known);
-        return place.context().classify(alone(unit, protection, place, TokenBindings.of(source, bindings), comments));
+        ParsedScript unit = ParsedScript.of(source, 0);
+        ProtectionTimeline protection = ProtectionTimeline.always(guards, List.of(unit), known);
+        return place.context().classify(alone(unit, protection, place, EpochBindings.of(source, bindings), comments));
     }
 
     /** @param protectedThen which declared tables are protected where the text runs */
-    private CheckResult undoing(SqlSource source, Predicate<Guard> protectedThen) {
+    private CheckResult undoing(SqlSource source, Predicate<DeclaredTable> protectedThen) {
         if (!relevance.mayMatter(source.text().chars())) {
             return CheckResult.empty();
         }
-        Unit unit = Unit.of(source, 0);
-        Protection protection = Protection.undoing(guards, unit, known, protectedThen);
-        return alone(unit, protection, new Place.Script(), TokenBindings.unknown(), true)
+        ParsedScript unit = ParsedScript.of(source, 0);
+        ProtectionTimeline protection = ProtectionTimeline.undoing(guards, unit, known, protectedThen);
+        return alone(unit, protection, new SqlOrigin.Script(), EpochBindings.unknown(), true)
                 .without(OF_SCHEMA);
     }
 
-    private CheckResult alone(Unit unit, Protection protection, Place place, TokenBindings bindings, boolean comments) {
-        List<Unit> units = List.of(unit);
+    private CheckResult alone(
+            ParsedScript unit,
+            ProtectionTimeline protection,
+            SqlOrigin place,
+            EpochBindings bindings,
+            boolean comments) {
+        List<ParsedScript> units = List.of(unit);
         return acrossStatements(checker -> {
-            WriteJudge judge = new WriteJudge(guards, protection, place, bindings, checker.restarts.orElseThrow());
-            return allowed(units, new HistoryCheck(guards, protection, judge, known).run(units), comments);
+            WriteChecker judge = new WriteChecker(guards, protection, place, bindings, checker.restarts.orElseThrow());
+            return allowed(units, new ScriptChecker(guards, protection, judge, known).run(units), comments);
         });
     }
 
     /** The names by which a statement can write a declared table. */
     private Set<String> names() {
         Set<String> names = new HashSet<>(guards.names());
-        Protection now = Protection.always(guards, List.of(), known);
+        ProtectionTimeline now = ProtectionTimeline.always(guards, List.of(), known);
         for (String name : known.names()) {
             TableName table = TableName.of(name);
             boolean leads = !now.written(table, known).isEmpty()
@@ -238,15 +261,15 @@ public final class FenceChecker {
         return names;
     }
 
-    private CheckResult allowed(List<Unit> units, List<Draft> drafts, boolean comments) {
-        Map<Unit, List<Draft>> byUnit = new LinkedHashMap<>();
+    private CheckResult allowed(List<ParsedScript> units, List<PendingResult> drafts, boolean comments) {
+        Map<ParsedScript, List<PendingResult>> byUnit = new LinkedHashMap<>();
         units.forEach(unit -> byUnit.put(unit, new ArrayList<>()));
         drafts.forEach(draft ->
                 byUnit.computeIfAbsent(draft.unit(), u -> new ArrayList<>()).add(draft));
         List<SqlSource> texts = new ArrayList<>();
         List<CheckResult> results = new ArrayList<>();
         byUnit.forEach((unit, own) -> {
-            own.sort(Comparator.comparingInt(Draft::start));
+            own.sort(Comparator.comparingInt(PendingResult::start));
             Allowances allowances = new Allowances(unit, guards, today);
             CheckResult result = comments ? allowances.applyTo(own) : allowances.none(own);
             List<Finding> inOrder = result.findings().stream()

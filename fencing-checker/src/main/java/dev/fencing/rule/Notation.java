@@ -20,17 +20,17 @@ public enum Notation {
     }
 
     /** Returns the usual bind parameter for the epoch. */
-    String placeholder() {
+    public String placeholder() {
         return placeholder;
     }
 
     /** Returns whether columns are qualified with the table's alias, if it has one. */
-    boolean isQualified() {
+    public boolean isQualified() {
         return this == ENTITIES;
     }
 
     /** Returns whether a corrected statement can replace the original. */
-    boolean isWhole() {
+    public boolean isWhole() {
         return switch (this) {
             case SQL, ENTITIES, MAPPER -> true;
             case DYNAMIC_MAPPER, SQL_MAP -> false;

@@ -2,13 +2,13 @@ package dev.fencing.schema;
 
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.SqlText;
-import dev.fencing.sql.Statement;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.script.Statement;
 import dev.fencing.write.NestedSql;
 import dev.fencing.write.ParsedStatement;
-import dev.fencing.write.WriteFinder;
+import dev.fencing.write.parse.WriteFinder;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -103,11 +103,11 @@ public final class SchemaChanges {
     }
 
     private static void read(Tokens tokens, List<NestedSql> nested, Dialect dialect, List<SchemaChange> into) {
-        if (RenameGrammar.read(tokens, into)) {
+        if (RenameParser.read(tokens, into)) {
             return;
         }
         if (tokens.is(0, "SELECT") && dialect.selectIntoCreatesTable(false)) {
-            CreateGrammar.selectInto(tokens, into);
+            CreateParser.selectInto(tokens, into);
         }
         Deque<NestedSql> pending = new ArrayDeque<>(nested);
         int at = 0;
@@ -116,7 +116,7 @@ public final class SchemaChanges {
             int object = objectAt(tokens, at);
             if (object < 0) {
                 if (tokens.is(at, "EXEC") || tokens.is(at, "EXECUTE")) {
-                    RenameGrammar.procedure(tokens.part(at, tokens.size()), into);
+                    RenameParser.procedure(tokens.part(at, tokens.size()), into);
                 }
                 at++;
                 continue;
@@ -165,9 +165,9 @@ public final class SchemaChanges {
             reader.skip();
         }
         switch (part.get(0).value().toUpperCase(Locale.ROOT)) {
-            case "CREATE" -> CreateGrammar.read(part, kind, isTemporary(part, object), reader, into);
-            case "ALTER" -> AlterGrammar.read(part, kind, reader, dialect, into);
-            case "DROP" -> DropGrammar.read(part, kind, reader, into);
+            case "CREATE" -> CreateParser.read(part, kind, isTemporary(part, object), reader, into);
+            case "ALTER" -> AlterParser.read(part, kind, reader, dialect, into);
+            case "DROP" -> DropParser.read(part, kind, reader, into);
             default -> throw new AssertionError("unknown schema change: " + part.get(0));
         }
     }

@@ -14,7 +14,7 @@ import java.util.Set;
 /**
  * A table, as defined by the statements analysed so far. Renaming preserves its identity.
  *
- * <p>Only the {@link SchemaFold} that created it modifies it.
+ * <p>Only the {@link SchemaBuilder} that created it modifies it.
  */
 public final class Table {
 

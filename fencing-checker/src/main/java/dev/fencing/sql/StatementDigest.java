@@ -1,5 +1,6 @@
 package dev.fencing.sql;
 
+import dev.fencing.sql.lex.Scanner;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;

@@ -1,5 +1,6 @@
 package dev.fencing.sql;
 
+import dev.fencing.sql.lex.Lexer;
 import java.util.List;
 import java.util.Locale;
 
@@ -24,7 +25,7 @@ public final class Tokens {
     }
 
     /** Tokens whose ends are known before they are read. */
-    Tokens(SqlText text, List<Token> tokens, int start, int end) {
+    public Tokens(SqlText text, List<Token> tokens, int start, int end) {
         this.text = text;
         this.tokens = tokens;
         this.start = start;

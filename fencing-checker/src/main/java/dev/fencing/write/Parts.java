@@ -30,7 +30,7 @@ public final class Parts {
     }
 
     /** The value in parentheses, as a part of a longer one. */
-    static List<Token> enclosed(Tokens value) {
+    public static List<Token> enclosed(Tokens value) {
         List<Token> enclosed = new ArrayList<>();
         enclosed.add(symbol("(", value.start()));
         enclosed.addAll(value.list());

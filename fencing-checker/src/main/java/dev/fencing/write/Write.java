@@ -17,7 +17,7 @@ public sealed interface Write {
     /** The tokens of the whole statement that writes, from its verb on; a finding stands at the first of them. */
     Tokens at();
 
-    Surroundings surroundings();
+    WriteScope surroundings();
 
     /** A write whose table is named. */
     sealed interface ToTable extends Write {
@@ -31,7 +31,7 @@ public sealed interface Write {
      */
     record Update(
             Tokens at,
-            Surroundings surroundings,
+            WriteScope surroundings,
             Target target,
             List<Assignment> assignments,
             Condition condition,
@@ -39,7 +39,7 @@ public sealed interface Write {
             implements ToTable {}
 
     /** DELETE in all its forms. */
-    record Delete(Tokens at, Surroundings surroundings, Target target, Condition condition, List<TableReference> others)
+    record Delete(Tokens at, WriteScope surroundings, Target target, Condition condition, List<TableReference> others)
             implements ToTable {}
 
     /**
@@ -49,7 +49,7 @@ public sealed interface Write {
      */
     record Insert(
             Tokens at,
-            Surroundings surroundings,
+            WriteScope surroundings,
             Target target,
             Optional<List<String>> columns,
             Source source,
@@ -63,12 +63,7 @@ public sealed interface Write {
      * @param on the condition of the join
      */
     record Merge(
-            Tokens at,
-            Surroundings surroundings,
-            Target target,
-            TableReference source,
-            Tokens on,
-            List<Branch> branches)
+            Tokens at, WriteScope surroundings, Target target, TableReference source, Tokens on, List<Branch> branches)
             implements ToTable {}
 
     /**
@@ -79,11 +74,11 @@ public sealed interface Write {
      * @param copy for a statement that creates the table that it fills, the INSERT that would fill it: if the table
      *     takes another one's place later, its rows may have brought their epochs along
      */
-    record NeverFenced(Tokens at, Surroundings surroundings, Target target, String kind, Optional<Insert> copy)
+    public record NeverFenced(Tokens at, WriteScope surroundings, Target target, String kind, Optional<Insert> copy)
             implements ToTable {
 
         /** A statement that fills a table which is there. */
-        NeverFenced(Tokens at, Surroundings surroundings, Target target, String kind) {
+        public NeverFenced(Tokens at, WriteScope surroundings, Target target, String kind) {
             this(at, surroundings, target, kind, Optional.empty());
         }
     }
@@ -93,10 +88,10 @@ public sealed interface Write {
      *
      * @param why what stands in the way, as the end of "cannot be read: …"
      */
-    record Unreadable(Tokens at, Surroundings surroundings, Target target, String why) implements ToTable {}
+    record Unreadable(Tokens at, WriteScope surroundings, Target target, String why) implements ToTable {}
 
     /** Text that a routine runs and about which nothing is known: {@code EXECUTE p_sql}. */
-    record UnknownText(Tokens at, Surroundings surroundings) implements Write {}
+    record UnknownText(Tokens at, WriteScope surroundings) implements Write {}
 
     /**
      * SQL that was not analysed because it exceeds a limit.
@@ -104,7 +99,7 @@ public sealed interface Write {
      * @param parts the unread SQL, in groups; a group that many statements share is the same list each time
      * @param executed whether it is executed although not even its first word is known
      */
-    record Unread(Tokens at, Surroundings surroundings, Limit limit, List<List<Tokens>> parts, boolean executed)
+    public record Unread(Tokens at, WriteScope surroundings, Limit limit, List<List<Tokens>> parts, boolean executed)
             implements Write {
 
         public Unread {
@@ -112,7 +107,7 @@ public sealed interface Write {
         }
 
         /** All of {@code at} is unread. */
-        Unread(Tokens at, Surroundings surroundings, Limit limit) {
+        public Unread(Tokens at, WriteScope surroundings, Limit limit) {
             this(at, surroundings, limit, List.of(List.of(at)), false);
         }
     }

@@ -1,9 +1,9 @@
 package dev.fencing.fuzz;
 
 import dev.fencing.sql.Dialect;
-import dev.fencing.sql.Dialects;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
+import dev.fencing.sql.dialect.Dialects;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 

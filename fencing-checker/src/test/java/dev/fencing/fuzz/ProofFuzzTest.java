@@ -1,15 +1,15 @@
 package dev.fencing.fuzz;
 
-import dev.fencing.proof.ClaimProof;
-import dev.fencing.proof.FenceProof;
 import dev.fencing.proof.ProofRules;
+import dev.fencing.proof.claim.ClaimProof;
+import dev.fencing.proof.fence.FenceProof;
 import dev.fencing.sql.SqlSource;
-import dev.fencing.sql.Statement;
-import dev.fencing.sql.Statements;
+import dev.fencing.sql.script.Statement;
+import dev.fencing.sql.script.Statements;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableOptions;
 import dev.fencing.write.Write;
-import dev.fencing.write.WriteFinder;
+import dev.fencing.write.parse.WriteFinder;
 
 /** Of every write a verdict is given, whichever its table: as a strict, a reentrant and a claim table. */
 class ProofFuzzTest {

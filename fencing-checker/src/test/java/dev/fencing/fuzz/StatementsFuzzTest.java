@@ -2,11 +2,11 @@ package dev.fencing.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fencing.schema.SchemaBuilder;
 import dev.fencing.schema.SchemaChanges;
-import dev.fencing.schema.SchemaFold;
 import dev.fencing.sql.SqlSource;
-import dev.fencing.sql.Statement;
-import dev.fencing.sql.Statements;
+import dev.fencing.sql.script.Statement;
+import dev.fencing.sql.script.Statements;
 
 /** Statements stand one behind the other, and each can be asked what it does to the schema. */
 class StatementsFuzzTest {
@@ -18,7 +18,7 @@ class StatementsFuzzTest {
     }
 
     private static void read(SqlSource source) {
-        SchemaFold schema = SchemaFold.empty();
+        SchemaBuilder schema = SchemaBuilder.empty();
         int end = 0;
         for (Statement statement : Statements.split(source.text(), source.dialect())) {
             assertThat(statement.tokens().start()).isGreaterThanOrEqualTo(end);

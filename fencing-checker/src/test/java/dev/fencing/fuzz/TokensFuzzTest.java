@@ -2,12 +2,12 @@ package dev.fencing.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.sql.Lexer;
 import dev.fencing.sql.SqlSource;
-import dev.fencing.sql.StringContents;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.lex.Lexer;
+import dev.fencing.sql.lex.StringContents;
 
 /** Tokens stand side by side, and nothing but white space and comments stands between them. */
 class TokensFuzzTest {

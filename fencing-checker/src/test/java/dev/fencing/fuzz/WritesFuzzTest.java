@@ -3,11 +3,11 @@ package dev.fencing.fuzz;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fencing.sql.SqlSource;
-import dev.fencing.sql.Statement;
-import dev.fencing.sql.Statements;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.script.Statement;
+import dev.fencing.sql.script.Statements;
 import dev.fencing.write.Write;
-import dev.fencing.write.WriteFinder;
+import dev.fencing.write.parse.WriteFinder;
 
 /** A write stands in a text, and what names its table stands in the same one. */
 class WritesFuzzTest {

@@ -2,6 +2,7 @@ package dev.fencing.proof;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fencing.proof.claim.ClaimVerdict;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

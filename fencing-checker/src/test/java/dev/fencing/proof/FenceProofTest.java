@@ -2,10 +2,12 @@ package dev.fencing.proof;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fencing.proof.fence.FenceProof;
+import dev.fencing.proof.fence.Verdict;
 import dev.fencing.sql.SqlText;
-import dev.fencing.sql.Statements;
+import dev.fencing.sql.script.Statements;
 import dev.fencing.write.Write;
-import dev.fencing.write.WriteFinder;
+import dev.fencing.write.parse.WriteFinder;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

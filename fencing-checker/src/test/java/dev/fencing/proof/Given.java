@@ -1,16 +1,20 @@
 package dev.fencing.proof;
 
+import dev.fencing.proof.claim.ClaimProof;
+import dev.fencing.proof.claim.ClaimVerdict;
+import dev.fencing.proof.fence.FenceProof;
+import dev.fencing.proof.fence.Verdict;
 import dev.fencing.sql.Dialect;
-import dev.fencing.sql.Dialects;
 import dev.fencing.sql.SqlText;
-import dev.fencing.sql.Statement;
-import dev.fencing.sql.Statements;
+import dev.fencing.sql.dialect.Dialects;
+import dev.fencing.sql.script.Statement;
+import dev.fencing.sql.script.Statements;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableOptions;
-import dev.fencing.write.Surroundings;
 import dev.fencing.write.Target;
 import dev.fencing.write.Write;
-import dev.fencing.write.WriteFinder;
+import dev.fencing.write.WriteScope;
+import dev.fencing.write.parse.WriteFinder;
 import java.util.List;
 
 /** Tables, a dialect and rules, and what the proofs say of a statement under them. */
@@ -58,7 +62,7 @@ record Given(Declarations declarations, Dialect dialect, ProofRules rules) {
     }
 
     private ProofRules rulesAt(Write.ToTable write) {
-        return write.surroundings().kind() == Surroundings.Kind.SCRIPT ? rules : ProofRules.ROUTINE;
+        return write.surroundings().kind() == WriteScope.Kind.SCRIPT ? rules : ProofRules.ROUTINE;
     }
 
     private static dev.fencing.table.TableName table(Write.ToTable write) {

@@ -2,6 +2,7 @@ package dev.fencing.proof;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fencing.proof.fence.Verdict;
 import org.junit.jupiter.api.Test;
 
 class InsertProofTest {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fencing.proof.Condition3.Operand;
 import dev.fencing.proof.Condition3.Situation;
+import dev.fencing.proof.fence.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

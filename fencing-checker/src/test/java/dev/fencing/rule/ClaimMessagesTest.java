@@ -3,9 +3,9 @@ package dev.fencing.rule;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.fencing.sql.Dialects;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
+import dev.fencing.sql.dialect.Dialects;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableIndex;
 import dev.fencing.table.TableOptions;

@@ -1,8 +1,8 @@
 package dev.fencing.rule;
 
-import dev.fencing.sql.Dialects;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
+import dev.fencing.sql.dialect.Dialects;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableOptions;
 import java.time.LocalDate;

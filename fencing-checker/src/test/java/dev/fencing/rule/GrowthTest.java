@@ -2,9 +2,9 @@ package dev.fencing.rule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.sql.Dialects;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
+import dev.fencing.sql.dialect.Dialects;
 import dev.fencing.table.TableOptions;
 import java.lang.management.ManagementFactory;
 import java.time.LocalDate;

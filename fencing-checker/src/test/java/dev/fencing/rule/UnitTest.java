@@ -2,9 +2,10 @@ package dev.fencing.rule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.sql.Dialects;
+import dev.fencing.rule.context.ParsedScript;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
+import dev.fencing.sql.dialect.Dialects;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,7 @@ final class UnitTest {
             List<Path> scripts = files.filter(Files::isRegularFile).toList();
             assertThat(scripts).isNotEmpty();
             for (Path script : scripts) {
-                Unit unit = Unit.of(
+                ParsedScript unit = ParsedScript.of(
                         new SqlSource("a.sql", SqlText.of(Files.readString(script)), Dialects.named(dialect)), 0);
                 unit.forEachStep(
                         step -> assertThat(content(step)).as("%s", script).isEqualTo(content(unit.step(step.index()))));
@@ -31,7 +32,7 @@ final class UnitTest {
         }
     }
 
-    private static List<Object> content(Unit.Step step) {
+    private static List<Object> content(ParsedScript.Step step) {
         return List.of(
                 step.statement().tokens().list(),
                 step.isBound(),

@@ -2,6 +2,8 @@ package dev.fencing.rule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fencing.rule.check.UnreadPart;
+import dev.fencing.rule.check.UnreadPartCheck;
 import dev.fencing.sql.SqlText;
 import dev.fencing.table.TableOptions;
 import java.time.LocalDate;

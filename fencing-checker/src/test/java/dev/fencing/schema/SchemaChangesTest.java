@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.groups.Tuple.tuple;
 
 import dev.fencing.sql.Dialect;
-import dev.fencing.sql.Dialects;
 import dev.fencing.sql.SqlText;
-import dev.fencing.sql.Statement;
-import dev.fencing.sql.Statements;
+import dev.fencing.sql.dialect.Dialects;
+import dev.fencing.sql.script.Statement;
+import dev.fencing.sql.script.Statements;
 import dev.fencing.table.TableName;
 import java.util.ArrayList;
 import java.util.List;
@@ -147,7 +147,7 @@ final class SchemaChangesTest {
     }
 
     static Schema schema(String dialect, String sql) {
-        SchemaFold fold = SchemaFold.empty();
+        SchemaBuilder fold = SchemaBuilder.empty();
         Dialect named = Dialects.named(dialect);
         for (Statement statement : Statements.split(SqlText.of(sql), named)) {
             SchemaChanges.in(statement, named).forEach(fold::apply);

@@ -2,7 +2,7 @@ package dev.fencing.database;
 
 import dev.fencing.guard.GuardTrigger;
 import dev.fencing.sql.Dialect;
-import dev.fencing.sql.Dialects;
+import dev.fencing.sql.dialect.Dialects;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -12,8 +12,8 @@ import dev.fencing.report.Overrides;
 import dev.fencing.report.Report;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.FenceChecker;
-import dev.fencing.rule.UnreadPartCheck;
-import dev.fencing.rule.Variants;
+import dev.fencing.rule.check.UnreadPartCheck;
+import dev.fencing.rule.result.ResultMerger;
 import dev.fencing.schema.Schema;
 import dev.fencing.source.JavaFile;
 import dev.fencing.source.JavaSources;
@@ -215,7 +215,7 @@ public final class CheckRun {
                 today,
                 mappers.answering(inputs.statements()),
                 progress.counting("Java file", sources.size()))));
-        return TemplateStatements.resolve(Variants.all(results), inputs.texts());
+        return TemplateStatements.resolve(ResultMerger.all(results), inputs.texts());
     }
 
     /** The declared tables, as declared. */

@@ -6,7 +6,7 @@ import dev.fencing.input.file.ReportPath;
 import dev.fencing.report.Overrides;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.Severity;
-import dev.fencing.rule.UnreadPart;
+import dev.fencing.rule.check.UnreadPart;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;

@@ -3,7 +3,7 @@ package dev.fencing.driver;
 import dev.fencing.input.DialectByPath;
 import dev.fencing.input.format.DialectChoice;
 import dev.fencing.sql.Dialect;
-import dev.fencing.sql.Dialects;
+import dev.fencing.sql.dialect.Dialects;
 import java.util.Locale;
 import java.util.Optional;
 

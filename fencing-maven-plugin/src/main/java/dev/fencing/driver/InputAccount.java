@@ -10,7 +10,7 @@ import dev.fencing.report.Overrides;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
-import dev.fencing.rule.UnreadPart;
+import dev.fencing.rule.check.UnreadPart;
 import dev.fencing.sql.Chars;
 import dev.fencing.sql.SqlSource;
 import java.util.ArrayList;

@@ -5,12 +5,12 @@ import dev.fencing.rule.Bindings;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.FenceChecker;
 import dev.fencing.rule.JavaPlace;
-import dev.fencing.rule.Outcomes;
 import dev.fencing.rule.Rule;
-import dev.fencing.rule.SharedAllowances;
-import dev.fencing.rule.UnprovedWrites;
-import dev.fencing.rule.Variants;
 import dev.fencing.rule.WriteContext;
+import dev.fencing.rule.allowance.SharedAllowances;
+import dev.fencing.rule.check.UpdateCountRules;
+import dev.fencing.rule.result.ResultMerger;
+import dev.fencing.rule.result.UnprovedWrites;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.table.Declarations;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ final class MapperCheck {
             EnumSet.of(Rule.MissingEpochPredicate, Rule.EpochNotFromClaim, Rule.EpochNotAdvanced);
 
     private final FenceChecker checker;
-    private final Outcomes outcomes;
+    private final UpdateCountRules outcomes;
     private final Map<String, JavaPlace> methods;
 
     /**
@@ -40,7 +40,7 @@ final class MapperCheck {
      */
     MapperCheck(FenceChecker checker, Declarations declarations, Map<String, JavaPlace> methods) {
         this.checker = checker;
-        this.outcomes = new Outcomes(declarations);
+        this.outcomes = new UpdateCountRules(declarations);
         this.methods = methods;
     }
 
@@ -84,7 +84,7 @@ final class MapperCheck {
                     .orElseGet(() -> checker.mapper(variant, method, statement.notation()));
             variants.add(statement.ofProvider() ? withoutPlace(found) : found);
         }
-        return statement.inItsWords(statement.withTags(Variants.merged(variants)));
+        return statement.inItsWords(statement.withTags(ResultMerger.merged(variants)));
     }
 
     /** An epoch that cannot be traced to a parameter of the method proves nothing. */

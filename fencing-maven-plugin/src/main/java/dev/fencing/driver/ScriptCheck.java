@@ -3,7 +3,7 @@ package dev.fencing.driver;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.FenceChecker;
 import dev.fencing.rule.Finding;
-import dev.fencing.rule.SharedAllowances;
+import dev.fencing.rule.allowance.SharedAllowances;
 import dev.fencing.sql.SqlFiles;
 import dev.fencing.sql.SqlSource;
 import java.util.List;

@@ -2,11 +2,11 @@ package dev.fencing.input;
 
 import dev.fencing.input.file.Region;
 import dev.fencing.input.format.TextFile;
-import dev.fencing.rule.UnreadPart;
+import dev.fencing.rule.check.UnreadPart;
 import dev.fencing.sql.Chars;
-import dev.fencing.sql.Dialects;
-import dev.fencing.sql.Lexer;
 import dev.fencing.sql.SqlText;
+import dev.fencing.sql.dialect.Dialects;
+import dev.fencing.sql.lex.Lexer;
 import java.util.Optional;
 
 /** Finds what makes the analysis of a text unreliable: undecodable bytes and merge conflict markers. */

@@ -2,8 +2,8 @@ package dev.fencing.input;
 
 import dev.fencing.input.format.DialectChoice;
 import dev.fencing.sql.Dialect;
-import dev.fencing.sql.Dialects;
 import dev.fencing.sql.SqlText;
+import dev.fencing.sql.dialect.Dialects;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;

@@ -22,7 +22,7 @@ import dev.fencing.input.script.CodeStrings;
 import dev.fencing.input.script.ScriptIncludes;
 import dev.fencing.input.script.ShellStatements;
 import dev.fencing.input.script.ValueFiles;
-import dev.fencing.rule.UnreadPart;
+import dev.fencing.rule.check.UnreadPart;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
 import dev.fencing.table.MappedClass;

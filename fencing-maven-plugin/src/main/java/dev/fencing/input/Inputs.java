@@ -3,7 +3,7 @@ package dev.fencing.input;
 import dev.fencing.input.file.Step;
 import dev.fencing.input.format.TextFile;
 import dev.fencing.input.mybatis.MapperStatement;
-import dev.fencing.rule.UnreadPart;
+import dev.fencing.rule.check.UnreadPart;
 import dev.fencing.sql.Chars;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.table.MappedClass;

@@ -4,7 +4,7 @@ import dev.fencing.input.file.InputLedger;
 import dev.fencing.input.file.Region;
 import dev.fencing.input.format.StatementText;
 import dev.fencing.input.format.TextFile;
-import dev.fencing.rule.UnreadPart;
+import dev.fencing.rule.check.UnreadPart;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.regex.Pattern;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.fencing.input.file.Location;
 import dev.fencing.input.file.Step;
-import dev.fencing.rule.UnreadPart;
+import dev.fencing.rule.check.UnreadPart;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.table.MappedClass;
 import dev.fencing.table.TableName;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fencing.input.file.Location;
 import dev.fencing.input.file.Project;
 import dev.fencing.input.mybatis.MapperStatement;
-import dev.fencing.rule.UnreadPart;
+import dev.fencing.rule.check.UnreadPart;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
 import java.io.IOException;

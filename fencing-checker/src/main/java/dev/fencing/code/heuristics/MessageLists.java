@@ -6,7 +6,7 @@ import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
-import dev.fencing.rule.Sentences;
+import dev.fencing.rule.classify.Sentences;
 import dev.fencing.text.TextExpression;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

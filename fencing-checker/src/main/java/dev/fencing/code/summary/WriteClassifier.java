@@ -5,8 +5,8 @@ import dev.fencing.code.library.Operation.Language;
 import dev.fencing.code.models.mybatis.MapperScripts;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.value.SqlUse;
-import dev.fencing.rule.Outcomes;
 import dev.fencing.rule.WriteContext;
+import dev.fencing.rule.check.UpdateCountRules;
 import dev.fencing.sql.SqlText;
 import dev.fencing.text.Alternative;
 import dev.fencing.text.Expansion;
@@ -16,10 +16,10 @@ import java.util.function.BiPredicate;
 /** Classifies SQL by whether it writes a fenced table and whether its update count matters. */
 public final class WriteClassifier {
 
-    private final Outcomes outcomes;
-    private final Outcomes outcomesOfQueries;
+    private final UpdateCountRules outcomes;
+    private final UpdateCountRules outcomesOfQueries;
 
-    public WriteClassifier(Outcomes outcomes, Outcomes outcomesOfQueries) {
+    public WriteClassifier(UpdateCountRules outcomes, UpdateCountRules outcomesOfQueries) {
 
         this.outcomes = outcomes;
         this.outcomesOfQueries = outcomesOfQueries;
@@ -32,10 +32,11 @@ public final class WriteClassifier {
 
     /** Whether executed SQL writes a fenced table. */
     public boolean areFenced(SqlUse use) {
-        return use.isRun() && Expansion.of(use.text()).stream().anyMatch(each -> isAny(use, each, Outcomes::areFenced));
+        return use.isRun()
+                && Expansion.of(use.text()).stream().anyMatch(each -> isAny(use, each, UpdateCountRules::areFenced));
     }
 
-    private boolean isAny(SqlUse use, Alternative text, BiPredicate<Outcomes, SqlText> wanted) {
+    private boolean isAny(SqlUse use, Alternative text, BiPredicate<UpdateCountRules, SqlText> wanted) {
         Budget.spend(10L * text.atUse().length());
         return MapperScripts.of(text, use.language()).orElse(List.of()).stream()
                 .anyMatch(each -> (use.language() != Language.ENTITIES && wanted.test(outcomes, each.atUse()))

@@ -1,10 +1,10 @@
 package dev.fencing.code.value;
 
-import dev.fencing.sql.Dialects;
-import dev.fencing.sql.Lexer;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
+import dev.fencing.sql.dialect.Dialects;
+import dev.fencing.sql.lex.Lexer;
 import java.util.HashSet;
 import java.util.Set;
 

@@ -4,7 +4,7 @@ import dev.fencing.input.format.SyntaxException;
 import dev.fencing.input.format.TextFile;
 import dev.fencing.input.format.XmlEntities;
 import dev.fencing.input.format.XmlFile;
-import dev.fencing.rule.UnreadPart;
+import dev.fencing.rule.check.UnreadPart;
 import dev.fencing.sql.Chars;
 import dev.fencing.sql.SqlText;
 import dev.fencing.xml.XmlComments;

@@ -2,7 +2,7 @@ package dev.fencing.input.file;
 
 import dev.fencing.input.format.LineComments;
 import dev.fencing.input.format.TextFile;
-import dev.fencing.rule.UnreadPart;
+import dev.fencing.rule.check.UnreadPart;
 import dev.fencing.sql.SqlText;
 
 /**

@@ -1,6 +1,6 @@
 package dev.fencing.input.format;
 
-import dev.fencing.rule.Sentences;
+import dev.fencing.rule.classify.Sentences;
 import dev.fencing.sql.SqlText;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -7,7 +7,7 @@ import dev.fencing.input.format.LineComments;
 import dev.fencing.input.format.SyntaxException;
 import dev.fencing.input.format.TextFile;
 import dev.fencing.input.format.YamlFile;
-import dev.fencing.rule.UnreadPart;
+import dev.fencing.rule.check.UnreadPart;
 import dev.fencing.sql.SqlFiles;
 import dev.fencing.sql.SqlText;
 import java.util.HashMap;

@@ -11,7 +11,7 @@ import dev.fencing.input.format.DocumentNode;
 import dev.fencing.input.format.PropertiesFile;
 import dev.fencing.input.format.StatementText;
 import dev.fencing.input.format.TextFile;
-import dev.fencing.rule.UnreadPart;
+import dev.fencing.rule.check.UnreadPart;
 import dev.fencing.sql.SqlText;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,7 +7,7 @@ import dev.fencing.input.file.InputLedger;
 import dev.fencing.input.file.Step;
 import dev.fencing.input.format.DialectChoice;
 import dev.fencing.input.format.TextFile;
-import dev.fencing.rule.UnreadPart;
+import dev.fencing.rule.check.UnreadPart;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.dataformat.csv.CsvSchema;
 import dev.fencing.input.file.Region;
 import dev.fencing.input.format.DocumentNode;
 import dev.fencing.input.format.TextFile;
-import dev.fencing.rule.UnreadPart;
+import dev.fencing.rule.check.UnreadPart;
 import dev.fencing.sql.SqlText;
 import java.io.IOException;
 import java.io.Reader;

@@ -3,8 +3,8 @@ package dev.fencing.input.liquibase;
 import dev.fencing.input.format.DocumentNode;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
-import dev.fencing.sql.Statement;
-import dev.fencing.sql.Statements;
+import dev.fencing.sql.script.Statement;
+import dev.fencing.sql.script.Statements;
 import java.util.regex.Pattern;
 
 /** Applies {@code modifySql} to the statements of a changeSet. */

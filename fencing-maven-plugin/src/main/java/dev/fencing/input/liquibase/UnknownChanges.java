@@ -2,7 +2,7 @@ package dev.fencing.input.liquibase;
 
 import dev.fencing.input.file.Region;
 import dev.fencing.input.format.DocumentNode;
-import dev.fencing.rule.UnreadPart;
+import dev.fencing.rule.check.UnreadPart;
 import dev.fencing.sql.SqlText;
 import java.util.List;
 import java.util.Locale;

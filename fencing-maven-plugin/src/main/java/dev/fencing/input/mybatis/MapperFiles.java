@@ -10,7 +10,7 @@ import dev.fencing.mapper.MapperSql;
 import dev.fencing.mapper.MapperTexts;
 import dev.fencing.mapper.SqlMaps;
 import dev.fencing.rule.Notation;
-import dev.fencing.rule.UnreadPart;
+import dev.fencing.rule.check.UnreadPart;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.StatementDigest;

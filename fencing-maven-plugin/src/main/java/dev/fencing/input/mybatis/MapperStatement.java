@@ -4,7 +4,7 @@ import dev.fencing.mapper.SqlMaps;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Notation;
-import dev.fencing.rule.UnreadPart;
+import dev.fencing.rule.check.UnreadPart;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.StatementDigest;
 import java.util.List;

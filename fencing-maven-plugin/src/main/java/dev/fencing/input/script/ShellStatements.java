@@ -7,7 +7,7 @@ import dev.fencing.input.format.LineComments;
 import dev.fencing.input.format.StatementText;
 import dev.fencing.input.format.TextFile;
 import dev.fencing.input.format.YamlValues;
-import dev.fencing.rule.UnreadPart;
+import dev.fencing.rule.check.UnreadPart;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
 import java.util.List;

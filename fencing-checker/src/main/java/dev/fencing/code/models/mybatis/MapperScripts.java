@@ -4,7 +4,7 @@ import dev.fencing.code.library.Operation.Language;
 import dev.fencing.mapper.MapperSql;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Notation;
-import dev.fencing.rule.Variants;
+import dev.fencing.rule.result.ResultMerger;
 import dev.fencing.sql.SqlText;
 import dev.fencing.text.Alternative;
 import java.util.ArrayList;
@@ -53,6 +53,6 @@ public final class MapperScripts {
 
     /** Merges the findings of the variants. */
     public static CheckResult merged(Alternative text, List<CheckResult> variants) {
-        return MapperSql.isScript(text.atUse()) ? Variants.merged(variants) : variants.get(0);
+        return MapperSql.isScript(text.atUse()) ? ResultMerger.merged(variants) : variants.get(0);
     }
 }

@@ -1,9 +1,9 @@
 package dev.fencing.code.models.orm;
 
-import dev.fencing.sql.Dialects;
-import dev.fencing.sql.Lexer;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.dialect.Dialects;
+import dev.fencing.sql.lex.Lexer;
 import dev.fencing.table.TableName;
 import dev.fencing.text.Alternative;
 import dev.fencing.text.Expansion;

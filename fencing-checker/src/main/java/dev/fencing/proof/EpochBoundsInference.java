@@ -1,0 +1,305 @@
+package dev.fencing.proof;
+
+import dev.fencing.proof.BooleanExpression.Operator;
+import dev.fencing.proof.EpochBounds.Bound;
+import dev.fencing.proof.EpochBounds.Culprit;
+import dev.fencing.proof.fence.Verdict.TokenUse;
+import dev.fencing.sql.Tokens;
+import dev.fencing.write.Condition;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Says what is known of a row's epoch where a condition holds.
+ *
+ * <p>SQL's logic has three values, and a row is written only where the condition is true. So each part is asked for
+ * what is known where it is true, and under NOT for what is known where it is false; a part that is unknown is neither.
+ */
+public final class EpochBoundsInference {
+
+    /** Functions that give their first argument unless it is NULL. */
+    private static final Set<String> NULL_REPLACING = Set.of("coalesce", "ifnull", "nvl", "isnull");
+
+    private static final Set<String> WIDEST = Set.of("bigint", "int8", "pg_catalog.int8", "signed", "signed integer");
+
+    private final Scope scope;
+    private final OperandParser values;
+
+    public EpochBoundsInference(Scope scope) {
+        this.scope = scope;
+        this.values = new OperandParser(scope);
+    }
+
+    /** What is known where all parts of the condition hold. */
+    public EpochBounds where(Condition condition) {
+        EpochBounds facts =
+                condition.parts().isEmpty() ? EpochBounds.nothing("it has no condition") : EpochBounds.nothing();
+        for (Tokens part : condition.parts()) {
+            facts = facts.and(where(part));
+        }
+        return facts;
+    }
+
+    public EpochBounds where(Tokens condition) {
+        return condition.isEmpty()
+                ? EpochBounds.nothing()
+                : known(
+                        BooleanExpressionParser.read(
+                                condition, scope.tokens().rules().pipesMayBeOr()),
+                        true);
+    }
+
+    /**
+     * What is known where the condition is not true, so that it may also be unknown: then the row's epoch is NULL,
+     * since a token is not.
+     */
+    public EpochBounds whereNot(Tokens condition) {
+        BooleanExpression logic =
+                BooleanExpressionParser.read(condition, scope.tokens().rules().pipesMayBeOr());
+        return logic instanceof BooleanExpression.Comparison
+                ? known(logic, false).orUnknown()
+                : EpochBounds.nothing();
+    }
+
+    /** What is known where the row's epoch is older than the value. */
+    public EpochBounds older(Tokens value) {
+        return bound(Strength.OLDER, values.read(value));
+    }
+
+    /** What is known where the condition has the given truth. */
+    public EpochBounds known(BooleanExpression logic, boolean truth) {
+        if (logic instanceof BooleanExpression.And and) {
+            return truth ? all(and.parts(), true) : and.certain() ? any(and.parts(), false) : EpochBounds.nothing();
+        }
+        if (logic instanceof BooleanExpression.Or or) {
+            return truth ? any(or.parts(), true) : or.certain() ? all(or.parts(), false) : EpochBounds.nothing();
+        }
+        if (logic instanceof BooleanExpression.Not not) {
+            return known(not.part(), !truth);
+        }
+        if (logic instanceof BooleanExpression.Is is) {
+            // "x IS NOT TRUE" is also true where x is unknown.
+            return is.negated() == truth ? EpochBounds.nothing() : known(is.part(), is.truth());
+        }
+        if (logic instanceof BooleanExpression.Comparison comparison) {
+            return compared(comparison, truth);
+        }
+        if (logic instanceof BooleanExpression.Distinction distinction) {
+            // What is as the token is not NULL; what differs from it may be.
+            return distinction.equal() == truth
+                    ? compared(distinction.asComparison(true), true)
+                    : EpochBounds.nothing();
+        }
+        if (logic instanceof BooleanExpression.NullTest test) {
+            return nullTested(test, truth);
+        }
+        if (logic instanceof BooleanExpression.Between between) {
+            return between.negated() == truth ? EpochBounds.nothing() : between(between);
+        }
+        return logic instanceof BooleanExpression.Opaque opaque
+                ? (truth ? listed(opaque.tokens()) : Optional.<EpochBounds>empty()).orElseGet(() -> opaque(opaque))
+                : EpochBounds.nothing();
+    }
+
+    /**
+     * {@code (id, epoch) IN ((:a, :x), (:b, :y))}: each row is equal to a row of tokens. A single column in a list says
+     * less, as it may be equal to the token of another row.
+     */
+    private Optional<EpochBounds> listed(Tokens condition) {
+        Groups groups = Groups.of(condition);
+        if (!condition.is(0, "(") || !groups.balanced() || !condition.is(groups.after(0), "IN")) {
+            return Optional.empty();
+        }
+        Tokens row = condition.part(0, groups.after(0));
+        Tokens list = condition.part(groups.after(0) + 1, condition.size());
+        List<Operand> members =
+                values.read(row).term() instanceof Term.Row term ? values.members(row, term) : List.of();
+        for (int i = 0; i < members.size(); i++) {
+            if (scope.isEpoch(members.get(i).term())) {
+                Operand member = members.get(i);
+                return values.column(list, i, members.size()).map(value -> epoch(Operator.EQUAL, member, value));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private EpochBounds all(List<BooleanExpression> parts, boolean truth) {
+        EpochBounds facts = EpochBounds.nothing();
+        for (BooleanExpression part : parts) {
+            facts = facts.and(known(part, truth));
+        }
+        return facts;
+    }
+
+    private EpochBounds any(List<BooleanExpression> parts, boolean truth) {
+        List<EpochBounds> each = parts.stream().map(part -> known(part, truth)).toList();
+        EpochBounds facts = each.stream().reduce(EpochBounds::or).orElse(EpochBounds.nothing());
+        boolean lost = facts.anyValue().isEmpty() && !facts.isNull();
+        return lost && each.stream().anyMatch(part -> part.anyValue().isPresent())
+                ? facts.because("one branch of an OR does not compare the epoch")
+                : facts;
+    }
+
+    private EpochBounds compared(BooleanExpression.Comparison comparison, boolean truth) {
+        if (!mentions(comparison.left()) && !mentions(comparison.right())) {
+            return EpochBounds.nothing();
+        }
+        Operator operator =
+                truth ? comparison.operator() : comparison.operator().negated();
+        Operand left = values.read(comparison.left());
+        Operand right = values.read(comparison.right());
+        if (left.term() instanceof Term.Row one && right.term() instanceof Term.Row other) {
+            return rows(one, operator, other, comparison);
+        }
+        if (isEpoch(left.term())) {
+            return epoch(operator, left, right);
+        }
+        if (isEpoch(right.term())) {
+            return epoch(operator.mirrored(), right, left);
+        }
+        if (scope.isSequence(left.term())) {
+            return sequence(operator, right);
+        }
+        if (scope.isSequence(right.term())) {
+            return sequence(operator.mirrored(), left);
+        }
+        boolean foreign = scope.isForeignEpoch(left.term()) || scope.isForeignEpoch(right.term());
+        return foreign
+                ? EpochBounds.nothing("its condition compares the " + scope.epoch() + " of a different row")
+                : EpochBounds.nothing();
+    }
+
+    private EpochBounds epoch(Operator operator, Operand epoch, Operand other) {
+        EpochBounds facts =
+                scope.isEpoch(withoutCast(epoch.term())) ? EpochBounds.epochIsNotNull() : EpochBounds.nothing();
+        return switch (operator) {
+            case LESS -> facts.and(bound(Strength.OLDER, other));
+            case LESS_OR_EQUAL -> facts.and(bound(Strength.AT_MOST, other));
+            case EQUAL -> facts.and(bound(Strength.AT_MOST, other)).and(equal(facts, other));
+            case GREATER, GREATER_OR_EQUAL -> facts.because("its condition matches rows with a newer epoch");
+            case DIFFERENT -> facts.because("a not-equal comparison also matches rows with a newer epoch");
+        };
+    }
+
+    private EpochBounds equal(EpochBounds facts, Operand other) {
+        return facts.isNotNull() && other.token().isPresent()
+                ? EpochBounds.equalTo(
+                        other.token().get().key(), other.token().get().uses(TokenUse.Role.COMPARED))
+                : EpochBounds.nothing();
+    }
+
+    private EpochBounds bound(Strength strength, Operand value) {
+        if (value.token().isEmpty()) {
+            Culprit culprit = new Culprit(value.tokens(), value.kind());
+            return EpochBounds.bound(Map.of(), new Bound(strength, Set.of(), List.of(), Optional.of(culprit)));
+        }
+        EpochRef token = value.token().get();
+        Bound bound = new Bound(strength, Set.of(), token.uses(TokenUse.Role.COMPARED), Optional.empty());
+        return EpochBounds.bound(Map.of(token.key(), bound), bound);
+    }
+
+    /** The row's sequence number is smaller than a step's number, which may be a constant of the program. */
+    private EpochBounds sequence(Operator operator, Operand value) {
+        return operator == Operator.LESS
+                ? value.sequenceKey().map(EpochBounds::sequenceBelow).orElse(EpochBounds.nothing())
+                : EpochBounds.nothing();
+    }
+
+    /** {@code (epoch, sequence) < (token, step)}: the first members decide, the second ones where those are equal. */
+    private EpochBounds rows(
+            Term.Row left, Operator operator, Term.Row right, BooleanExpression.Comparison comparison) {
+        List<Operand> one = values.members(comparison.left(), left);
+        List<Operand> other = values.members(comparison.right(), right);
+        if (one.size() != other.size() || one.size() < 2) {
+            return EpochBounds.nothing();
+        }
+        if (operator == Operator.EQUAL) {
+            EpochBounds facts = EpochBounds.nothing();
+            for (int i = 0; i < one.size(); i++) {
+                facts = facts.and(member(one.get(i), other.get(i), operator));
+            }
+            return facts;
+        }
+        boolean mirrored = !scope.isEpoch(one.get(0).term());
+        List<Operand> row = mirrored ? other : one;
+        List<Operand> bounds = mirrored ? one : other;
+        Operator direction = mirrored ? operator.mirrored() : operator;
+        if (!scope.isEpoch(row.get(0).term()) || (direction != Operator.LESS && direction != Operator.LESS_OR_EQUAL)) {
+            return EpochBounds.nothing();
+        }
+        EpochBounds facts = bound(Strength.AT_MOST, bounds.get(0));
+        boolean inSequence = direction == Operator.LESS
+                && row.size() == 2
+                && scope.isSequence(row.get(1).term());
+        Optional<String> step = inSequence ? bounds.get(1).sequenceKey() : Optional.empty();
+        return step.map(facts::inSequence).orElse(facts);
+    }
+
+    private EpochBounds member(Operand one, Operand other, Operator operator) {
+        if (scope.isEpoch(one.term())) {
+            return epoch(operator, one, other);
+        }
+        return scope.isEpoch(other.term()) ? epoch(operator, other, one) : EpochBounds.nothing();
+    }
+
+    private EpochBounds nullTested(BooleanExpression.NullTest test, boolean truth) {
+        if (!scope.isEpoch(values.read(test.operand()).term())) {
+            return EpochBounds.nothing();
+        }
+        return test.negated() == truth ? EpochBounds.epochIsNotNull() : EpochBounds.epochIsNull();
+    }
+
+    private EpochBounds between(BooleanExpression.Between between) {
+        Operand operand = values.read(between.operand());
+        if (isEpoch(operand.term())) {
+            return bound(Strength.AT_MOST, values.read(between.high()));
+        }
+        Operand low = values.read(between.low());
+        return isEpoch(low.term()) ? bound(Strength.AT_MOST, operand) : EpochBounds.nothing();
+    }
+
+    private EpochBounds opaque(BooleanExpression.Opaque opaque) {
+        if (opaque.why().isPresent()) {
+            return EpochBounds.nothing(opaque.why().get());
+        }
+        if (!mentions(opaque.tokens())) {
+            return EpochBounds.nothing();
+        }
+        boolean query = opaque.tokens().list().stream().anyMatch(token -> token.is("SELECT"));
+        return EpochBounds.nothing(
+                query
+                        ? scope.epoch() + " is compared in a subquery, which does not constrain the written row"
+                        : scope.epoch() + " is used in an expression that is not a recognised epoch predicate");
+    }
+
+    /** Whether the text names the epoch or sequence column, so that it is worth reading. */
+    private boolean mentions(Tokens tokens) {
+        return tokens.list().stream()
+                .anyMatch(token -> token.isName()
+                        && (token.value().equalsIgnoreCase(scope.epoch())
+                                || token.value()
+                                        .equalsIgnoreCase(scope.sequence().orElse(scope.epoch()))));
+    }
+
+    /** Whether the value is the row's epoch, or that with another value in place of NULL. */
+    private boolean isEpoch(Term value) {
+        Term term = withoutCast(value);
+        if (term instanceof Term.Call call
+                && NULL_REPLACING.contains(call.name())
+                && call.arguments().size() > 1) {
+            return isEpoch(call.arguments().get(0));
+        }
+        return scope.isEpoch(term);
+    }
+
+    /** An epoch is of an integer type already: only a conversion to the widest one keeps it for certain. */
+    private static Term withoutCast(Term value) {
+        Term term = value;
+        while (term instanceof Term.Cast cast && WIDEST.contains(cast.type())) {
+            term = cast.value();
+        }
+        return term;
+    }
+}

@@ -1,0 +1,196 @@
+package dev.fencing.proof.claim;
+
+import dev.fencing.proof.Groups;
+import dev.fencing.proof.ProofRules;
+import dev.fencing.proof.Scope;
+import dev.fencing.proof.Select;
+import dev.fencing.proof.fence.InsertProof;
+import dev.fencing.proof.fence.InsertedRows;
+import dev.fencing.proof.fence.MergeProof;
+import dev.fencing.proof.fence.Verdict;
+import dev.fencing.sql.Tokens;
+import dev.fencing.table.ClaimTable;
+import dev.fencing.write.Assignment;
+import dev.fencing.write.Condition;
+import dev.fencing.write.TableReference;
+import dev.fencing.write.Write;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Decides whether a write to a claim table keeps the order of the claims. See {@link Transition} for the rules. */
+public final class ClaimProof {
+
+    private final Write.ToTable write;
+    private final ClaimTable table;
+    private final ProofRules rules;
+    private final ClaimSetting setting;
+
+    private ClaimProof(Write.ToTable write, ClaimTable table, ProofRules rules, ClaimSetting setting) {
+        this.setting = setting;
+        this.write = write;
+        this.table = table;
+        this.rules = rules;
+    }
+
+    /**
+     * The verdict on one write.
+     *
+     * @param table the claim table that it writes
+     */
+    public static ClaimVerdict judge(Write.ToTable write, ClaimTable table, ProofRules rules) {
+        return judge(write, table, rules, ClaimSetting.NONE);
+    }
+
+    /** The same, with what the surrounding code establishes. */
+    public static ClaimVerdict judge(Write.ToTable write, ClaimTable table, ProofRules rules, ClaimSetting setting) {
+        return new ClaimProof(write, table, rules, setting).verdict();
+    }
+
+    private ClaimVerdict verdict() {
+        if (write instanceof Write.Update update) {
+            return changed(
+                    scope(update.others()),
+                    update.assignments(),
+                    update.condition().parts(),
+                    setting.assignsInOrder());
+        }
+        if (write instanceof Write.Delete delete) {
+            return changed(scope(delete.others()), List.of(), delete.condition().parts(), false);
+        }
+        if (write instanceof Write.Insert insert) {
+            return inserted(insert);
+        }
+        if (write instanceof Write.Merge merge) {
+            return merged(merge);
+        }
+        if (write instanceof Write.NeverFenced never && addsRowsWithoutEpoch(never)) {
+            return free();
+        }
+        return new ClaimVerdict.UnfencedAcknowledgement("it cannot have a condition on " + table.epochColumn());
+    }
+
+    private Scope scope(List<TableReference> others) {
+        return Scope.of(write, table.epochColumn(), Optional.empty(), others, rules);
+    }
+
+    private ClaimVerdict inserted(Write.Insert insert) {
+        List<TableReference> sources = insert.source() instanceof Write.Source.Query query ? query.from() : List.of();
+        Optional<List<Select>> rows = InsertProof.rows(insert.source());
+        Map<String, List<Tokens>> values = insert.columns().isPresent() && rows.isPresent()
+                ? InsertedRows.values(insert.columns().get(), rows.get())
+                : new HashMap<>();
+        Scope scope = scope(sources);
+        ClaimVerdict existing = existing(insert, scope, values);
+        return added(insert.columns().orElse(List.of()), rows.orElse(List.of()), scope, existing);
+    }
+
+    private ClaimVerdict changed(Scope scope, List<Assignment> assignments, List<Tokens> where, boolean inOrder) {
+        return gravest(new ConditionalUpdate(table, scope, setting, inOrder).verdicts(assignments, where));
+    }
+
+    private ClaimVerdict existing(Write.Insert insert, Scope scope, Map<String, List<Tokens>> values) {
+        if (insert.onExisting() instanceof Write.OnExisting.Updates updates) {
+            return changed(
+                    scope.with(updates.incoming(), values),
+                    updates.assignments(),
+                    updates.condition().parts(),
+                    false);
+        }
+        if (insert.onExisting() instanceof Write.OnExisting.Assigns assigns
+                && !assigns.assignments().stream().allMatch(each -> RowChange.keeps(each, scope))) {
+            Scope aliased = assigns.incoming()
+                    .filter(alias -> alias.renamed().isEmpty())
+                    .map(alias -> scope.with(alias.name(), values))
+                    .orElse(scope);
+            return changed(aliased.with(Scope.INCOMING, values), assigns.assignments(), List.of(), true);
+        }
+        return free();
+    }
+
+    private ClaimVerdict merged(Write.Merge merge) {
+        Scope scope = scope(List.of(merge.source()));
+        List<Tokens> on = MergeProof.hasUnmatched(merge.at()) ? List.of() : List.of(merge.on());
+        List<ClaimVerdict> verdicts = new ArrayList<>();
+        for (Write.Branch branch : merge.branches()) {
+            if (branch instanceof Write.Branch.Updates updates) {
+                verdicts.add(changed(scope, updates.assignments(), parts(updates.condition(), on), false));
+            } else if (branch instanceof Write.Branch.Deletes deletes) {
+                verdicts.add(changed(scope, List.of(), parts(deletes.condition(), on), false));
+            }
+        }
+        ClaimVerdict verdict = gravest(verdicts);
+        Tokens none = write.at().part(0, 0);
+        for (Write.Branch branch : merge.branches()) {
+            if (branch instanceof Write.Branch.Inserts inserts) {
+                verdict = added(
+                        inserts.columns().orElse(List.of()),
+                        List.of(new Select(inserts.values(), none, none, none)),
+                        scope,
+                        verdict);
+            }
+        }
+        return verdict;
+    }
+
+    /** @param existing the verdict on what the statement does to a row that exists */
+    private ClaimVerdict added(List<String> columns, List<Select> rows, Scope scope, ClaimVerdict existing) {
+        if (rows.isEmpty() || rows.stream().anyMatch(row -> row.items().size() != columns.size())) {
+            return columns.contains(table.epochColumn())
+                    ? new ClaimVerdict.UnfencedClaim("the " + table.epochColumn() + " of its new rows is unknown")
+                    : existing;
+        }
+        boolean takesOver = existing instanceof ClaimVerdict.Sound sound && sound.claims();
+        NewRow check = new NewRow(write, table, scope, columns, takesOver);
+        return gravest(Stream.concat(Stream.of(existing), rows.stream().map(check::verdict))
+                .toList());
+    }
+
+    /** {@code COPY jobs (id, status) FROM …} enqueues, as an INSERT does, if it lists its columns. */
+    private boolean addsRowsWithoutEpoch(Write.NeverFenced never) {
+        Tokens at = never.at();
+        int open = 0;
+        while (open < at.size() && !at.is(open, "(") && !at.is(open, "FROM")) {
+            open++;
+        }
+        Groups groups = Groups.of(at);
+        return at.is(0, "COPY")
+                && at.is(open, "(")
+                && groups.balanced()
+                && at.part(open, groups.closeOf(open)).list().stream()
+                        .noneMatch(token -> token.isName() && token.value().equalsIgnoreCase(table.epochColumn()));
+    }
+
+    private static List<Tokens> parts(Condition condition, List<Tokens> on) {
+        List<Tokens> parts = new ArrayList<>(condition.parts());
+        parts.addAll(on);
+        return parts;
+    }
+
+    private static ClaimVerdict free() {
+        return new ClaimVerdict.Sound(false, false, List.of());
+    }
+
+    private static ClaimVerdict gravest(List<ClaimVerdict> verdicts) {
+        boolean constant = false;
+        boolean claims = false;
+        boolean acknowledges = false;
+        List<Verdict.TokenUse> uses = new ArrayList<>();
+        for (ClaimVerdict verdict : verdicts) {
+            if (!(verdict instanceof ClaimVerdict.Sound sound)) {
+                return verdicts.stream()
+                        .filter(ClaimVerdict.UnfencedClaim.class::isInstance)
+                        .findFirst()
+                        .orElse(verdict);
+            }
+            constant |= sound.startsAtConstant();
+            claims |= sound.claims();
+            acknowledges |= sound.acknowledges();
+            uses.addAll(sound.uses());
+        }
+        return new ClaimVerdict.Sound(claims, acknowledges && !claims, uses, constant);
+    }
+}

@@ -1,0 +1,94 @@
+package dev.fencing.proof.claim;
+
+import dev.fencing.proof.CaseBranches;
+import dev.fencing.proof.Scope;
+import dev.fencing.proof.TermParser;
+import dev.fencing.sql.Tokens;
+import dev.fencing.table.ClaimTable;
+import dev.fencing.write.Assignment;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Splits an update whose values are {@code IF} or {@code CASE} expressions into one transition for each outcome of
+ * their conditions. MySQL's upsert has no WHERE clause and can be made conditional only in this way.
+ *
+ * @param inOrder whether an assignment may see the ones before it
+ */
+record ConditionalUpdate(ClaimTable table, Scope scope, ClaimSetting setting, boolean inOrder) {
+
+    /** Values that depend on further conditions stay unknown. */
+    private static final int MOST_CONDITIONS = 4;
+
+    /** Functions that may return another value for each column of one row. */
+    private static final Set<String> VOLATILE = Set.of("clock_timestamp", "sysdate", "rand", "random", "nextval", ":=");
+
+    /** Returns the verdict on each outcome that changes the row. */
+    List<ClaimVerdict> verdicts(List<Assignment> assignments, List<Tokens> where) {
+        Map<List<String>, Tokens> distinct = new LinkedHashMap<>();
+        assignments.stream()
+                .flatMap(each -> choices(each.value()).stream())
+                .flatMap(choice -> choice.condition().stream())
+                .filter(test -> Collections.disjoint(Equality.key(test), VOLATILE))
+                .forEach(test -> distinct.putIfAbsent(Equality.key(test), test));
+        List<Tokens> tests = distinct.values().stream().limit(MOST_CONDITIONS).toList();
+        ClaimVerdict whole =
+                new Transition(new RowChange(table, scope, assignments), where, List.of(), setting).verdict();
+        if (tests.isEmpty() || whole instanceof ClaimVerdict.Sound) {
+            return List.of(whole);
+        }
+        List<ClaimVerdict> verdicts = new ArrayList<>();
+        for (int outcome = 0; outcome < 1 << tests.size(); outcome++) {
+            List<Tokens> passed = new ArrayList<>(where);
+            List<Tokens> failed = new ArrayList<>();
+            Map<List<String>, Boolean> truths = new HashMap<>();
+            for (int i = 0; i < tests.size(); i++) {
+                boolean truth = (outcome & (1 << i)) != 0;
+                (truth ? passed : failed).add(tests.get(i));
+                truths.put(Equality.key(tests.get(i)), truth);
+            }
+            List<Assignment> changes = resolve(assignments, truths);
+            if (!changes.isEmpty()) {
+                verdicts.add(new Transition(new RowChange(table, scope, changes), passed, failed, setting).verdict());
+            }
+        }
+        return verdicts;
+    }
+
+    private List<Assignment> resolve(List<Assignment> assignments, Map<List<String>, Boolean> truths) {
+        List<Assignment> changes = new ArrayList<>();
+        for (Assignment each : assignments) {
+            Assignment chosen =
+                    new Assignment(each.qualifier(), each.column(), choose(each.value(), truths), each.added());
+            if (!RowChange.keeps(chosen, scope)) {
+                changes.add(chosen);
+                if (inOrder) {
+                    truths.keySet().removeIf(test -> test.contains(each.column()));
+                }
+            }
+        }
+        return changes;
+    }
+
+    private static Tokens choose(Tokens value, Map<List<String>, Boolean> truths) {
+        for (CaseBranches.Choice choice : choices(value)) {
+            Optional<Boolean> truth = choice.condition().isEmpty()
+                    ? Optional.of(true)
+                    : choice.condition().map(test -> truths.get(Equality.key(test)));
+            if (truth.orElse(true)) {
+                return truth.isPresent() ? choice.value() : value;
+            }
+        }
+        return value;
+    }
+
+    private static List<CaseBranches.Choice> choices(Tokens value) {
+        return CaseBranches.of(TermParser.withoutParentheses(value)).orElse(List.of());
+    }
+}

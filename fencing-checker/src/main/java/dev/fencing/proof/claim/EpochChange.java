@@ -1,0 +1,134 @@
+package dev.fencing.proof.claim;
+
+import dev.fencing.proof.EpochBounds;
+import dev.fencing.proof.EpochNames;
+import dev.fencing.proof.EpochRef;
+import dev.fencing.proof.Operand;
+import dev.fencing.proof.OperandParser;
+import dev.fencing.proof.Scope;
+import dev.fencing.proof.Strength;
+import dev.fencing.proof.Term;
+import dev.fencing.proof.TermParser;
+import dev.fencing.proof.fence.StoredEpoch;
+import dev.fencing.proof.fence.Verdict.TokenUse;
+import dev.fencing.sql.BoundValue;
+import dev.fencing.sql.Token;
+import dev.fencing.sql.Tokens;
+import dev.fencing.write.Assignment;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Determines what an assignment does to the epoch of a claim table's row.
+ *
+ * @param facts what the condition establishes about the epoch
+ * @param isLockedEpoch whether a value is the epoch that a locking query returned for the row
+ */
+record EpochChange(Scope scope, EpochBounds facts, ClaimSetting setting, Predicate<Term> isLockedEpoch) {
+
+    enum Effect {
+        KEEPS,
+        RAISES,
+        MAY_LOWER
+    }
+
+    Effect of(Assignment assignment) {
+        if (assignment.value().isEmpty()) {
+            return assignment
+                            .added()
+                            .map(TermParser::read)
+                            .filter(EpochChange::isPositive)
+                            .isPresent()
+                    ? Effect.RAISES
+                    : Effect.MAY_LOWER;
+        }
+        Operand value = new OperandParser(scope).read(assignment.value());
+        boolean provedGreater = value.token()
+                .map(token -> facts.bounds().get(token.key()))
+                .filter(bound -> bound.strength() == Strength.OLDER
+                        && isSameBinding(value.token().orElseThrow(), bound.uses()))
+                .isPresent();
+        if (provedGreater || isGreater(value.term(), value.tokens())) {
+            return Effect.RAISES;
+        }
+        boolean same = scope.isEpoch(value.term())
+                || value.token()
+                        .filter(token -> facts.equal().containsKey(token.key()))
+                        .isPresent();
+        return same ? Effect.KEEPS : Effect.MAY_LOWER;
+    }
+
+    private boolean isGreater(Term term, Tokens at) {
+        if (term instanceof Term.Cast cast) {
+            return EpochNames.keepsEpoch(cast.type()) && isGreater(cast.value(), at);
+        }
+        if (term instanceof Term.Call call) {
+            return List.of("last_insert_id", "greatest").contains(call.name())
+                    && call.arguments().stream().anyMatch(each -> isGreater(each, at));
+        }
+        if (term instanceof Term.Sum sum) {
+            return (isPositive(sum.right()) && isCurrent(sum.left(), at))
+                    || (isPositive(sum.left()) && isCurrent(sum.right(), at));
+        }
+        return term instanceof Term.NextValue
+                || setting.boundTo(term)
+                        .filter(BoundValue::incremented)
+                        .filter(next -> isLockedEpoch.test(term) || isCompared(next.identity()))
+                        .isPresent();
+    }
+
+    private boolean isCompared(String identity) {
+        return facts.equal().values().stream()
+                .anyMatch(uses -> uses.stream()
+                        .allMatch(use -> setting.bound()
+                                .apply(use.token())
+                                .filter(seen ->
+                                        !seen.incremented() && seen.identity().equals(identity))
+                                .isPresent()));
+    }
+
+    /** Whether the value is at least the row's epoch. */
+    private boolean isCurrent(Term term, Tokens at) {
+        if (term instanceof Term.Call call
+                && List.of("coalesce", "ifnull", "nvl", "isnull").contains(call.name())) {
+            return call.arguments().size() == 2
+                    && isCurrent(call.arguments().get(0), at)
+                    && StoredEpoch.isZero(call.arguments().get(1));
+        }
+        if (term instanceof Term.Call call && call.name().equals("greatest")) {
+            return call.arguments().stream().anyMatch(each -> isCurrent(each, at));
+        }
+        return scope.isEpoch(term)
+                || scope.tokens()
+                        .token(term, at)
+                        .flatMap(token -> Optional.ofNullable(facts.bounds().get(token.key()))
+                                .filter(bound -> isSameBinding(token, bound.uses())))
+                        .isPresent()
+                || isLockedEpoch.test(term);
+    }
+
+    /** Two {@code ?} look alike; only their bindings tell whether they are one value. */
+    private boolean isSameBinding(EpochRef stored, List<TokenUse> compared) {
+        if (!stored.key().equals("?")) {
+            return true;
+        }
+        List<Token> parameters = Stream.concat(
+                        stored.tokens().stream(), compared.stream().map(TokenUse::token))
+                .distinct()
+                .toList();
+        return parameters.stream()
+                        .map(token -> setting.bound()
+                                .apply(token)
+                                .map(value -> value.identity() + value.incremented())
+                                .orElse("? at " + token.start()))
+                        .distinct()
+                        .count()
+                == 1;
+    }
+
+    static boolean isPositive(Term term) {
+        return term instanceof Term.Numeral number && number.text().matches("[1-9]\\d*");
+    }
+}

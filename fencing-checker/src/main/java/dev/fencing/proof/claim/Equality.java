@@ -1,0 +1,57 @@
+package dev.fencing.proof.claim;
+
+import dev.fencing.proof.BooleanExpression;
+import dev.fencing.proof.BooleanExpression.Operator;
+import dev.fencing.proof.BooleanExpressionParser;
+import dev.fencing.proof.Scope;
+import dev.fencing.proof.Term;
+import dev.fencing.proof.TermParser;
+import dev.fencing.sql.Tokens;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** A conjunct {@code column = value} that holds for every row which a condition admits. */
+record Equality(String column, Tokens value) {
+
+    static List<Equality> in(List<Tokens> condition, Scope scope) {
+        return condition.stream()
+                .flatMap(part -> in(
+                        BooleanExpressionParser.read(
+                                part, scope.tokens().rules().pipesMayBeOr()),
+                        scope))
+                .toList();
+    }
+
+    private static Stream<Equality> in(BooleanExpression logic, Scope scope) {
+        if (logic instanceof BooleanExpression.And and) {
+            return and.parts().stream().flatMap(part -> in(part, scope));
+        }
+        return logic instanceof BooleanExpression.Comparison each && each.operator() == Operator.EQUAL
+                ? Stream.concat(of(each.left(), each.right(), scope), of(each.right(), each.left(), scope))
+                : Stream.empty();
+    }
+
+    private static Stream<Equality> of(Tokens column, Tokens value, Scope scope) {
+        return column(TermParser.read(column), scope).map(name -> new Equality(name, value)).stream();
+    }
+
+    /** Returns the column of the scope's own row that a term names. */
+    static Optional<String> column(Term term, Scope scope) {
+        return term instanceof Term.Column column && scope.isTarget(column.qualifiers())
+                ? Optional.of(column.name())
+                : Optional.empty();
+    }
+
+    /** Returns a key that two expressions share if they are written alike. Each {@code ?} is a value of its own. */
+    static List<String> key(Tokens value) {
+        return TermParser.withoutParentheses(value).list().stream()
+                .map(token -> switch (token.kind()) {
+                    case HOLE -> "hole at " + token.start();
+                    case STRING -> "'" + token.value();
+                    case PARAMETER -> ":" + value.nameOf(token);
+                    case WORD, QUOTED_NAME, NUMBER, SYMBOL, UNTERMINATED -> value.nameOf(token);
+                })
+                .toList();
+    }
+}

@@ -1,0 +1,94 @@
+package dev.fencing.proof.claim;
+
+import dev.fencing.proof.Scope;
+import dev.fencing.proof.Select;
+import dev.fencing.proof.Term;
+import dev.fencing.proof.TermParser;
+import dev.fencing.proof.fence.StoredEpoch;
+import dev.fencing.sql.Tokens;
+import dev.fencing.table.ClaimTable;
+import dev.fencing.write.Assignment;
+import dev.fencing.write.Write;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * Checks a row that is inserted into a claim table. It either waits for a claim at epoch 0, or is the first claim.
+ *
+ * @param takesOver whether the statement claims the row if it exists
+ */
+record NewRow(Write.ToTable write, ClaimTable table, Scope scope, List<String> columns, boolean takesOver) {
+
+    ClaimVerdict verdict(Select row) {
+        RowChange change = new RowChange(
+                table,
+                scope,
+                IntStream.range(0, columns.size())
+                        .mapToObj(i -> new Assignment(
+                                Optional.empty(), columns.get(i), row.items().get(i)))
+                        .toList());
+        StatusValue status = change.status();
+        boolean leased = status == StatusValue.KEPT && change.setsLease();
+        boolean claimed = takesOver || status == StatusValue.CLAIMED || (leased && change.setsHolder(List.of()));
+        int index = columns.indexOf(table.epochColumn());
+        Term epoch = index < 0 ? new Term.Default() : value(row.items().get(index));
+        if (StoredEpoch.isZero(epoch) || epoch instanceof Term.Default) {
+            // A lock's row is often created on demand, and then claimed by an UPDATE.
+            boolean onDemand = !table.hasStatus()
+                    && index >= 0
+                    && !(write instanceof Write.Insert insert && insert.onExisting() instanceof Write.OnExisting.Fails);
+            return new ClaimVerdict.Sound(false, false, List.of(), claimed || onDemand);
+        }
+        if (EpochChange.isPositive(epoch) && takeoverUsesSequence()) {
+            return new ClaimVerdict.UnfencedClaim(
+                    "it starts " + table.epochColumn() + " at a constant that its sequence may issue again");
+        }
+        boolean mayClaim = claimed || leased || (status == StatusValue.UNKNOWN && change.setsLease());
+        if (epoch instanceof Term.NextValue || (mayClaim && EpochChange.isPositive(epoch))) {
+            return new ClaimVerdict.Sound(mayClaim, false, List.of(), EpochChange.isPositive(epoch));
+        }
+        boolean copied = scope.tokens().rules().newRowsStartAtZero()
+                && !row.from().isEmpty()
+                && epoch instanceof Term.Column column
+                && column.name().equals(table.epochColumn());
+        return copied
+                ? new ClaimVerdict.Sound(false, false, List.of())
+                : new ClaimVerdict.UnfencedClaim("it starts " + table.epochColumn() + " at "
+                        + row.items().get(index).asWritten()
+                        + (mayClaim
+                                ? ", which is neither a constant nor the next value of a sequence"
+                                : " instead of 0 for an unclaimed row"));
+    }
+
+    private boolean takeoverUsesSequence() {
+        List<Assignment> assignments = new ArrayList<>();
+        if (write instanceof Write.Insert insert && insert.onExisting() instanceof Write.OnExisting.Updates updates) {
+            assignments.addAll(updates.assignments());
+        } else if (write instanceof Write.Insert insert
+                && insert.onExisting() instanceof Write.OnExisting.Assigns assigns) {
+            assignments.addAll(assigns.assignments());
+        } else if (write instanceof Write.Merge merge) {
+            merge.branches().stream()
+                    .filter(Write.Branch.Updates.class::isInstance)
+                    .forEach(branch -> assignments.addAll(((Write.Branch.Updates) branch).assignments()));
+        }
+        return new RowChange(table, scope, assignments)
+                .to(table.epochColumn())
+                .flatMap(each -> each.value().list().stream())
+                .anyMatch(token -> token.is("NEXTVAL") || token.is("NEXT"));
+    }
+
+    private Term value(Tokens item) {
+        Term term = TermParser.read(StatusValue.withoutCast(item));
+        if (term instanceof Term.Call call && call.name().equals("last_insert_id")) {
+            return call.argument(0).orElse(term);
+        }
+        return StatusValue.derived(term, scope)
+                .filter(values -> values.size() == 1)
+                .map(values -> TermParser.read(values.get(0)))
+                .filter(Term.Numeral.class::isInstance)
+                .orElse(term);
+    }
+}

@@ -1,0 +1,66 @@
+package dev.fencing.proof.claim;
+
+import dev.fencing.sql.Token;
+import dev.fencing.sql.TokenKind;
+import dev.fencing.sql.Tokens;
+
+/**
+ * A point in time, as an offset from a known one. A duration counts as positive unless it is written with a minus sign.
+ *
+ * @param defaulted whether another value replaces a base that is NULL
+ */
+record RelativeTime(Base base, boolean mayBeEarlier, boolean mayBeLater, boolean defaulted) {
+
+    enum Base {
+        DATABASE_CLOCK,
+        CALLER,
+        LEASE,
+        UNKNOWN
+    }
+
+    static final RelativeTime UNKNOWN = of(Base.UNKNOWN);
+
+    static RelativeTime of(Base base) {
+        return new RelativeTime(base, false, false, false);
+    }
+
+    boolean isNowOrEarlier() {
+        return base == Base.DATABASE_CLOCK && !mayBeLater;
+    }
+
+    boolean isLeaseOrLater() {
+        return base == Base.LEASE && !mayBeEarlier;
+    }
+
+    RelativeTime orDefault() {
+        return new RelativeTime(base, mayBeEarlier, mayBeLater, true);
+    }
+
+    RelativeTime shifted(boolean earlier, boolean later) {
+        return new RelativeTime(base, mayBeEarlier || earlier, mayBeLater || later, defaulted);
+    }
+
+    RelativeTime shifted(Tokens duration, boolean subtracted) {
+        int signs = 0;
+        boolean sum = false;
+        for (int i = 0; i < duration.size(); i++) {
+            Token token = duration.get(i);
+            sum |= isAdditive(duration, i);
+            boolean ago = token.kind() == TokenKind.STRING && token.value().endsWith(" ago");
+            signs += ago || token.value().strip().startsWith("-") ? 1 : 0;
+        }
+        if (signs > 1 || (sum && signs > 0)) {
+            return shifted(true, true);
+        }
+        boolean earlier = subtracted != (signs == 1);
+        return shifted(earlier, !earlier);
+    }
+
+    /** Whether the token is a binary plus or minus. */
+    static boolean isAdditive(Tokens tokens, int i) {
+        return i > 0
+                && (tokens.is(i, "+") || tokens.is(i, "-"))
+                && !tokens.is(i - 1, "INTERVAL")
+                && (tokens.get(i - 1).kind() != TokenKind.SYMBOL || tokens.is(i - 1, ")"));
+    }
+}

@@ -1,0 +1,171 @@
+package dev.fencing.proof.claim;
+
+import dev.fencing.proof.Groups;
+import dev.fencing.proof.Scope;
+import dev.fencing.proof.TermParser;
+import dev.fencing.sql.Token;
+import dev.fencing.sql.TokenKind;
+import dev.fencing.sql.Tokens;
+import dev.fencing.sql.procedural.Variables;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Parses one expression into a {@link RelativeTime}. */
+final class RelativeTimeParser {
+
+    private static final Set<String> CLOCKS = Set.of(
+            "now",
+            "clock_timestamp",
+            "statement_timestamp",
+            "transaction_timestamp",
+            "current_timestamp",
+            "current_date",
+            "curdate",
+            "localtimestamp",
+            "localtime",
+            "sysdate",
+            "systimestamp",
+            "sysdatetime",
+            "sysutcdatetime",
+            "sysdatetimeoffset",
+            "getdate",
+            "getutcdate",
+            "utc_timestamp",
+            "unix_timestamp",
+            "unixepoch");
+
+    private final Scope scope;
+    private final Predicate<Tokens> isLease;
+
+    /** Subexpressions left to read. Variables may refer to each other; past this, the moment is unknown. */
+    private int budget = 64;
+
+    private RelativeTimeParser(Scope scope, Predicate<Tokens> isLease) {
+        this.scope = scope;
+        this.isLease = isLease;
+    }
+
+    static RelativeTime read(Tokens value, Scope scope, Predicate<Tokens> isLease) {
+        return new RelativeTimeParser(scope, isLease).read(value);
+    }
+
+    private RelativeTime read(Tokens expression) {
+        Tokens value = TermParser.withoutParentheses(expression);
+        Groups groups = Groups.of(value);
+        int size = value.size();
+        if (size == 0 || !groups.balanced() || --budget < 0) {
+            return RelativeTime.UNKNOWN;
+        }
+        int operator = 0;
+        for (int i = 0; i < size; i = groups.after(i)) {
+            operator = RelativeTime.isAdditive(value, i) ? i : operator;
+        }
+        if (operator > 0) {
+            Tokens left = value.part(0, operator);
+            Tokens right = value.part(operator + 1, size);
+            RelativeTime first = read(left);
+            return first.base() == RelativeTime.Base.UNKNOWN && value.is(operator, "+")
+                    ? read(right).shifted(left, false)
+                    : first.shifted(right, value.is(operator, "-"));
+        }
+        // Conversions of the unit, type or time zone.
+        if (size > 2 && (value.is(size - 2, "*") || value.is(size - 2, "/")) && isNumber(value, size - 1)) {
+            return read(value.part(0, size - 2));
+        }
+        if (isNumber(value, 0) && value.is(1, "*")) {
+            return read(value.part(2, size));
+        }
+        int conversion = groups.find(0, size, "::", "AT", "AS");
+        if (conversion > 0 && conversion < size) {
+            return read(value.part(0, conversion)).shifted(value.is(conversion + 1, "DATE"), false);
+        }
+        if (value.is(0, "EPOCH") && value.is(1, "FROM")) {
+            return read(value.part(2, size));
+        }
+        if ((value.is(1, "SELECT") || value.is(1, "FN")) && groups.closeOf(0) == size - 1) {
+            return read(value.part(2, value.is(size - 2, "DUAL") && size > 5 ? size - 3 : size - 1));
+        }
+        int open = value.is(1, ".") ? 3 : 1;
+        if (value.is(open, "(")
+                && groups.closeOf(open) == size - 1
+                && !value.is(0, "VALUES")
+                && !value.is(0, "VALUE")) {
+            return call(value.nameOf(value.get(open - 1)), groups.list(open + 1, size - 1));
+        }
+        return atom(value);
+    }
+
+    private RelativeTime atom(Tokens value) {
+        if (isLease.test(value)) {
+            return RelativeTime.of(RelativeTime.Base.LEASE);
+        }
+        if (value.size() > 1) {
+            return StatusValue.derived(TermParser.read(value), scope)
+                    .filter(rows -> rows.size() == 1)
+                    .map(rows -> read(rows.get(0)))
+                    .orElse(RelativeTime.UNKNOWN);
+        }
+        Token token = value.get(0);
+        String name = value.nameOf(token);
+        Variables variables = scope.tokens().surroundings().variables();
+        if (token.kind() == TokenKind.STRING) {
+            return name.equals("now") ? RelativeTime.of(RelativeTime.Base.DATABASE_CLOCK) : RelativeTime.UNKNOWN;
+        }
+        if (variables.value(name).isPresent()) {
+            return read(variables.value(name).orElseThrow());
+        }
+        if (token.kind() == TokenKind.PARAMETER
+                || token.kind() == TokenKind.HOLE
+                || scope.tokens().names(name)) {
+            return RelativeTime.of(RelativeTime.Base.CALLER);
+        }
+        return token.kind() == TokenKind.WORD && CLOCKS.contains(name)
+                ? RelativeTime.of(RelativeTime.Base.DATABASE_CLOCK)
+                : RelativeTime.UNKNOWN;
+    }
+
+    private RelativeTime call(String name, List<Tokens> arguments) {
+        if (CLOCKS.contains(name) && arguments.stream().allMatch(each -> each.size() == 1 && isNumber(each, 0))) {
+            return RelativeTime.of(RelativeTime.Base.DATABASE_CLOCK);
+        }
+        if (arguments.isEmpty()) {
+            return RelativeTime.UNKNOWN;
+        }
+        Tokens first = arguments.get(0);
+        Tokens last = arguments.get(arguments.size() - 1);
+        return switch (name) {
+            case "trunc", "date", "floor" -> read(first).shifted(true, false);
+            case "date_trunc" -> read(last).shifted(true, false);
+            case "coalesce", "ifnull", "nvl", "isnull" -> read(first).orDefault();
+            case "datetime", "julianday", "unixepoch" -> modified(arguments, 0, false);
+            case "date_add", "adddate", "addtime" -> modified(arguments, 0, false);
+            case "date_sub", "date_subtract", "subdate", "subtime" -> modified(arguments, 0, true);
+            case "strftime" -> modified(arguments, 1, false);
+            case "dateadd", "timestampadd" ->
+                arguments.size() == 3 ? read(last).shifted(arguments.get(1), false) : RelativeTime.UNKNOWN;
+            case "datediff", "datediff_big", "timestampdiff" ->
+                arguments.size() == 3 && arguments.get(1).asWritten().contains("'1970")
+                        ? read(last)
+                        : RelativeTime.UNKNOWN;
+            case "timezone", "date_part", "convert" -> read(last);
+            case "convert_tz", "round", "from_tz" -> read(first);
+            // A function of one moment converts it: CAST, EXTRACT, SYS_EXTRACT_UTC. AGE reverses the order.
+            default -> arguments.size() == 1 && !name.equals("age") ? read(first) : RelativeTime.UNKNOWN;
+        };
+    }
+
+    private RelativeTime modified(List<Tokens> arguments, int time, boolean subtracted) {
+        RelativeTime moment = time < arguments.size() ? read(arguments.get(time)) : RelativeTime.UNKNOWN;
+        for (int i = time + 1; i < arguments.size(); i++) {
+            Tokens modifier = arguments.get(i);
+            // SQLite's 'utc' and 'subsec' are not durations.
+            moment = modifier.asWritten().matches("'[a-z]+'") ? moment : moment.shifted(modifier, subtracted);
+        }
+        return moment;
+    }
+
+    private static boolean isNumber(Tokens tokens, int i) {
+        return tokens.get(i).kind() == TokenKind.NUMBER;
+    }
+}

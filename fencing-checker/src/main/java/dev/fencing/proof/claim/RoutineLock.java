@@ -1,0 +1,117 @@
+package dev.fencing.proof.claim;
+
+import dev.fencing.proof.BooleanExpression;
+import dev.fencing.proof.BooleanExpressionParser;
+import dev.fencing.proof.Select;
+import dev.fencing.proof.Term;
+import dev.fencing.proof.TermParser;
+import dev.fencing.sql.Tokens;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** A query that a routine executes before a write, in the same transaction, so that any lock it takes is still held. */
+public final class RoutineLock {
+
+    private final Tokens query;
+    private final Select select;
+    private final List<String> variables;
+    private final List<Tokens> passed = new ArrayList<>();
+    private final List<Tokens> failed = new ArrayList<>();
+    private boolean found;
+
+    /** @param variables the targets in the order of the result columns; blank for one that has other assignments */
+    RoutineLock(Tokens query, Select select, List<String> variables) {
+        this.query = query;
+        this.select = select;
+        this.variables = List.copyOf(variables);
+    }
+
+    Tokens query() {
+        return query;
+    }
+
+    Select select() {
+        return select;
+    }
+
+    /** Whether the write is reached only if the query returned a row. */
+    boolean found() {
+        return found;
+    }
+
+    /** Returns the conditions that are true where the write is executed. */
+    List<Tokens> passed() {
+        return passed;
+    }
+
+    /** Returns the conditions that are not true there. */
+    List<Tokens> failed() {
+        return failed;
+    }
+
+    /** Returns the label or position of the result column that a variable, or a field of one, holds. */
+    Optional<String> column(Term term) {
+        if (term instanceof Term.Column field && !field.qualifiers().isEmpty()) {
+            return field.qualifiers().equals(variables) ? Optional.of(field.name()) : Optional.empty();
+        }
+        int index = term instanceof Term.Column variable
+                ? variables.indexOf(variable.name())
+                : term instanceof Term.Parameter variable
+                        ? variables.indexOf("@" + variable.token().value().toLowerCase(Locale.ROOT))
+                        : -1;
+        return index < 0 ? Optional.empty() : Optional.of(String.valueOf(index + 1));
+    }
+
+    /**
+     * Records the IF statements between the query and the write. Any other control flow leaves nothing known.
+     *
+     * @param strict whether the query fails if it finds no row
+     */
+    void readTests(Tokens between, boolean strict) {
+        found = strict;
+        int i = 0;
+        while (i < between.size()) {
+            int then = RoutineLocks.find(between, i, "THEN");
+            int end = RoutineLocks.find(between, i, ";");
+            if (between.is(i, "IF") && then < end) {
+                Tokens test = between.part(i + 1, then);
+                boolean exits = exits(between, then + 1) && between.is(end + 1, "END") && between.is(end + 2, "IF");
+                (exits ? failed : passed).add(test);
+                found |= (i == 0 && Equality.key(test).equals(exits ? List.of("not", "found") : List.of("found")))
+                        || (!exits && needsRow(BooleanExpressionParser.read(test, true)));
+                i = exits ? end + 4 : then + 1;
+            } else if (RoutineLocks.find(between, i, "END", "ELSE", "ELSIF", "ELSEIF", "WHEN") < end) {
+                found = false;
+                passed.clear();
+                failed.clear();
+                return;
+            } else {
+                i = end + 1;
+            }
+        }
+    }
+
+    /** Without a row the variables are NULL, and no comparison with them is true. */
+    private boolean needsRow(BooleanExpression test) {
+        if (test instanceof BooleanExpression.And and) {
+            return and.parts().stream().anyMatch(this::needsRow);
+        }
+        if (test instanceof BooleanExpression.Or or) {
+            return or.parts().stream().allMatch(this::needsRow);
+        }
+        Stream<Tokens> operands = test instanceof BooleanExpression.Comparison comparison
+                ? Stream.of(comparison.left(), comparison.right())
+                : test instanceof BooleanExpression.NullTest isNull && isNull.negated()
+                        ? Stream.of(isNull.operand())
+                        : Stream.empty();
+        return operands.anyMatch(operand -> column(TermParser.read(operand)).isPresent());
+    }
+
+    private static boolean exits(Tokens code, int at) {
+        return (code.is(at, "RETURN") && !code.is(at + 1, "NEXT") && !code.is(at + 1, "QUERY"))
+                || (code.is(at, "RAISE") && code.is(at + 1, "EXCEPTION"));
+    }
+}

@@ -1,0 +1,150 @@
+package dev.fencing.proof.claim;
+
+import dev.fencing.proof.Select;
+import dev.fencing.sql.Token;
+import dev.fencing.sql.TokenKind;
+import dev.fencing.sql.Tokens;
+import dev.fencing.sql.procedural.Variables;
+import dev.fencing.write.Write;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Finds the queries of a routine that precede a write in its transaction. A variable that only such a query assigns is
+ * either NULL, which selects no row, or a value of a row that the query returned.
+ */
+public final class RoutineLocks {
+
+    /** How many tokens before a write are searched. A lock that is taken earlier does not count. */
+    private static final int WINDOW = 2_000;
+
+    private final Tokens code;
+    private final boolean atomic;
+    private final Set<String> assignedOnce;
+    private final int firstLoop;
+    private final int lastLoop;
+    private final int commitInLoop;
+
+    /** Analyses code that, if {@code atomic}, runs in a transaction without starting one. */
+    public RoutineLocks(Tokens code, boolean atomic) {
+        this.code = code;
+        this.atomic = atomic;
+        this.assignedOnce = Variables.assignedOnce(code);
+        this.firstLoop = find(code, 0, "LOOP", "WHILE", "REPEAT");
+        int last = code.size() - 1;
+        while (last > firstLoop && !code.is(last, "LOOP") && !code.is(last, "WHILE") && !code.is(last, "REPEAT")) {
+            last--;
+        }
+        this.lastLoop = code.is(last - 1, "END") ? last : code.size();
+        this.commitInLoop = find(code, firstLoop, "COMMIT", "ROLLBACK");
+    }
+
+    public List<RoutineLock> before(Write write) {
+        int at = Collections.binarySearch(code.list(), write.at().get(0), Comparator.comparingInt(Token::start));
+        if (at < 0 || (firstLoop < at && commitInLoop < lastLoop)) {
+            // A variable may keep its value from an iteration whose locks were released.
+            return List.of();
+        }
+        Tokens before = code.part(Math.max(0, at - WINDOW), at);
+        List<RoutineLock> locks = new ArrayList<>();
+        boolean inTransaction = atomic;
+        for (int i = 0; i < before.size(); i++) {
+            if (mayReleaseLocks(before, i)) {
+                locks.clear();
+                inTransaction = atomic;
+            } else if ((before.is(i, "START") || before.is(i, "BEGIN"))
+                    && (before.is(i + 1, "TRANSACTION") || before.is(i + 1, "TRAN"))) {
+                locks.clear();
+                inTransaction = true;
+            } else if (inTransaction && (before.is(i, "SELECT") || before.is(i, "PERFORM"))) {
+                query(before, i, write.surroundings().variables()).ifPresent(locks::add);
+            }
+        }
+        return locks;
+    }
+
+    private static boolean mayReleaseLocks(Tokens code, int i) {
+        if (code.is(i, "COMMIT") || code.is(i, "ROLLBACK")) {
+            return !code.is(find(code, i, ";") + 1, "RETURN");
+        }
+        return code.is(i, "CALL")
+                || code.is(i, "EXEC")
+                || code.is(i, "EXECUTE")
+                || code.is(i, "PROCEDURE")
+                || (code.is(i, "EXCEPTION") && code.is(i + 1, "WHEN"));
+    }
+
+    private Optional<RoutineLock> query(Tokens before, int start, Variables variables) {
+        int parenthesis = before.is(start - 1, "(") ? 1 : 0;
+        int lead = start - 1 - parenthesis;
+        boolean loop = before.is(lead, "IN") && before.is(lead - 2, "FOR");
+        int end = loop ? find(before, start, "LOOP") : find(before, start, ";");
+        if (end == before.size()
+                || !(loop
+                        || Stream.of(";", "BEGIN", "THEN", "ELSE", "LOOP", "DO", "TRAN", "TRANSACTION")
+                                .anyMatch(word -> before.is(start - 1, word)))) {
+            return Optional.empty();
+        }
+        List<Token> targets = new ArrayList<>(loop ? List.of(before.get(lead - 1)) : List.of());
+        Tokens written = before.part(start, end - parenthesis);
+        Tokens query = withoutTargets(written, targets);
+        // A variable that is named like a column hides it in MySQL, and a session variable outlives the call.
+        Set<String> mentioned = query.list().stream().map(query::nameOf).collect(Collectors.toSet());
+        boolean into = find(written, 0, "INTO") < written.size();
+        List<String> names = targets.stream()
+                .map(code::nameOf)
+                .map(name -> assignedOnce.contains(name)
+                                && !variables.overwritten().contains(name)
+                                && !(into && name.startsWith("@"))
+                                && !mentioned.contains(name)
+                        ? name
+                        : " ")
+                .toList();
+        return Select.branches(query).filter(branches -> branches.size() == 1).map(branches -> {
+            RoutineLock lock = new RoutineLock(query, branches.get(0), names);
+            lock.readTests(before.part(end + 1, before.size()), find(written, 0, "STRICT") < written.size());
+            return lock;
+        });
+    }
+
+    /** Removes {@code INTO a, b} and SQL Server's {@code @a =}, and collects those variables. */
+    private static Tokens withoutTargets(Tokens statement, List<Token> targets) {
+        List<Token> query = new ArrayList<>();
+        query.add(new Token(TokenKind.WORD, statement.start(), statement.start(), "SELECT"));
+        int from = find(statement, 0, "FROM");
+        int i = 1;
+        while (i < statement.size()) {
+            if (statement.is(i, "INTO")) {
+                i += statement.is(i + 1, "STRICT") ? 1 : 0;
+                do {
+                    targets.add(statement.get(Math.min(i + 1, statement.size() - 1)));
+                    i += 2;
+                } while (statement.is(i, ","));
+            } else if (i < from && statement.get(i).kind() == TokenKind.PARAMETER && statement.is(i + 1, "=")) {
+                targets.add(statement.get(i));
+                i += 2;
+            } else {
+                query.add(statement.get(i++));
+            }
+        }
+        return statement.standingFor(query);
+    }
+
+    /** Returns the index of the first of the words from {@code from} on, or the size of the code. */
+    static int find(Tokens code, int from, String... words) {
+        for (int i = from; i < code.size(); i++) {
+            for (String word : words) {
+                if (code.is(i, word)) {
+                    return i;
+                }
+            }
+        }
+        return code.size();
+    }
+}

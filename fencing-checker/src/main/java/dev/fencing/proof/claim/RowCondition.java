@@ -1,0 +1,251 @@
+package dev.fencing.proof.claim;
+
+import dev.fencing.proof.BooleanExpression;
+import dev.fencing.proof.BooleanExpression.Operator;
+import dev.fencing.proof.BooleanExpressionParser;
+import dev.fencing.proof.EpochBoundsInference;
+import dev.fencing.proof.Groups;
+import dev.fencing.proof.Placeholder;
+import dev.fencing.proof.Scope;
+import dev.fencing.proof.Term;
+import dev.fencing.proof.TermParser;
+import dev.fencing.proof.fence.Verdict.TokenUse;
+import dev.fencing.sql.Tokens;
+import dev.fencing.table.ClaimTable;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Determines which states of a claim table's row a condition admits. What it cannot parse admits every state. */
+final class RowCondition {
+
+    static final Predicate<RowState> ANY = row -> true;
+
+    private final ClaimTable table;
+    private final Scope scope;
+    private final RowChange change;
+    private final LockedRows locked;
+    private final Function<Term, Optional<String>> columns;
+    private final Optional<List<TokenUse>> uses;
+    private final StatusTest status;
+
+    /**
+     * A reader for the conditions of one scope.
+     *
+     * @param columns returns the column of the row that a name refers to
+     * @param uses collects the tokens that the epoch is compared with; empty if their bindings cannot be checked
+     */
+    RowCondition(
+            Scope scope,
+            RowChange change,
+            LockedRows locked,
+            Function<Term, Optional<String>> columns,
+            Optional<List<TokenUse>> uses) {
+        this.table = change.table();
+        this.scope = scope;
+        this.change = change;
+        this.locked = locked;
+        this.columns = columns;
+        this.uses = uses;
+        this.status = new StatusTest(table);
+    }
+
+    static Predicate<RowState> all(List<Predicate<RowState>> parts) {
+        return row -> parts.stream().allMatch(part -> part.test(row));
+    }
+
+    static Predicate<RowState> any(List<Predicate<RowState>> parts) {
+        return row -> parts.stream().anyMatch(part -> part.test(row));
+    }
+
+    Predicate<RowState> where(Tokens condition) {
+        return admitted(parse(condition), true, false);
+    }
+
+    /** Returns the states in which the condition is false or unknown. */
+    Predicate<RowState> whereNot(Tokens condition) {
+        return admitted(parse(condition), false, true);
+    }
+
+    private BooleanExpression parse(Tokens condition) {
+        return BooleanExpressionParser.read(condition, scope.tokens().rules().pipesMayBeOr());
+    }
+
+    private Predicate<RowState> admitted(BooleanExpression logic, boolean truth, boolean orUnknown) {
+        Function<List<BooleanExpression>, List<Predicate<RowState>>> each = parts ->
+                parts.stream().map(part -> admitted(part, truth, orUnknown)).toList();
+        if (logic instanceof BooleanExpression.And and) {
+            return truth ? all(each.apply(and.parts())) : and.certain() ? any(each.apply(and.parts())) : ANY;
+        }
+        if (logic instanceof BooleanExpression.Or or) {
+            return truth ? any(each.apply(or.parts())) : or.certain() ? all(each.apply(or.parts())) : ANY;
+        }
+        if (logic instanceof BooleanExpression.Not not) {
+            return admitted(not.part(), !truth, orUnknown);
+        }
+        if (logic instanceof BooleanExpression.Is is) {
+            return is.negated() == truth
+                    ? admitted(is.part(), !is.truth(), true)
+                    : admitted(is.part(), is.truth(), false);
+        }
+        Predicate<RowState> admitted = atom(logic, truth, orUnknown);
+        if (uses.isEmpty() || orUnknown) {
+            return admitted;
+        }
+        Optional<List<TokenUse>> compared = new EpochBoundsInference(scope)
+                .known(logic, truth).equal().values().stream().findFirst();
+        compared.ifPresent(uses.get()::addAll);
+        return compared.isPresent() ? admitted.and(RowState::ownEpoch) : admitted;
+    }
+
+    private Predicate<RowState> atom(BooleanExpression logic, boolean truth, boolean orUnknown) {
+        if (logic instanceof BooleanExpression.Comparison comparison) {
+            Operator operator =
+                    truth ? comparison.operator() : comparison.operator().negated();
+            return compared(comparison.left(), operator, comparison.right(), orUnknown)
+                    .and(compared(comparison.right(), operator.mirrored(), comparison.left(), orUnknown));
+        }
+        if (logic instanceof BooleanExpression.Distinction distinction) {
+            return atom(distinction.asComparison(distinction.equal() == truth), true, false);
+        }
+        if (logic instanceof BooleanExpression.Between between) {
+            Predicate<RowState> low = atom(
+                    new BooleanExpression.Comparison(between.operand(), Operator.GREATER_OR_EQUAL, between.low()),
+                    between.negated() != truth,
+                    orUnknown);
+            Predicate<RowState> high = atom(
+                    new BooleanExpression.Comparison(between.operand(), Operator.LESS_OR_EQUAL, between.high()),
+                    between.negated() != truth,
+                    orUnknown);
+            return between.negated() != truth ? low.and(high) : low.or(high);
+        }
+        if (logic instanceof BooleanExpression.NullTest test) {
+            return test.negated() == truth ? ANY : isNull(test.operand());
+        }
+        return logic instanceof BooleanExpression.Opaque opaque && opaque.why().isEmpty()
+                ? other(opaque.tokens(), truth, orUnknown)
+                : ANY;
+    }
+
+    private Predicate<RowState> compared(Tokens left, Operator operator, Tokens right, boolean orUnknown) {
+        if (isStatus(left)) {
+            return orNull(
+                    status.compared(operator, right),
+                    orUnknown || column(StatusValue.withoutCast(left)).isEmpty());
+        }
+        if (operator == Operator.EQUAL) {
+            return orUnknown
+                    ? ANY
+                    : column(left)
+                            .map(name -> locked.equalTo(name, right, scope))
+                            .orElseGet(() -> inQuery(left, right));
+        }
+        if (operator == Operator.LESS || operator == Operator.LESS_OR_EQUAL) {
+            return expired(left, right, orUnknown);
+        }
+        // now() - lease > amount. Less than a whole unit may be rounded to 0, so >= proves nothing.
+        boolean overdue = operator == Operator.GREATER
+                && !RelativeTime.UNKNOWN.shifted(right, false).mayBeEarlier();
+        return overdue
+                ? TimeBetween.read(left)
+                        .map(time -> expired(time.from(), time.to(), orUnknown))
+                        .orElse(ANY)
+                : ANY;
+    }
+
+    private Predicate<RowState> expired(Tokens earlier, Tokens later, boolean orUnknown) {
+        RelativeTime lease = RelativeTimeParser.read(earlier, scope, this::isLease);
+        if (!lease.isLeaseOrLater()) {
+            return ANY;
+        }
+        RelativeTime time = RelativeTimeParser.read(later, scope, this::isLease);
+        // lease < :until only keeps the lease from getting shorter.
+        boolean byCaller = time.base() == RelativeTime.Base.CALLER && !change.stores(table.leaseColumn(), later);
+        if (!time.isNowOrEarlier() && !byCaller) {
+            return ANY;
+        }
+        return row -> switch (row.lease()) {
+            case EXPIRED -> true;
+            case EXPIRED_FOR_CALLER -> byCaller;
+            case NULL -> orUnknown || lease.defaulted();
+            case RUNNING -> false;
+        };
+    }
+
+    private Predicate<RowState> isNull(Tokens operand) {
+        if (isStatus(operand)) {
+            return row -> row.status().isEmpty();
+        }
+        if (isLease(operand)) {
+            return row -> row.lease() == RowState.Lease.NULL;
+        }
+        return column(operand).filter(change::mayStoreHolder).isPresent() ? RowState::vacant : ANY;
+    }
+
+    /** Parses {@code IN} and a boolean column. */
+    private Predicate<RowState> other(Tokens tokens, boolean truth, boolean orUnknown) {
+        Groups groups = Groups.of(tokens);
+        int size = tokens.size();
+        int at = groups.find(0, size, "IN", "IS");
+        boolean negated = tokens.is(at - 1, "NOT") || tokens.is(at + 1, "NOT");
+        boolean holds = negated != truth;
+        Tokens operand = tokens.part(0, tokens.is(at - 1, "NOT") ? at - 1 : at);
+        boolean list = tokens.is(at, "IN") && tokens.is(at + 1, "(") && groups.closeOf(at + 1) == size - 1;
+        if (!isStatus(operand)) {
+            return list && holds && !orUnknown ? inQuery(operand, tokens.part(at + 1, size)) : ANY;
+        }
+        if (list && !Placeholder.isQuery(tokens, at + 2)) {
+            List<Optional<String>> values = groups.list(at + 2, size - 1).stream()
+                    .map(StatusValue::literal)
+                    .toList();
+            return orUnknown && values.contains(Optional.<String>empty())
+                    ? ANY
+                    : orNull(status.in(values, holds), orUnknown);
+        }
+        if (tokens.is(at, "IS")
+                && size == at + (negated ? 3 : 2)
+                && (tokens.is(size - 1, "TRUE") || tokens.is(size - 1, "FALSE"))) {
+            return orNull(status.is(tokens.is(size - 1, "TRUE") == holds), !holds);
+        }
+        return at == size ? orNull(status.is(truth), orUnknown) : ANY;
+    }
+
+    private Predicate<RowState> inQuery(Tokens key, Tokens query) {
+        Optional<String> single = column(key);
+        if (single.isPresent()) {
+            return locked.equalTo(single.get(), query, scope);
+        }
+        if (key.is(0, "(") && TermParser.read(key) instanceof Term.Row row) {
+            return locked.in(
+                    row.terms().stream()
+                            .map(term -> columns.apply(term).orElse(""))
+                            .toList(),
+                    query);
+        }
+        return ANY;
+    }
+
+    private static Predicate<RowState> orNull(Predicate<RowState> test, boolean mayBeNull) {
+        return mayBeNull ? test.or(row -> row.status().isEmpty()) : test;
+    }
+
+    private boolean isStatus(Tokens expression) {
+        Tokens value = StatusValue.withoutCast(expression);
+        boolean defaulted = Stream.of("COALESCE", "IFNULL", "NVL", "ISNULL").anyMatch(name -> value.is(0, name));
+        Optional<String> column = defaulted && TermParser.read(value) instanceof Term.Call call
+                ? call.argument(0).flatMap(columns)
+                : column(value);
+        return table.hasStatus() && column.equals(Optional.of(table.statusColumn()));
+    }
+
+    private boolean isLease(Tokens value) {
+        return column(value).equals(Optional.of(table.leaseColumn()));
+    }
+
+    private Optional<String> column(Tokens expression) {
+        Tokens value = TermParser.withoutParentheses(expression);
+        return value.size() == 1 || value.is(1, ".") ? columns.apply(TermParser.read(value)) : Optional.empty();
+    }
+}

@@ -1,0 +1,87 @@
+package dev.fencing.proof.claim;
+
+import dev.fencing.proof.BooleanExpression.Operator;
+import dev.fencing.proof.Groups;
+import dev.fencing.sql.Tokens;
+import dev.fencing.table.ClaimTable;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Determines which row states pass a test of the status column. */
+record StatusTest(ClaimTable table) {
+
+    /** Compares with one value, or with PostgreSQL's {@code ANY (…)} or {@code ALL (…)}. */
+    Predicate<RowState> compared(Operator operator, Tokens value) {
+        boolean list = operator == Operator.EQUAL
+                ? value.is(0, "ANY") || value.is(0, "SOME")
+                : operator == Operator.DIFFERENT && value.is(0, "ALL");
+        return list
+                ? in(members(StatusValue.withoutCast(value.part(1, value.size()))), operator == Operator.EQUAL)
+                : compared(operator, StatusValue.literal(value));
+    }
+
+    /** @param values the literals of the list; empty for a value that the caller supplies */
+    Predicate<RowState> in(List<Optional<String>> values, boolean truth) {
+        List<Predicate<RowState>> tests = values.stream()
+                .distinct()
+                .map(value -> compared(truth ? Operator.EQUAL : Operator.DIFFERENT, value))
+                .toList();
+        return truth ? RowCondition.any(tests) : RowCondition.all(tests);
+    }
+
+    /** The column is used as a boolean. */
+    Predicate<RowState> is(boolean truth) {
+        boolean flag = table.claimedStatuses().size() == 1 && StatusValue.isClaimed("1", table);
+        return truth && flag
+                ? compared(Operator.EQUAL, Optional.of("1"))
+                : compared(truth ? Operator.DIFFERENT : Operator.EQUAL, Optional.of("0"));
+    }
+
+    private Predicate<RowState> compared(Operator operator, Optional<String> literal) {
+        if (literal.isEmpty()) {
+            return operator == Operator.EQUAL ? RowState::expected : RowCondition.ANY;
+        }
+        boolean admitsFree = operator != Operator.EQUAL || !StatusValue.isClaimed(literal.get(), table);
+        Set<String> claimed = table.claimedStatuses().stream()
+                .map(StatusValue::normalize)
+                .filter(status -> mayHold(status, operator, literal.get()))
+                .collect(Collectors.toSet());
+        return row -> row.status().map(claimed::contains).orElse(admitsFree);
+    }
+
+    private static boolean mayHold(String status, Operator operator, String value) {
+        // The order of different names depends on the collation or the enum type.
+        Optional<Integer> order = status.equals(value)
+                ? Optional.of(0)
+                : StatusValue.number(status)
+                        .flatMap(one -> StatusValue.number(value).map(one::compareTo));
+        return switch (operator) {
+            case EQUAL -> status.equals(value);
+            case DIFFERENT -> !status.equals(value);
+            case LESS -> order.orElse(-1) < 0;
+            case LESS_OR_EQUAL -> order.orElse(-1) <= 0;
+            case GREATER -> order.orElse(1) > 0;
+            case GREATER_OR_EQUAL -> order.orElse(1) >= 0;
+        };
+    }
+
+    private static List<Optional<String>> members(Tokens array) {
+        Groups groups = Groups.of(array);
+        if (array.is(0, "ARRAY") && array.is(1, "[") && groups.closeOf(1) == array.size() - 1) {
+            return groups.list(2, array.size() - 1).stream()
+                    .map(StatusValue::literal)
+                    .toList();
+        }
+        return StatusValue.literal(array)
+                .filter(text -> text.matches("\\{[^{}\\\\]*}"))
+                .map(text -> Stream.of(text.substring(1, text.length() - 1).split(",", -1))
+                        .map(each ->
+                                Optional.of(StatusValue.normalize(each.strip().replace("\"", ""))))
+                        .toList())
+                .orElse(List.of(Optional.empty()));
+    }
+}

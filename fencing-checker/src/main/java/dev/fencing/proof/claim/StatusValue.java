@@ -1,0 +1,111 @@
+package dev.fencing.proof.claim;
+
+import dev.fencing.proof.CaseBranches;
+import dev.fencing.proof.Groups;
+import dev.fencing.proof.Scope;
+import dev.fencing.proof.Term;
+import dev.fencing.proof.TermParser;
+import dev.fencing.sql.Tokens;
+import dev.fencing.table.ClaimTable;
+import java.math.BigDecimal;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What a write stores in the status column, ordered by how much it suggests a claim. */
+enum StatusValue {
+    FREE,
+    KEPT,
+    UNKNOWN,
+    CLAIMED;
+
+    private static final int DEEPEST = 8;
+
+    static StatusValue of(Tokens value, ClaimTable table, Scope scope) {
+        return of(value, table, scope, 0);
+    }
+
+    private static StatusValue of(Tokens expression, ClaimTable table, Scope scope, int depth) {
+        Tokens value = withoutCast(expression);
+        Optional<String> literal = literal(value);
+        if (literal.isPresent()) {
+            return isClaimed(literal.get(), table) ? CLAIMED : FREE;
+        }
+        Term term = TermParser.read(value);
+        if (term instanceof Term.Null || term instanceof Term.Default) {
+            return FREE;
+        }
+        if (scope.isColumn(term, table.statusColumn())) {
+            return KEPT;
+        }
+        return derived(term, scope)
+                .or(() -> CaseBranches.of(value)
+                        .map(all -> all.stream().map(CaseBranches.Choice::value).toList()))
+                .filter(choices -> depth < DEEPEST)
+                .flatMap(choices -> choices.stream()
+                        .map(each -> of(each, table, scope, depth + 1))
+                        .max(Comparator.naturalOrder()))
+                .orElse(UNKNOWN);
+    }
+
+    static boolean isClaimed(String literal, ClaimTable table) {
+        return table.claimedStatuses().stream().map(StatusValue::normalize).anyMatch(literal::equals);
+    }
+
+    /** Returns the normalized status, if the value is a literal. */
+    static Optional<String> literal(Tokens expression) {
+        Tokens value = withoutCast(expression);
+        if (value.size() == 1 && (value.is(0, "TRUE") || value.is(0, "FALSE"))) {
+            return Optional.of(normalize(value.get(0).value()));
+        }
+        Term term = TermParser.read(value);
+        while (term instanceof Term.Cast cast) {
+            term = cast.value();
+        }
+        if (term instanceof Term.Text text) {
+            return Optional.of(normalize(text.value()));
+        }
+        return term instanceof Term.Numeral numeral ? Optional.of(normalize(numeral.text())) : Optional.empty();
+    }
+
+    /** Gives all spellings of a boolean or number one form. */
+    static String normalize(String status) {
+        String lower = status.toLowerCase(Locale.ROOT);
+        return switch (lower) {
+            case "true", "t" -> "1";
+            case "false", "f" -> "0";
+            default ->
+                number(lower)
+                        .map(each -> each.stripTrailingZeros().toPlainString())
+                        .orElse(lower);
+        };
+    }
+
+    static Optional<BigDecimal> number(String status) {
+        return status.matches("-?\\d{1,30}(\\.\\d{1,30})?") ? Optional.of(new BigDecimal(status)) : Optional.empty();
+    }
+
+    /** Returns the values of a column of an incoming row or a derived table. */
+    static Optional<List<Tokens>> derived(Term term, Scope scope) {
+        if (term instanceof Term.Incoming incoming) {
+            return scope.derivedValues(Scope.INCOMING, incoming.column());
+        }
+        return term instanceof Term.Column column ? scope.derivedValues(column) : Optional.empty();
+    }
+
+    static Tokens withoutCast(Tokens expression) {
+        Tokens value = TermParser.withoutParentheses(expression);
+        Groups groups = Groups.of(value);
+        int size = value.size();
+        if (value.is(0, "CAST") && value.is(1, "(") && groups.closeOf(1) == size - 1) {
+            return TermParser.withoutParentheses(value.part(2, groups.find(2, size - 1, "AS")));
+        }
+        int cast = groups.find(0, size, "::");
+        boolean onlyType = value.part(cast, size).list().stream()
+                .allMatch(token ->
+                        token.isName() || Stream.of("::", ".", "[", "]").anyMatch(token::is));
+        return onlyType ? TermParser.withoutParentheses(value.part(0, cast)) : value;
+    }
+}

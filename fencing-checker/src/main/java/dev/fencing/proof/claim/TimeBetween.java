@@ -1,0 +1,46 @@
+package dev.fencing.proof.claim;
+
+import dev.fencing.proof.Groups;
+import dev.fencing.proof.TermParser;
+import dev.fencing.sql.Tokens;
+import java.util.List;
+import java.util.Optional;
+
+/** The time that has gone by between two moments, as each database asks for it. */
+record TimeBetween(Tokens from, Tokens to) {
+
+    /** Reads {@code to - from}, {@code TIMESTAMPDIFF(SECOND, from, to)} and their like. */
+    static Optional<TimeBetween> read(Tokens value) {
+        Tokens time = inSeconds(TermParser.withoutParentheses(value));
+        Groups groups = Groups.of(time);
+        if (!groups.balanced()) {
+            return Optional.empty();
+        }
+        boolean call = time.is(1, "(") && groups.closeOf(1) == time.size() - 1;
+        if (!call) {
+            int minus = groups.find(0, time.size(), "-");
+            return minus > 0 && minus < time.size()
+                    ? Optional.of(new TimeBetween(time.part(minus + 1, time.size()), time.part(0, minus)))
+                    : Optional.empty();
+        }
+        List<Tokens> arguments = groups.list(2, time.size() - 1);
+        if (time.is(0, "AGE") || (time.is(0, "DATEDIFF") && arguments.size() == 2)) {
+            return between(arguments, 1, 0);
+        }
+        return time.is(0, "TIMESTAMPDIFF") || time.is(0, "DATEDIFF") ? between(arguments, 1, 2) : Optional.empty();
+    }
+
+    /** What PostgreSQL's {@code EXTRACT(EPOCH FROM …)} measures. */
+    private static Tokens inSeconds(Tokens time) {
+        boolean extracts = time.is(0, "EXTRACT") && time.is(2, "EPOCH") && time.is(3, "FROM");
+        return extracts && time.is(time.size() - 1, ")")
+                ? TermParser.withoutParentheses(time.part(4, time.size() - 1))
+                : time;
+    }
+
+    private static Optional<TimeBetween> between(List<Tokens> arguments, int from, int to) {
+        return arguments.size() > Math.max(from, to)
+                ? Optional.of(new TimeBetween(arguments.get(from), arguments.get(to)))
+                : Optional.empty();
+    }
+}

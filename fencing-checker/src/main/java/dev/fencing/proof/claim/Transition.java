@@ -1,0 +1,166 @@
+package dev.fencing.proof.claim;
+
+import dev.fencing.proof.EpochBoundsInference;
+import dev.fencing.proof.OperandParser;
+import dev.fencing.proof.Scope;
+import dev.fencing.proof.fence.Verdict.TokenUse;
+import dev.fencing.sql.Tokens;
+import dev.fencing.table.ClaimTable;
+import dev.fencing.write.Assignment;
+import dev.fencing.write.Condition;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Checks an update or delete of a claim table's row as a state transition.
+ *
+ * <ol>
+ *   <li>A new holder or lease raises the epoch, unless the current holder renews.
+ *   <li>Any other change to a held row compares the epoch.
+ *   <li>The epoch never falls.
+ * </ol>
+ */
+final class Transition {
+
+    private final ClaimTable table;
+    private final RowChange change;
+    private final ClaimSetting setting;
+    private final EpochChange epoch;
+    private final List<TokenUse> uses = new ArrayList<>();
+    private final List<RowState> before;
+    private final StatusValue status;
+    private final boolean setsLease;
+    private final boolean setsHolder;
+
+    /**
+     * The transition of the rows that a condition selects.
+     *
+     * @param condition what is true of those rows
+     * @param excluded what is false or unknown for them
+     */
+    Transition(RowChange change, List<Tokens> condition, List<Tokens> excluded, ClaimSetting setting) {
+        this.table = change.table();
+        this.change = change;
+        this.setting = setting;
+        Scope scope = change.scope();
+        List<Equality> required = Equality.in(condition, scope);
+        LockedRows locked = new LockedRows(change, setting, Optional.of(uses));
+        RowCondition reader = locked.conditionsIn(scope);
+        Predicate<RowState> admitted = RowCondition.all(Stream.concat(
+                        condition.stream().map(reader::where), excluded.stream().map(reader::whereNot))
+                .toList());
+        this.before = RowState.all(table).stream()
+                .filter(admitted.and(locked.inRoutine(required)))
+                .toList();
+        this.epoch = new EpochChange(
+                scope,
+                new EpochBoundsInference(scope).where(new Condition(condition)),
+                setting,
+                value -> locked.isEpoch(value, required));
+        this.status = change.status();
+        this.setsLease = change.setsLease();
+        this.setsHolder = change.setsHolder(required);
+    }
+
+    ClaimVerdict verdict() {
+        List<Assignment> epochs = change.to(table.epochColumn()).toList();
+        boolean raises = !epochs.isEmpty();
+        for (Assignment assignment : epochs) {
+            EpochChange.Effect effect = epoch.of(assignment);
+            if (effect == EpochChange.Effect.MAY_LOWER) {
+                return new ClaimVerdict.UnfencedClaim("it sets " + table.epochColumn() + " to "
+                        + (assignment.value().isEmpty()
+                                ? "a value"
+                                : assignment.value().asWritten())
+                        + ", which may not be greater than the stored epoch");
+            }
+            if (effect == EpochChange.Effect.KEEPS) {
+                raises = false;
+                // Only the bindings tell whether the stored ? is the compared one.
+                new OperandParser(change.scope())
+                        .read(assignment.value())
+                        .token()
+                        .ifPresent(token -> uses.addAll(token.uses(TokenUse.Role.STORED)));
+            }
+        }
+        if (!grants(raises)) {
+            return always(row -> row.ownEpoch() || row.isFree(table)) ? accepted() : notCompared();
+        }
+        return raises ? claim() : renewal();
+    }
+
+    /** Whether the write may give the row a holder or a lease. */
+    private boolean grants(boolean raises) {
+        if (status != StatusValue.KEPT) {
+            return status != StatusValue.FREE;
+        }
+        if (raises && change.assignments().size() == 1 && always(row -> !row.isHeld(table))) {
+            return true;
+        }
+        // With a free status, the lease column may merely record the last change.
+        return always(row -> row.hasFreeStatus(table))
+                ? change.setsFutureLease() || (setsHolder && (setsLease || raises))
+                : setsLease || setsHolder;
+    }
+
+    private ClaimVerdict claim() {
+        if (always(RowState::ownEpoch) && !takesOver() && !setting.inClaimMethod()) {
+            // The holder uses the epoch as a row version.
+            return accepted();
+        }
+        if (!always(row -> row.ownEpoch() || row.isClaimable(table))) {
+            return status == StatusValue.KEPT && !setsHolder
+                    ? notCompared()
+                    : new ClaimVerdict.UnfencedClaim("its condition does not require the row to be free");
+        }
+        boolean mayComplete = status != StatusValue.CLAIMED
+                && !setsHolder
+                && !setting.inClaimMethod()
+                && !(status == StatusValue.UNKNOWN && setsLease);
+        return mayComplete && !always(row -> row.ownEpoch() || !row.isHeld(table))
+                ? notCompared()
+                : new ClaimVerdict.Sound(true, false, List.of());
+    }
+
+    private ClaimVerdict renewal() {
+        if (always(RowState::ownEpoch) && !takesOver()) {
+            return accepted();
+        }
+        boolean byHolder = status == StatusValue.KEPT
+                && !(setsHolder && setsLease)
+                && !always(row -> row.ownEpoch() || !row.isHeld(table));
+        return byHolder
+                ? notCompared()
+                : new ClaimVerdict.UnfencedClaim(
+                        "it may give the row a new holder or lease without raising " + table.epochColumn());
+    }
+
+    /** Whether a write that compares the epoch is nevertheless not the current holder's. */
+    private boolean takesOver() {
+        // With several claimed statuses, a holder may move from one to the next.
+        boolean reclaims = status == StatusValue.CLAIMED
+                && !always(row -> !row.hasFreeStatus(table))
+                && (table.claimedStatuses().size() == 1 || setting.inClaimMethod());
+        return setsHolder || reclaims || always(row -> !row.isHeld(table));
+    }
+
+    private boolean always(Predicate<RowState> test) {
+        return before.stream().allMatch(test);
+    }
+
+    private ClaimVerdict accepted() {
+        return new ClaimVerdict.Sound(
+                false, !uses.isEmpty(), uses.stream().distinct().toList());
+    }
+
+    private ClaimVerdict notCompared() {
+        boolean byCaller = always(row -> row.isFree(table) || row.lease() == RowState.Lease.EXPIRED_FOR_CALLER);
+        return new ClaimVerdict.UnfencedAcknowledgement(
+                byCaller
+                        ? "it tests expiry by the caller's clock, which may be ahead of the database's"
+                        : "it does not compare " + table.epochColumn() + " with the claim's epoch");
+    }
+}

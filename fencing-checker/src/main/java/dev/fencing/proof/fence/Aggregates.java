@@ -1,0 +1,59 @@
+package dev.fencing.proof.fence;
+
+import dev.fencing.proof.Groups;
+import dev.fencing.proof.Select;
+import dev.fencing.proof.Term;
+import dev.fencing.proof.TermParser;
+import dev.fencing.sql.Tokens;
+import java.util.Set;
+
+/** Finds queries that return a row although their WHERE clause rejects every row. */
+final class Aggregates {
+
+    private static final Set<String> STANDARD = Set.of("count", "sum", "min", "max", "avg");
+
+    private Aggregates() {}
+
+    /**
+     * Users can define aggregates, so any function of a column may be one. A GROUP BY of plain columns, or a bare
+     * column in the select list without a standard aggregate, rules that out.
+     */
+    static boolean mayReturnRowWithoutInput(Select select) {
+        Tokens tail = select.tail();
+        if (tail.is(0, "GROUP")) {
+            int end = Groups.of(tail).find(0, tail.size(), "HAVING", "ORDER");
+            return tail.part(0, end).list().stream().anyMatch(token -> token.is("(") || token.is("ROLLUP"));
+        }
+        if (tail.is(0, "HAVING") || select.items().stream().anyMatch(Aggregates::callsStandard)) {
+            return true;
+        }
+        return !select.from().isEmpty()
+                && !select.from().is(0, "DUAL")
+                && select.items().stream().noneMatch(item -> TermParser.read(item) instanceof Term.Column)
+                && select.items().stream().anyMatch(Aggregates::callsOnColumn);
+    }
+
+    private static boolean callsStandard(Tokens item) {
+        Groups groups = Groups.of(item);
+        for (int i = 0; i < item.size(); i = item.is(i + 1, "SELECT") ? groups.after(i) : i + 1) {
+            if (item.is(i + 1, "(") && STANDARD.contains(item.nameOf(item.get(i)))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean callsOnColumn(Tokens item) {
+        boolean called = false;
+        for (int i = 0; i < item.size(); i++) {
+            if (item.get(i).isName()) {
+                if (item.is(i + 1, "(")) {
+                    called |= !item.is(i, "CAST");
+                } else if (called) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+}

@@ -1,0 +1,134 @@
+package dev.fencing.proof.fence;
+
+import dev.fencing.proof.EpochBounds;
+import dev.fencing.proof.EpochBoundsInference;
+import dev.fencing.proof.ProofRules;
+import dev.fencing.proof.Scope;
+import dev.fencing.proof.Select;
+import dev.fencing.sql.Tokens;
+import dev.fencing.table.Declarations;
+import dev.fencing.table.FencedTable;
+import dev.fencing.write.Parts;
+import dev.fencing.write.TableReference;
+import dev.fencing.write.Write;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The proof for INSERT in all its forms: the rows that it adds, and the rows that it finds in their place. */
+public final class InsertProof {
+
+    private final Write.Insert insert;
+    private final FencedTable table;
+    private final ProofRules rules;
+    private final Declarations declarations;
+
+    InsertProof(Write.Insert insert, FencedTable table, ProofRules rules, Declarations declarations) {
+        this.insert = insert;
+        this.table = table;
+        this.rules = rules;
+        this.declarations = declarations;
+    }
+
+    Verdict verdict() {
+        if (insert.columns().isEmpty() && !hasNoValues()) {
+            return new Verdict.NotAdvanced(
+                    "it has no column list, so the value of " + table.epochColumn() + " cannot be determined",
+                    List.of());
+        }
+        Optional<List<Select>> rows = rows(insert.source());
+        if (rows.isEmpty()) {
+            return new Verdict.NotAdvanced(
+                    "the value that its query stores in " + table.epochColumn() + " cannot be determined", List.of());
+        }
+        Scope reading = FenceProof.scope(insert, table, rules, sources());
+        InsertedRows inserted = new InsertedRows(
+                table,
+                reading,
+                insert.columns().orElse(List.of()),
+                rows.get(),
+                isFresh(rows.get()),
+                rules,
+                declarations);
+        return Verdicts.gravest(List.of(inserted.verdict(), existing(inserted)));
+    }
+
+    private Verdict existing(InsertedRows inserted) {
+        Write.OnExisting onExisting = insert.onExisting();
+        if (onExisting instanceof Write.OnExisting.Updates updates) {
+            Scope scope = inserted.scope().with(updates.incoming(), inserted.values());
+            EpochBounds facts = new EpochBoundsInference(scope).where(updates.condition());
+            return FenceProof.update(scope, facts, updates.assignments(), table);
+        }
+        if (onExisting instanceof Write.OnExisting.Assigns assigns) {
+            Map<String, List<Tokens>> values = inserted.values();
+            Scope scope = inserted.scope().with(Scope.INCOMING, values);
+            Scope named = assigns.incoming()
+                    .map(row -> scope.with(row.name(), inserted.valuesOf(row.columns(inserted.columns()))))
+                    .orElse(scope);
+            return new DuplicateKeyProof(named, table).verdict(assigns.assignments());
+        }
+        return new Verdict.Fenced(List.of());
+    }
+
+    private boolean hasNoValues() {
+        return insert.source() instanceof Write.Source.Values values
+                && values.rows().isEmpty();
+    }
+
+    public static Optional<List<Select>> rows(Write.Source source) {
+        if (source instanceof Write.Source.Values values) {
+            return Optional.of(values.rows().stream().map(InsertProof::row).toList());
+        }
+        if (!(source instanceof Write.Source.Query query)) {
+            return Optional.empty();
+        }
+        Optional<List<Select>> branches = Select.branches(query.query())
+                .map(each -> each.size() == 1 ? unfolded(each.get(0), query.from()) : each);
+        return query.apart()
+                ? branches.map(each -> each.stream()
+                        .map(branch -> new Select(query.items(), branch.from(), branch.where(), branch.tail()))
+                        .toList())
+                : branches;
+    }
+
+    /** {@code SELECT *} of rows that the statement itself makes up gives their columns. */
+    private static List<Select> unfolded(Select select, List<TableReference> from) {
+        List<TableReference.Column> columns =
+                select.items().isEmpty() && from.size() == 1 ? from.get(0).columns() : List.of();
+        int count = columns.isEmpty() ? 0 : columns.get(0).values().size();
+        boolean known = columns.stream()
+                .allMatch(column ->
+                        column.values().size() == count && !column.name().equals(Parts.EVERY));
+        if (count == 0 || !known) {
+            return List.of(select);
+        }
+        List<Select> rows = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            int row = i;
+            List<Tokens> items =
+                    columns.stream().map(column -> column.values().get(row)).toList();
+            // What is read is the same for all; it is enough to look at it once.
+            Tokens read = row == 0 ? select.from() : select.from().part(0, 0);
+            rows.add(new Select(items, read, select.where(), select.tail()));
+        }
+        return rows;
+    }
+
+    private static Select row(List<Tokens> values) {
+        Tokens none = values.isEmpty()
+                ? Tokens.none(dev.fencing.sql.SqlText.of(""))
+                : values.get(0).part(0, 0);
+        return new Select(values, none, none, none);
+    }
+
+    private List<TableReference> sources() {
+        return insert.source() instanceof Write.Source.Query query ? query.from() : List.of();
+    }
+
+    private boolean isFresh(List<Select> rows) {
+        TablelessQuery madeUp = new TablelessQuery(sources());
+        return rows.stream().allMatch(row -> madeUp.are(row.from()));
+    }
+}

@@ -1,0 +1,118 @@
+package dev.fencing.proof.fence;
+
+import dev.fencing.proof.Groups;
+import dev.fencing.proof.Select;
+import dev.fencing.proof.Term;
+import dev.fencing.proof.TermParser;
+import dev.fencing.sql.SqlText;
+import dev.fencing.sql.Token;
+import dev.fencing.sql.TokenKind;
+import dev.fencing.sql.Tokens;
+import dev.fencing.table.FencedTable;
+import dev.fencing.write.Assignment;
+import dev.fencing.write.Write;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Proves that a write leaves the epoch and sequence of existing rows unchanged, and starts new rows at 0. */
+public final class KeptEpoch {
+
+    private final Write.ToTable write;
+    private final Set<String> columns = new HashSet<>();
+
+    private KeptEpoch(Write.ToTable write, FencedTable table) {
+        this.write = write;
+        columns.add(table.epochColumn());
+        table.sequenceColumn().ifPresent(columns::add);
+    }
+
+    public static boolean holds(Write.ToTable write, FencedTable table) {
+        return new KeptEpoch(write, table).holds();
+    }
+
+    private boolean holds() {
+        if (write instanceof Write.Update update) {
+            int end = Groups.of(write.at()).find(0, write.at().size(), "WHERE");
+            return isKnown(write.at().part(0, end)) && keeps(update.assignments());
+        }
+        if (write instanceof Write.Insert insert) {
+            return isKnown(write.at())
+                    && keeps(insert.onExisting())
+                    && startsAtZero(
+                            insert.columns(),
+                            InsertProof.rows(insert.source()).orElse(List.of()).stream()
+                                    .map(Select::items)
+                                    .toList());
+        }
+        if (write instanceof Write.Merge merge) {
+            return isKnown(write.at()) && merge.branches().stream().allMatch(this::keeps);
+        }
+        return write instanceof Write.Delete;
+    }
+
+    /** Text that is inserted at run time may name the epoch column, unless it is a schema or an assigned value. */
+    private static boolean isKnown(Tokens tokens) {
+        for (int i = 0; i < tokens.size(); i++) {
+            Token token = tokens.get(i);
+            boolean inserted =
+                    token.kind() == TokenKind.HOLE || tokens.text().chars().startsWith("${", token.start());
+            if (inserted && !tokens.is(i - 1, "=") && !tokens.is(i + 1, ".")) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean keeps(Write.OnExisting onExisting) {
+        if (onExisting instanceof Write.OnExisting.Updates updates) {
+            return keeps(updates.assignments());
+        }
+        return !(onExisting instanceof Write.OnExisting.Assigns assigns) || keeps(assigns.assignments());
+    }
+
+    private boolean keeps(Write.Branch branch) {
+        if (branch instanceof Write.Branch.Updates updates) {
+            return keeps(updates.assignments());
+        }
+        return !(branch instanceof Write.Branch.Inserts inserts)
+                || startsAtZero(inserts.columns(), List.of(inserts.values()));
+    }
+
+    private boolean keeps(List<Assignment> assignments) {
+        return !assignments.isEmpty()
+                && assignments.stream()
+                        .map(Assignment::column)
+                        .allMatch(name -> isKnown(name) && !columns.contains(name));
+    }
+
+    /** Whether no text that is inserted at run time can add an assignment. */
+    static boolean areKnown(List<Assignment> assignments) {
+        return !assignments.isEmpty()
+                && assignments.stream()
+                        .allMatch(
+                                each -> isKnown(each.column()) && (each.value().size() == 1 || isKnown(each.value())));
+    }
+
+    private static boolean isKnown(String column) {
+        return !column.isEmpty() && column.indexOf(SqlText.HOLE) < 0;
+    }
+
+    private boolean startsAtZero(Optional<List<String>> inserted, List<List<Tokens>> rows) {
+        if (inserted.isEmpty() || !inserted.get().stream().allMatch(KeptEpoch::isKnown)) {
+            return false;
+        }
+        List<String> names = inserted.get();
+        return columns.stream()
+                .map(names::indexOf)
+                .filter(index -> index >= 0)
+                .allMatch(index -> !rows.isEmpty()
+                        && rows.stream().allMatch(row -> row.size() == names.size() && isZero(row.get(index))));
+    }
+
+    private static boolean isZero(Tokens value) {
+        Term term = TermParser.read(value);
+        return StoredEpoch.isZero(term) || term instanceof Term.Default;
+    }
+}

@@ -1,0 +1,158 @@
+package dev.fencing.proof.fence;
+
+import dev.fencing.proof.EpochBounds.Bound;
+import dev.fencing.proof.EpochRef;
+import dev.fencing.proof.Groups;
+import dev.fencing.proof.Operand;
+import dev.fencing.proof.OperandParser;
+import dev.fencing.proof.Scope;
+import dev.fencing.proof.Strength;
+import dev.fencing.proof.Term;
+import dev.fencing.proof.fence.Verdict.TokenUse;
+import dev.fencing.sql.Tokens;
+import dev.fencing.table.FencedTable;
+import dev.fencing.write.Assignment;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Decides whether a fenced update leaves its own epoch in the row, so that the next stale writer is kept out. */
+public final class StoredEpoch {
+
+    private final Scope scope;
+    private final PredicateResult fence;
+    private final OperandParser values;
+
+    StoredEpoch(Scope scope, PredicateResult fence) {
+        this.scope = scope;
+        this.fence = fence;
+        this.values = new OperandParser(scope);
+    }
+
+    /** The verdict on the assignments of an update whose condition proves the fence. */
+    Verdict verdict(List<Assignment> assignments) {
+        List<Assignment> epochs =
+                assignments.stream().filter(a -> sets(a, scope.epoch())).toList();
+        if (epochs.isEmpty()) {
+            // A row that already has the token was stamped by this execution, so there is nothing to store.
+            Optional<List<TokenUse>> stamped =
+                    fence.facts().equal().values().stream().findFirst();
+            if (stamped.isPresent()
+                    && fence.table().comparison() == FencedTable.Comparison.REENTRANT
+                    && fence.facts().sequence().isEmpty()
+                    && KeptEpoch.areKnown(assignments)) {
+                return new Verdict.Fenced(stamped.get());
+            }
+            return notAdvanced("it compares " + scope.epoch() + " but does not set it");
+        }
+        // Databases that take several assignments to one column differ in which of them counts: all must be right.
+        Set<TokenUse> uses = new LinkedHashSet<>();
+        for (Assignment epoch : epochs) {
+            Verdict verdict = stored(epoch, assignments);
+            if (!(verdict instanceof Verdict.Fenced fenced)) {
+                return verdict;
+            }
+            uses.addAll(fenced.uses());
+        }
+        return new Verdict.Fenced(new ArrayList<>(uses));
+    }
+
+    private Verdict stored(Assignment assignment, List<Assignment> all) {
+        if (assignment.added().isPresent()) {
+            Tokens added = assignment.added().get();
+            return new Verdict.NotFromClaim(
+                    added, "it adds " + added.asWritten() + " to " + scope.epoch() + " instead of storing the token");
+        }
+        if (assignment.value().isEmpty()) {
+            return notAdvanced("the value that it stores in " + scope.epoch() + " cannot be determined");
+        }
+        Operand value = values.read(assignment.value());
+        Optional<EpochRef> token = value.token().or(() -> newest(value));
+        if (token.isPresent()) {
+            return stored(token.get(), all);
+        }
+        if (value.term() instanceof Term.Default || scope.isEpoch(value.term())) {
+            return notAdvanced("it leaves " + scope.epoch() + " unchanged");
+        }
+        if (fence.facts().isNull() && isZero(value.term())) {
+            return new Verdict.Fenced(List.of());
+        }
+        return new Verdict.NotFromClaim(
+                value.tokens(),
+                "it sets " + scope.epoch() + " to " + value.tokens().asWritten() + ", which is " + value.kind());
+    }
+
+    private Verdict stored(EpochRef token, List<Assignment> all) {
+        List<TokenUse> stored = token.uses(TokenUse.Role.STORED);
+        if (fence.facts().isNull()) {
+            return new Verdict.Fenced(stored);
+        }
+        Bound bound = fence.proved().get(token.key());
+        if (bound == null) {
+            return new Verdict.NotAdvanced(
+                    "it compares " + scope.epoch() + " with one value and sets it to another",
+                    Stream.concat(fence.uses().stream(), stored.stream()).toList());
+        }
+        if (bound.strength() == Strength.IN_SEQUENCE && !storesSequence(bound.sequence(), all)) {
+            return notAdvanced(
+                    "it does not store the " + scope.sequence().orElse("sequence number") + " that it compares");
+        }
+        return new Verdict.Fenced(
+                Stream.concat(bound.uses().stream(), stored.stream()).toList());
+    }
+
+    /** {@code GREATEST(epoch, :token)} is the token where the row's epoch is known to be at most that, and not NULL. */
+    private Optional<EpochRef> newest(Operand value) {
+        if (!(value.term() instanceof Term.Call call)
+                || !call.name().equals("greatest")
+                || call.arguments().size() != 2
+                || !fence.facts().isNotNull()) {
+            return Optional.empty();
+        }
+        List<Operand> arguments = arguments(value);
+        if (arguments.size() != 2) {
+            return Optional.empty();
+        }
+        int epoch = scope.isEpoch(arguments.get(0).term()) ? 0 : 1;
+        return scope.isEpoch(arguments.get(epoch).term())
+                ? arguments.get(1 - epoch).token()
+                : Optional.empty();
+    }
+
+    private List<Operand> arguments(Operand call) {
+        Groups groups = Groups.of(call.tokens());
+        int open = groups.find(0, call.tokens().size(), "(");
+        return groups.list(open + 1, call.tokens().size() - 1).stream()
+                .map(values::read)
+                .toList();
+    }
+
+    private boolean storesSequence(Set<String> compared, List<Assignment> all) {
+        List<Assignment> sequences = all.stream()
+                .filter(a ->
+                        scope.sequence().isPresent() && sets(a, scope.sequence().get()))
+                .toList();
+        return !sequences.isEmpty()
+                && sequences.stream()
+                        .allMatch(a -> values.read(a.value())
+                                .sequenceKey()
+                                .map(compared::contains)
+                                .orElse(false));
+    }
+
+    private boolean sets(Assignment assignment, String column) {
+        return assignment.column().equals(column)
+                && scope.isTarget(assignment.qualifier().stream().toList());
+    }
+
+    private Verdict notAdvanced(String why) {
+        return new Verdict.NotAdvanced(why, fence.uses());
+    }
+
+    public static boolean isZero(Term term) {
+        return term instanceof Term.Numeral number && number.text().equals("0");
+    }
+}

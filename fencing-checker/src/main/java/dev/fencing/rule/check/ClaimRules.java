@@ -1,0 +1,122 @@
+package dev.fencing.rule.check;
+
+import dev.fencing.proof.claim.ClaimSetting;
+import dev.fencing.proof.claim.ClaimVerdict;
+import dev.fencing.proof.claim.RoutineLock;
+import dev.fencing.proof.claim.RoutineLocks;
+import dev.fencing.proof.fence.Verdict.TokenUse;
+import dev.fencing.rule.context.ConfiguredTables;
+import dev.fencing.rule.context.DeclaredTables;
+import dev.fencing.rule.context.EpochBindings;
+import dev.fencing.rule.context.EpochRestarts;
+import dev.fencing.rule.context.ParsedScript;
+import dev.fencing.rule.context.SqlOrigin;
+import dev.fencing.rule.message.ClaimMessages;
+import dev.fencing.rule.message.Messages;
+import dev.fencing.rule.message.WriteKindNames;
+import dev.fencing.rule.result.Diagnostic;
+import dev.fencing.sql.Dialect;
+import dev.fencing.sql.Tokens;
+import dev.fencing.sql.lex.Lexer;
+import dev.fencing.table.ClaimTable;
+import dev.fencing.write.Write;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Proves writes to claim tables with what the surrounding code establishes. */
+final class ClaimRules {
+
+    private static final Set<String> SIMULTANEOUS_ASSIGNMENT =
+            Set.of("postgresql", "h2", "oracle", "sqlserver", "sqlite");
+
+    private final SqlOrigin place;
+    private final EpochBindings bindings;
+    private final EpochRestarts restarts;
+
+    /** The last routine, by its statement and the text of its body. */
+    private final Map<List<Object>, RoutineLocks> routine = new HashMap<>();
+
+    ClaimRules(SqlOrigin place, EpochBindings bindings, EpochRestarts restarts) {
+        this.place = place;
+        this.bindings = bindings;
+        this.restarts = restarts;
+    }
+
+    ClaimSetting setting(ParsedScript.Step step, Write write, DeclaredTables guards) {
+        Dialect dialect = step.unit().source().dialect();
+        boolean bound = place instanceof SqlOrigin.Code
+                && write.at().text() == step.unit().text();
+        return new ClaimSetting(
+                place instanceof SqlOrigin.Code code && code.java().claims(),
+                !SIMULTANEOUS_ASSIGNMENT.contains(dialect.id()),
+                bound
+                        ? token -> bindings.value(token, place.context())
+                                .map(value -> ConfiguredTables.resolve(
+                                        value, place.context().configuredTables(), guards))
+                        : ClaimSetting.NONE.bound(),
+                locks(step, write, dialect));
+    }
+
+    private List<RoutineLock> locks(ParsedScript.Step step, Write write, Dialect dialect) {
+        Tokens statement = step.statement().tokens();
+        boolean quoted = write.at().text() != statement.text();
+        if (write.surroundings().boundElsewhere() || (!quoted && write.at().start() == statement.start())) {
+            return List.of();
+        }
+        List<Object> key = List.of(step, write.at().text());
+        routine.keySet().retainAll(Set.of(key));
+        // PostgreSQL, whose bodies are quoted, and Oracle run a routine in one transaction.
+        return routine.computeIfAbsent(
+                        key,
+                        unused -> new RoutineLocks(
+                                quoted ? Lexer.tokens(write.at().text(), dialect) : statement,
+                                quoted || dialect.id().equals("oracle")))
+                .before(write);
+    }
+
+    /** Checks what the statement alone does not show: its place, its bindings and the table's other statements. */
+    Optional<Diagnostic> check(Write.ToTable write, ClaimTable table, ClaimVerdict.Sound sound) {
+        if (sound.startsAtConstant()) {
+            restarts.addConstantClaim(table.name());
+        }
+        if (sound.claims()
+                && place instanceof SqlOrigin.Code code
+                && code.java().moduleHasClaims()
+                && !code.java().claims()) {
+            return Optional.of(ClaimMessages.claimOutside(table, code.java().method()));
+        }
+        return bindings.other(sound.uses().stream()
+                        .filter(use -> use.role() == TokenUse.Role.COMPARED)
+                        .toList())
+                .map(what -> Messages.boundToOther(WriteKindNames.of(write), table.name(), what))
+                .or(() -> bindings.other(sound.uses()).map(what -> ClaimMessages.storesOther(table, what)))
+                .or(() -> deletes(write) && restarts.addDelete(table.name())
+                        ? Optional.of(ClaimMessages.restart(table))
+                        : Optional.empty())
+                .or(() -> sound.acknowledges() && omitsKey(write, table)
+                        ? Optional.of(ClaimMessages.withoutKey(table))
+                        : Optional.empty());
+    }
+
+    /** Only a declared key is required: a table with one row or a shared counter needs none. */
+    private static boolean omitsKey(Write write, ClaimTable table) {
+        boolean singleTable = (write instanceof Write.Update update
+                        && update.others().isEmpty())
+                || (write instanceof Write.Delete delete && delete.others().isEmpty());
+        return singleTable
+                && table.declaredKey().stream()
+                        .anyMatch(column -> ClaimMessages.condition(write).stream()
+                                .flatMap(part -> part.list().stream())
+                                .noneMatch(
+                                        token -> token.isName() && token.value().equalsIgnoreCase(column)));
+    }
+
+    private static boolean deletes(Write write) {
+        return write instanceof Write.Delete
+                || (write instanceof Write.Merge merge
+                        && merge.branches().stream().anyMatch(Write.Branch.Deletes.class::isInstance));
+    }
+}

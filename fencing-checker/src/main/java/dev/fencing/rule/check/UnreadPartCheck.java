@@ -1,0 +1,183 @@
+package dev.fencing.rule.check;
+
+import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.Rule;
+import dev.fencing.rule.WriteSite;
+import dev.fencing.rule.allowance.Allowance;
+import dev.fencing.rule.allowance.AllowanceComment;
+import dev.fencing.rule.classify.Sentences;
+import dev.fencing.rule.context.DeclaredTable;
+import dev.fencing.rule.context.DeclaredTables;
+import dev.fencing.rule.context.WriteMentions;
+import dev.fencing.sql.SqlText;
+import dev.fencing.sql.StatementDigest;
+import dev.fencing.sql.dialect.Dialects;
+import dev.fencing.table.Declarations;
+import dev.fencing.table.TableName;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Reports unread input that may write, unless an allowance covers it. */
+public final class UnreadPartCheck {
+
+    /** A schema or alias before a dot, which is not a table even if it has a table's name. */
+    private static final Pattern QUALIFIER = Pattern.compile("[\\p{L}\\w]++[\"`\\]}\\\\]*+\\.");
+
+    /**
+     * The start of a SQL write within text of any syntax, up to its targets. Every repetition is bounded, so the search
+     * is linear.
+     */
+    private static final Pattern WRITE = Pattern.compile(
+            "(?i)\\b(?:update(?=\\s(?<joined>[^;]{1,200}?)\\sset\\s)|delete\\s{1,80}+from|(?:insert|merge|replace)\\s{1,80}+(?:ignore\\s)?into|truncate(?:\\s{1,80}+table)?)"
+                    + "\\s{1,80}+(?:only\\s{1,80}+)?[\\p{L}\\w$%{}.\"`\\[\\]\\\\]{1,200}+");
+
+    /** How much of a statement is needed to tell SQL from a label. */
+    private static final int SAMPLE = 400;
+
+    private static final Pattern WORD = Pattern.compile("\\S{1,1000}");
+
+    private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}_$]++");
+
+    private final DeclaredTables tables;
+    private final LocalDate today;
+    private final List<Finding> findings = new ArrayList<>();
+    private final List<WriteSite> sites = new ArrayList<>();
+    private final Set<String> appliedComments = new HashSet<>();
+
+    private UnreadPartCheck(Declarations declarations, LocalDate today) {
+        this.tables = new DeclaredTables(declarations);
+        this.today = today;
+    }
+
+    /**
+     * Adds the findings for the unread parts to the result for the analysed input, with which they share allowances.
+     */
+    public static CheckResult addTo(
+            CheckResult analysed, List<UnreadPart> parts, Declarations declarations, LocalDate today) {
+        UnreadPartCheck check = new UnreadPartCheck(declarations, today);
+        parts.stream()
+                .filter(part -> !declarations.isEmpty() || part.kind() == UnreadPart.Kind.CORRUPT)
+                .forEach(check::check);
+        List<Finding> kept = analysed.findings().stream()
+                .filter(finding -> !check.supersedes(finding))
+                .toList();
+        return new CheckResult(kept, analysed.sites()).and(new CheckResult(check.findings, check.sites));
+    }
+
+    private boolean supersedes(Finding finding) {
+        return (finding.rule() == Rule.UnusedAllowance || finding.rule() == Rule.InvalidAllowance)
+                && appliedComments.contains(finding.start() + " " + finding.path());
+    }
+
+    private void check(UnreadPart part) {
+        Set<TableName> named = new LinkedHashSet<>();
+        boolean mayWrite = part.kind() == UnreadPart.Kind.TARGETED
+                ? namesProtectedTable(part.content())
+                : part.kind() != UnreadPart.Kind.UNKNOWN;
+        Matcher write = WRITE.matcher(part.content());
+        while (write.find()) {
+            CharSequence head = part.content().subSequence(write.start(), Math.max(write.end(), write.end("joined")));
+            Set<DeclaredTable> declared = WriteMentions.in(
+                            List.of(QUALIFIER.matcher(head).replaceAll(" ")), tables::named)
+                    .tables();
+            boolean isNew = !mayWrite || declared.stream().anyMatch(table -> !named.contains(table.name()));
+            if (isNew && (part.kind() != UnreadPart.Kind.UNKNOWN || isSql(part.content(), write))) {
+                mayWrite = true;
+                declared.forEach(table -> named.add(table.name()));
+            }
+        }
+        if (!mayWrite) {
+            return;
+        }
+        if (part.kind() == UnreadPart.Kind.CORRUPT) {
+            report(part, Rule.UnparsableSql, Optional.empty(), "");
+        } else if (named.isEmpty()) {
+            report(part, Rule.UnreadInput, Optional.empty(), " It may write a protected table.");
+        } else {
+            named.forEach(table ->
+                    report(part, Rule.UnparsableSql, Optional.of(table), " It appears to write " + table + "."));
+        }
+    }
+
+    private boolean namesProtectedTable(CharSequence content) {
+        return NAME.matcher(content)
+                .results()
+                .anyMatch(name -> tables.names().contains(name.group().toLowerCase(Locale.ROOT)));
+    }
+
+    /**
+     * The syntax of the file is unknown, so a statement is taken to end at the quote that opened it, or with its line.
+     */
+    private static boolean isSql(CharSequence content, Matcher write) {
+        String sample = content.subSequence(write.start(), Math.min(content.length(), write.start() + SAMPLE))
+                .toString();
+        char before = write.start() == 0 ? ' ' : content.charAt(write.start() - 1);
+        int afterTable = write.end() - write.start();
+        int line = sample.indexOf('\n', afterTable);
+        int quote = "\"'`".indexOf(before) >= 0 ? sample.indexOf(before) : -1;
+        return Stream.of(quote, sample.indexOf("</"), line, sample.length())
+                .filter(end -> end > 0)
+                .limit(quote > 0 && quote >= afterTable - 1 ? 1 : 3)
+                .map(end -> SqlText.of(sample.substring(0, end)))
+                .anyMatch(text -> Sentences.writes(text, Dialects.detect(text)));
+    }
+
+    private void report(UnreadPart part, Rule rule, Optional<TableName> table, String consequence) {
+        for (AllowanceComment comment : AllowanceComment.in(part.comments().chars())) {
+            Allowance allowance = comment.allowance();
+            Optional<String> fault = comment.fault()
+                    .or(() -> allowance.fault(today, name -> !tables.named(name).isEmpty()));
+            if (fault.isEmpty() && !allowance.covers(table.stream().toList())) {
+                continue;
+            }
+            int start = part.comments().sourceOffset(comment.start());
+            appliedComments.add(start + " " + part.path());
+            if (fault.isPresent()) {
+                findings.add(new Finding(
+                        Rule.InvalidAllowance,
+                        part.path(),
+                        start,
+                        part.comments().sourceOffset(comment.end() - 1) + 1,
+                        allowance.tables().stream().findFirst().map(TableName::toString),
+                        fault.get() + ", so it has no effect.",
+                        Optional.of("Write it as: " + AllowanceComment.FORM)));
+            } else {
+                allowance
+                        .tables()
+                        .forEach(name -> sites.add(new WriteSite(
+                                tables.named(name).get(0).name().toString(),
+                                "UNREAD",
+                                part.path(),
+                                part.start(),
+                                WriteSite.Status.ALLOWED,
+                                allowance.reason())));
+            }
+            return;
+        }
+        Finding finding = new Finding(
+                rule,
+                part.path(),
+                part.start(),
+                part.end(),
+                table.map(TableName::toString),
+                part.reason() + consequence,
+                Optional.of(part.remedy()));
+        // A baseline entry must lapse when the unread content changes, even if the finding marks only a point in it.
+        findings.add(
+                part.content().length() <= part.end() - part.start()
+                        ? finding
+                        : finding.about(StatementDigest.of(
+                                WORD.matcher(part.content()).results().map(MatchResult::group))));
+    }
+}

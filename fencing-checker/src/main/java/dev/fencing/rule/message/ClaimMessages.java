@@ -1,0 +1,233 @@
+package dev.fencing.rule.message;
+
+import dev.fencing.rule.JavaPlace.InterfaceMethod;
+import dev.fencing.rule.Rule;
+import dev.fencing.rule.result.Diagnostic;
+import dev.fencing.sql.TokenKind;
+import dev.fencing.sql.Tokens;
+import dev.fencing.table.ClaimTable;
+import dev.fencing.write.Write;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** The messages and fixes for writes to claim tables. */
+public final class ClaimMessages {
+
+    // These only choose the wording, never the verdict.
+    private static final Pattern CANCELS = Pattern.compile("(?i)cancel|abort|revok|kill|pause|suspend|terminat");
+    private static final Pattern IDENTITY =
+            Pattern.compile("(?i)worker|owner|holder|keeper|^who$|_by$|token|ticket|uuid|nonce|receipt|rand|newid");
+    private static final Pattern COUNTER = Pattern.compile("(?i)attempt|tries|retry");
+
+    private ClaimMessages() {}
+
+    public static Diagnostic claim(ClaimTable table, Write write, String why) {
+        String epoch = table.epochColumn();
+        boolean inOrder =
+                write instanceof Write.Insert insert && insert.onExisting() instanceof Write.OnExisting.Assigns;
+        String fix = inOrder
+                ? "Give every assignment the same condition, and assign the column that it tests last: " + epoch
+                        + " = IF(" + claimable(table) + ", " + epoch + " + 1, " + epoch + ")"
+                : (increments(table, write)
+                                ? "Claim only a free row:"
+                                : "Increment the epoch and claim only a free row: SET " + epoch + " = " + epoch
+                                        + " + 1 …")
+                        + " WHERE … AND (" + claimable(table) + ")"
+                        + (hasUnlockedQuery(write)
+                                ? ". If the subquery already tests that, lock its row instead, as with FOR UPDATE"
+                                : "");
+        return Diagnostic.of(
+                Rule.UnfencedClaim,
+                "This claim of " + table.name() + " is not fenced because " + why + "."
+                        + noOrder(table, List.of(write.at())),
+                fix
+                        + (mayEndClaim(table, write)
+                                ? ". If the holder runs it, add AND " + epoch + " = " + Messages.TOKEN
+                                : ""));
+    }
+
+    private static boolean increments(ClaimTable table, Write write) {
+        String increment = "(?i)(\\w+\\.)?" + Pattern.quote(table.epochColumn()) + "\\s*\\+\\s*[1-9]\\d*";
+        return write instanceof Write.Update update
+                && update.assignments().stream()
+                        .anyMatch(each -> each.column().equals(table.epochColumn())
+                                && each.value().asWritten().matches(increment));
+    }
+
+    private static boolean hasUnlockedQuery(Write write) {
+        return condition(write).stream()
+                .anyMatch(part -> part.list().stream().anyMatch(token -> token.is("SELECT"))
+                        && part.list().stream().noneMatch(token -> token.is("UPDATE") || token.is("UPDLOCK")));
+    }
+
+    /** A finished job is free too, but must not be claimed again. */
+    private static String claimable(ClaimTable table) {
+        if (!table.hasStatus()) {
+            return free(table);
+        }
+        String expired =
+                table.statusColumn() + " IN " + claimed(table) + " AND " + table.leaseColumn() + " < CURRENT_TIMESTAMP";
+        return table.statusColumn() + " = <the waiting status>" + (table.hasLease() ? " OR " + expired : "");
+    }
+
+    private static String claimed(ClaimTable table) {
+        return table.claimedStatuses().stream()
+                .map(status -> status.matches("(?i)true|false|-?\\d+") ? status : "'" + status + "'")
+                .collect(Collectors.joining(", ", "(", ")"));
+    }
+
+    private static String free(ClaimTable table) {
+        String expired = table.leaseColumn() + " < CURRENT_TIMESTAMP";
+        if (!table.hasStatus()) {
+            return table.leaseColumn() + " IS NULL OR " + expired;
+        }
+        return table.statusColumn() + " NOT IN " + claimed(table) + (table.hasLease() ? " OR " + expired : "");
+    }
+
+    /** Explains why what the statement uses in place of an epoch is none. */
+    private static String noOrder(ClaimTable table, List<Tokens> clauses) {
+        String change = ": set " + table.epochColumn() + " = " + table.epochColumn()
+                + " + 1 in each claim and compare it afterwards.";
+        if (mentions(clauses, IDENTITY)) {
+            return " An owner name or random ticket cannot order claims" + change;
+        }
+        return mentions(clauses, COUNTER) ? " An attempt counter that can decrease cannot order claims" + change : "";
+    }
+
+    private static boolean mentions(List<Tokens> clauses, Pattern words) {
+        return clauses.stream()
+                .flatMap(clause -> clause.list().stream())
+                .anyMatch(token -> words.matcher(token.value()).find());
+    }
+
+    public static Diagnostic restart(ClaimTable table) {
+        return Diagnostic.of(
+                Rule.EpochReset,
+                "Deleting this row restarts " + table.name() + "." + table.epochColumn()
+                        + ", because the next claim inserts a constant epoch.",
+                "Keep the row and release it with UPDATE " + table.name() + " SET "
+                        + (table.hasStatus()
+                                ? table.statusColumn() + " = <a free status>"
+                                : table.leaseColumn() + " = CURRENT_TIMESTAMP")
+                        + " WHERE …, or draw every epoch from a sequence.");
+    }
+
+    /** Whether the status comes from the caller, who may be done with the job. */
+    private static boolean mayEndClaim(ClaimTable table, Write write) {
+        return write instanceof Write.Update update
+                && update.assignments().stream()
+                        .filter(each -> each.column().equals(table.statusColumn()))
+                        .anyMatch(each -> isGiven(each.value()));
+    }
+
+    private static boolean isGiven(Tokens value) {
+        return value.list().stream().noneMatch(token -> token.kind() == TokenKind.STRING);
+    }
+
+    public static Diagnostic storesOther(ClaimTable table, String what) {
+        return Diagnostic.of(
+                Rule.UnfencedClaim,
+                "This statement sets " + table.name() + "." + table.epochColumn() + " to " + what
+                        + ", so an epoch may be issued twice.",
+                "Leave " + table.epochColumn() + " out of the SET list: only a claim changes it.");
+    }
+
+    public static Diagnostic claimOutside(ClaimTable table, Optional<InterfaceMethod> method) {
+        return Diagnostic.of(
+                Rule.UnfencedClaim,
+                "This statement claims work from " + table.name() + " outside a @ClaimStatement method.",
+                method.map(m -> "Annotate " + m.name() + " with @ClaimStatement")
+                                .orElse("Move it into a method annotated @ClaimStatement")
+                        + ", or call the existing one.");
+    }
+
+    public static Diagnostic acknowledgement(ClaimTable table, Write write, String why) {
+        String predicate = table.epochColumn() + " = " + Messages.TOKEN;
+        String problem =
+                "This write to " + table.name() + " may change a row that another worker holds because " + why + ".";
+        if (discardsRows(write)) {
+            return Diagnostic.of(
+                    Rule.UnfencedAcknowledgement,
+                    problem,
+                    "Removing or replacing rows restarts their epochs. Keep the rows, and claim or release them with UPDATE.");
+        }
+        String onlyFree = "AND (" + free(table) + ")";
+        if (isFromOutside(table, write)) {
+            return Diagnostic.of(
+                    Rule.UnfencedAcknowledgement,
+                    problem,
+                    "Change only unclaimed rows: " + onlyFree
+                            + ". To stop a running job, record the request in another table for its worker to read.");
+        }
+        String noOrder = noOrder(table, condition(write));
+        return Diagnostic.of(
+                Rule.UnfencedAcknowledgement,
+                problem + (noOrder.isEmpty() ? " A caller without a claim can add " + onlyFree + "." : noOrder),
+                reachesAll(write)
+                        ? "Select the job by key and epoch: WHERE <its key> AND " + predicate
+                        : "Add to its condition: AND " + predicate);
+    }
+
+    public static boolean discardsRows(Write write) {
+        return write instanceof Write.NeverFenced never
+                && (never.kind().contains("TRUNCATE") || never.kind().contains("REPLACE"));
+    }
+
+    public static Diagnostic withoutKey(ClaimTable table) {
+        return Diagnostic.of(
+                Rule.UnfencedAcknowledgement,
+                "This write to " + table.name()
+                        + " omits the key, so it may change other workers' rows with the same epoch.",
+                "Add the key to its condition:"
+                        + table.declaredKey().stream()
+                                .map(column -> " AND " + column + " = …")
+                                .collect(Collectors.joining()));
+    }
+
+    /** A numeric status does not show whether the holder completes the job or someone else cancels it. */
+    public static Diagnostic orCancellation(ClaimTable table, Write write, Diagnostic fault) {
+        boolean numeric = write instanceof Write.Update update
+                && update.assignments().stream()
+                        .anyMatch(each -> each.column().equals(table.statusColumn())
+                                && each.value().asWritten().matches("-?\\d+"));
+        if (!numeric || isFromOutside(table, write)) {
+            return fault;
+        }
+        String alternative = "\n-- Or, for a caller without an epoch, add only: AND (" + free(table) + ")";
+        return new Diagnostic(
+                fault.rule(), fault.message(), fault.remedy().map(fix -> fix + alternative), fault.edits());
+    }
+
+    /** Whether the statement looks like a cancellation or a reaper, whose caller has no epoch. */
+    public static boolean isFromOutside(ClaimTable table, Write write) {
+        List<Tokens> condition = condition(write);
+        boolean cancels = write instanceof Write.Update update
+                && update.assignments().stream()
+                        .anyMatch(each -> CANCELS.matcher(
+                                        each.column() + " " + each.value().asWritten())
+                                .find());
+        Pattern expiry = Pattern.compile("(?i)\\b" + Pattern.quote(table.leaseColumn()) + "\\s*<");
+        return !mentions(condition, IDENTITY)
+                && (cancels
+                        || condition.stream()
+                                .anyMatch(
+                                        part -> expiry.matcher(part.asWritten()).find()));
+    }
+
+    public static List<Tokens> condition(Write write) {
+        if (write instanceof Write.Update update) {
+            return update.condition().parts();
+        }
+        return write instanceof Write.Delete delete ? delete.condition().parts() : List.of();
+    }
+
+    /** Whether the statement has no condition; the epoch alone would find the jobs of others, who count as it does. */
+    public static boolean reachesAll(Write write) {
+        return (write instanceof Write.Update update
+                        && update.condition().parts().isEmpty())
+                || (write instanceof Write.Delete delete
+                        && delete.condition().parts().isEmpty());
+    }
+}

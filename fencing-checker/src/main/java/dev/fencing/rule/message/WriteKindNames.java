@@ -1,0 +1,36 @@
+package dev.fencing.rule.message;
+
+import dev.fencing.write.Write;
+import java.util.stream.Stream;
+
+/** What users call the kinds of writes. */
+public final class WriteKindNames {
+
+    private WriteKindNames() {}
+
+    /** Whether the write is DDL, which fires no row trigger and commits implicitly on MySQL, Oracle and H2. */
+    public static boolean isDdl(Write.ToTable write) {
+        return write instanceof Write.NeverFenced
+                && Stream.of("TRUNCATE", "ALTER", "CREATE", "FLASHBACK")
+                        .anyMatch(verb -> write.at().is(0, verb));
+    }
+
+    public static String of(Write.ToTable write) {
+        if (write instanceof Write.Update) {
+            return "UPDATE";
+        }
+        if (write instanceof Write.Delete) {
+            return "DELETE";
+        }
+        if (write instanceof Write.Insert insert) {
+            return insert.onExisting() instanceof Write.OnExisting.Fails ? "INSERT" : "UPSERT";
+        }
+        if (write instanceof Write.Merge) {
+            return "MERGE";
+        }
+        if (write instanceof Write.NeverFenced never) {
+            return never.kind();
+        }
+        return "statement";
+    }
+}

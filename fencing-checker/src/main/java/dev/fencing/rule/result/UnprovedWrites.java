@@ -1,0 +1,58 @@
+package dev.fencing.rule.result;
+
+import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.Rule;
+import dev.fencing.rule.WriteSite;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Reports writes that look correct but are not proved, and withdraws their classification as fenced. */
+public final class UnprovedWrites {
+
+    private UnprovedWrites() {}
+
+    public static boolean looksFenced(CheckResult found) {
+        return found.isAccepted() && found.sites().stream().anyMatch(site -> site.status() == WriteSite.Status.FENCED);
+    }
+
+    /** Whether the update count must be tested: nothing is wrong with the SQL, except perhaps an unknown epoch. */
+    public static boolean countMatters(CheckResult found) {
+        return new CheckResult(
+                        found.findings().stream()
+                                .filter(each -> each.rule() != Rule.UnverifiableEpoch)
+                                .toList(),
+                        List.of())
+                .isAccepted();
+    }
+
+    public static CheckResult unknownEpoch(CheckResult found, String fix) {
+        return report(
+                found,
+                Rule.UnverifiableEpoch,
+                "The origin of the epoch bound to this statement cannot be determined.",
+                fix);
+    }
+
+    public static CheckResult unknownSql(CheckResult found) {
+        return report(
+                found,
+                Rule.UnverifiableSql,
+                "Not every value of this SQL string could be checked.",
+                "Build it with fewer optional parts, and only by appending or formatting.");
+    }
+
+    private static CheckResult report(CheckResult found, Rule rule, String message, String fix) {
+        List<Finding> findings = new ArrayList<>();
+        List<WriteSite> sites = new ArrayList<>();
+        for (WriteSite site : found.sites()) {
+            int end = site.start() + site.kind().length();
+            findings.add(new Finding(
+                    rule, site.path(), site.start(), end, Optional.of(site.table()), message, Optional.of(fix)));
+            sites.add(new WriteSite(
+                    site.table(), site.kind(), site.path(), site.start(), WriteSite.Status.VIOLATING, rule.id()));
+        }
+        return new CheckResult(findings, sites);
+    }
+}

@@ -1,0 +1,54 @@
+package dev.fencing.sql.dialect;
+
+import dev.fencing.sql.Chars;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Guesses the database from what only one of them understands. */
+public final class DialectHints {
+
+    /** Beyond this a script has shown what it is, or never will. */
+    private static final int ENOUGH = 200_000;
+
+    /** No hint begins inside a word or a run of blanks, so most positions are rejected before any hint is tried. */
+    private static final String OUTSIDE_WORDS = "(?:^|(?=\\S))(?!(?<=\\w)\\w)";
+
+    /** Each pattern begins with a fixed text or a line's start, and none can look at one place for long. */
+    private static final Pattern HINTS = Pattern.compile(
+            OUTSIDE_WORDS
+                    + "(?:(?<mysql>^[ \\t]{0,20}DELIMITER[ \\t]|`\\w{1,64}`|ON[ \\t]{1,9}DUPLICATE[ \\t]{1,9}KEY\\b|ENGINE[ ]{0,3}=[ ]{0,3}InnoDB|AUTO_INCREMENT\\b|/\\*!\\d{5}|PREPARE[ ]{1,3}\\w{1,64}[ ]{1,3}FROM\\b)"
+                    + "|(?<sqlserver>^[ \\t]{0,20}GO[ \\t]{0,20}$|\\[dbo\\]|dbo\\.|NVARCHAR\\(MAX\\)|IDENTITY[ ]?\\(\\d{1,9},|DECLARE[ \\t]{1,9}@|SYSDATETIME\\(|@@ROWCOUNT\\b|GETDATE\\(\\))"
+                    + "|(?<oracle>^[ \\t]{0,20}/[ \\t]{0,20}$|VARCHAR2\\b|NUMBER[ ]?\\(|SYSDATE\\b(?!\\()|DBMS_\\w)"
+                    + "|(?<postgresql>\\$\\w{0,30}\\$|plpgsql\\b|BIGSERIAL\\b|TIMESTAMPTZ\\b|JSONB\\b|FROM[ ]{1,3}stdin\\b|^[ \\t]{0,20}\\\\(?:set|if|echo|pset|connect)\\b|\\\\g(?:set|exec)\\b)"
+                    + "|(?<sqlite>AUTOINCREMENT\\b|^PRAGMA[ ]|INSERT[ ]{1,3}OR[ ]{1,3}(?:REPLACE|IGNORE|ABORT)\\b|WITHOUT[ ]ROWID\\b|^\\.(?:import|mode|headers?|read|bail|separator)\\b))",
+            Pattern.CASE_INSENSITIVE | Pattern.MULTILINE);
+
+    /** What one database is known for and another takes as well: it counts where nothing else does. */
+    private static final Pattern FAINT = Pattern.compile(
+            OUTSIDE_WORDS + "(?:(?<oracle>FROM[ ]{1,3}DUAL\\b)|(?<postgresql>ON[ ]{1,9}CONFLICT\\b|::[a-z]))",
+            Pattern.CASE_INSENSITIVE);
+
+    private static final List<String> NAMES = List.of("mysql", "sqlserver", "oracle", "postgresql", "sqlite");
+
+    private DialectHints() {}
+
+    /** The id of the one dialect that the text hints at; {@code auto} if there are none or several. */
+    public static String in(Chars text) {
+        String head = text.substring(0, Math.min(text.length(), ENOUGH));
+        Set<String> found = found(HINTS, NAMES, head);
+        Set<String> told = found.isEmpty() ? found(FAINT, List.of("oracle", "postgresql"), head) : found;
+        return told.size() == 1 ? told.iterator().next() : "auto";
+    }
+
+    private static Set<String> found(Pattern pattern, List<String> names, String text) {
+        Set<String> found = new HashSet<>();
+        Matcher hints = pattern.matcher(text);
+        while (found.size() < 2 && hints.find()) {
+            names.stream().filter(name -> hints.start(name) >= 0).forEach(found::add);
+        }
+        return found;
+    }
+}

@@ -1,0 +1,169 @@
+package dev.fencing.sql.lex;
+
+import dev.fencing.sql.Chars;
+import dev.fencing.sql.Dialect;
+import dev.fencing.sql.Limit;
+import dev.fencing.sql.SqlText;
+import dev.fencing.sql.Token;
+import dev.fencing.sql.TokenKind;
+import dev.fencing.sql.Tokens;
+import dev.fencing.sql.script.Statement;
+import java.util.AbstractList;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.RandomAccess;
+import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** Cuts SQL text into tokens. */
+public final class Lexer {
+
+    private Lexer() {}
+
+    /** All tokens of a text. Between them there are only white space and comments. */
+    public static Tokens tokens(SqlText text, Dialect dialect) {
+        return new Tokens(text, list(text.chars(), 0, text.length(), dialect));
+    }
+
+    /** Reports the start of each token of one kind, in constant memory. */
+    public static void forEach(SqlText text, Dialect dialect, TokenKind kind, IntConsumer start) {
+        Scanner scanner = new Scanner(text.chars(), 0, text.length(), dialect);
+        while (scanner.next()) {
+            if (scanner.kind == kind) {
+                start.accept(scanner.start);
+            }
+        }
+    }
+
+    /** Whether a character occurs outside comments. Uses constant memory. */
+    public static boolean occursInCode(char wanted, SqlText text, Dialect dialect) {
+        Scanner scanner = new Scanner(text.chars(), 0, text.length(), dialect);
+        int at = text.chars().indexOf(wanted);
+        while (at >= 0 && scanner.next()) {
+            if (at < scanner.start) {
+                at = text.chars().indexOf(wanted, scanner.start);
+            }
+            if (at >= 0 && at < scanner.end) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns the size limit that tokens would exceed; none if they already exist. */
+    public static Optional<Limit> exceeded(Tokens tokens) {
+        return tokens.list() instanceof Lazy lazy
+                ? exceeded(tokens.text(), lazy.from, lazy.to, lazy.dialect)
+                : Optional.empty();
+    }
+
+    /** Returns the size limit that a range exceeds, without creating its tokens. */
+    public static Optional<Limit> exceeded(SqlText text, int from, int to, Dialect dialect) {
+        if (to - from <= Limit.STATEMENT_TOKENS.value()) {
+            return Optional.empty();
+        }
+        if (to - from > Limit.STATEMENT_LENGTH.value()) {
+            return Optional.of(Limit.STATEMENT_LENGTH);
+        }
+        Scanner scanner = new Scanner(text.chars(), from, to, dialect);
+        for (int count = 1; scanner.next(); count++) {
+            if (count > Limit.STATEMENT_TOKENS.value()) {
+                return Optional.of(Limit.STATEMENT_TOKENS);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The comments between {@code from} and {@code to}, neither of which may stand inside a token. */
+    public static List<Statement.Comment> comments(SqlText text, int from, int to, Dialect dialect) {
+        List<Statement.Comment> comments = new ArrayList<>();
+        Scanner scanner = new Scanner(text.chars(), from, to, dialect);
+        scanner.collectComments(comments);
+        while (scanner.next()) {
+            // The comments are collected on the way.
+        }
+        return comments;
+    }
+
+    /** The tokens between two offsets, read when they are first asked for. */
+    public static Tokens lazily(SqlText text, int from, int to, Dialect dialect) {
+        return new Tokens(text, new Lazy(text.chars(), from, to, dialect), from, to);
+    }
+
+    public static List<Token> unwrap(List<Token> tokens) {
+        return tokens instanceof Lazy lazy ? lazy.tokens() : tokens;
+    }
+
+    public static List<Token> list(Chars text, int from, int to, Dialect dialect) {
+        List<Token> tokens = new ArrayList<>();
+        Scanner scanner = new Scanner(text, from, to, dialect);
+        while (scanner.next()) {
+            tokens.add(token(text, scanner, dialect));
+        }
+        return tokens;
+    }
+
+    private static Token token(Chars text, Scanner at, Dialect dialect) {
+        String value = switch (at.kind) {
+            case WORD, NUMBER, SYMBOL, HOLE, UNTERMINATED -> text.substring(at.start, at.end);
+            case QUOTED_NAME, STRING -> StringContents.value(text, at.start, at.end, dialect);
+            case PARAMETER -> parameterName(text, at.start, at.end);
+        };
+        return new Token(at.kind, at.start, at.end, value);
+    }
+
+    /** {@code epoch} for {@code :'epoch'}, {@code #{epoch,jdbcType=BIGINT}} and {@code @epoch}. */
+    private static String parameterName(Chars text, int start, int end) {
+        if (text.charAt(start) == '%') {
+            return text.substring(start + 2, end - 2);
+        }
+        int from = start;
+        int to = end;
+        while (from < to && ":@$#&?{('\"`".indexOf(text.charAt(from)) >= 0) {
+            from++;
+        }
+        while (to > from && "})'\"`.".indexOf(text.charAt(to - 1)) >= 0) {
+            to--;
+        }
+        String name = text.substring(from, to);
+        int comma = name.indexOf(',');
+        return (comma < 0 ? name : name.substring(0, comma)).strip();
+    }
+
+    /** Reads the tokens of a statement once somebody looks at them: most statements write nothing that matters. */
+    private static final class Lazy extends AbstractList<Token> implements RandomAccess {
+
+        private final Chars text;
+        private final int from;
+        private final int to;
+        private final Dialect dialect;
+        private volatile @Nullable List<Token> tokens;
+
+        Lazy(Chars text, int from, int to, Dialect dialect) {
+            this.text = text;
+            this.from = from;
+            this.to = to;
+            this.dialect = dialect;
+        }
+
+        private List<Token> tokens() {
+            List<Token> known = tokens;
+            if (known == null) {
+                known = list(text, from, to, dialect);
+                tokens = known;
+            }
+            return known;
+        }
+
+        @Override
+        public Token get(int index) {
+            return tokens().get(index);
+        }
+
+        @Override
+        public int size() {
+            return tokens().size();
+        }
+    }
+}

@@ -1,0 +1,139 @@
+package dev.fencing.sql.procedural;
+
+import dev.fencing.sql.TokenKind;
+import dev.fencing.sql.Tokens;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Finds the variables that take the new value of a counter from the statement that has just moved it: {@code UPDATE
+ * jobs SET epoch = epoch + 1 … RETURNING epoch INTO v_epoch}, {@code @epoch = epoch = epoch + 1}, {@code SET v_epoch =
+ * LAST_INSERT_ID()}. Where the statement is a claim, that is the epoch of whoever runs the code.
+ */
+final class ReturnedEpochVariables {
+
+    private final Tokens code;
+    /** By the names of variables, the names of the tables whose counter they hold. */
+    private final Map<String, String> tables = new HashMap<>();
+
+    /** The counter that the statement moves which is read. */
+    private Optional<Counter> moved = Optional.empty();
+
+    /** The counter whose new value MySQL keeps for the connection. */
+    private Optional<Counter> kept = Optional.empty();
+
+    private int returning = -1;
+
+    private ReturnedEpochVariables(Tokens code) {
+        this.code = code;
+    }
+
+    private record Counter(String table, String column, boolean isKept) {}
+
+    /**
+     * The variables of the code, each with the name of the table, without its schema. One that holds a whole row stands
+     * there with the column behind it: {@code job.epoch}.
+     */
+    static Map<String, String> in(Tokens code) {
+        ReturnedEpochVariables counters = new ReturnedEpochVariables(code);
+        for (int i = 0; i < code.size(); i++) {
+            counters.see(i);
+        }
+        return counters.tables;
+    }
+
+    private void see(int i) {
+        if (code.is(i, "UPDATE") && !code.is(i - 1, "FOR") && !code.is(i - 1, "KEY") && !code.is(i - 1, "DUPLICATE")) {
+            moved = counter(i);
+            kept = moved.filter(Counter::isKept).or(() -> kept);
+            returning = -1;
+        } else if (code.is(i, ";")) {
+            moved = Optional.empty();
+            returning = -1;
+        } else if (code.is(i, "INSERT") && !code.is(i + 1, "(")) {
+            // It may give the connection another number to keep.
+            kept = Optional.empty();
+        } else if (code.is(i, "RETURNING")) {
+            returning = i;
+        } else if (code.is(i, "INTO") && returning > 0) {
+            moved.ifPresent(counter -> taken(counter, i));
+        } else if (code.is(i, "LAST_INSERT_ID") && code.is(i + 1, "(") && code.is(i + 2, ")") && i > 1) {
+            boolean assigns = code.is(i - 1, "=") || code.is(i - 1, ":=");
+            kept.filter(counter -> assigns).ifPresent(counter -> tables.put(name(i - 2), counter.table()));
+        }
+    }
+
+    /** The counter that the UPDATE at {@code verb} moves, if it moves one. */
+    private Optional<Counter> counter(int verb) {
+        int set = verb + 1;
+        Optional<String> table = Optional.empty();
+        while (set < code.size() && !code.is(set, "SET") && !ends(set)) {
+            boolean named = code.get(set).isName() && !code.is(set, "ONLY") && !code.is(set, "TOP");
+            if (named && (table.isEmpty() || code.is(set - 1, "."))) {
+                table = Optional.of(name(set));
+            }
+            set++;
+        }
+        int depth = 0;
+        for (int i = set + 1; i < code.size() && table.isPresent() && depth >= 0; i++) {
+            if (ends(i) || (depth == 0 && (code.is(i, "WHERE") || code.is(i, "FROM")))) {
+                break;
+            }
+            depth += code.is(i, "(") ? 1 : code.is(i, ")") ? -1 : 0;
+            if (code.get(i).isName() && code.is(i + 1, "=") && moves(i)) {
+                if (code.is(i - 1, "=") && code.get(i - 2).kind() == TokenKind.PARAMETER) {
+                    tables.put(name(i - 2), table.get());
+                }
+                return Optional.of(new Counter(table.get(), name(i), code.is(i + 2, "LAST_INSERT_ID")));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Whether the statement surely ends here. Each token is looked at for one UPDATE alone. */
+    private boolean ends(int i) {
+        return code.is(i, ";") || code.is(i, "UPDATE");
+    }
+
+    /** Whether the column at {@code i} is set to one more than it was. */
+    private boolean moves(int i) {
+        int value = code.is(i + 2, "LAST_INSERT_ID") && code.is(i + 3, "(") ? i + 4 : i + 2;
+        int old = code.is(value + 1, ".") ? value + 2 : value;
+        return old + 2 < code.size()
+                && name(old).equals(name(i))
+                && code.is(old + 1, "+")
+                && code.get(old + 2).value().equals("1");
+    }
+
+    /** {@code RETURNING id, epoch INTO v_id, v_epoch}; {@code RETURNING * INTO job}. */
+    private void taken(Counter counter, int into) {
+        List<String> items = new ArrayList<>();
+        for (int i = returning + 1; i < into; i++) {
+            boolean last = i + 1 == into || code.is(i + 1, ",");
+            if (last) {
+                items.add(name(i));
+            }
+        }
+        List<String> targets = new ArrayList<>();
+        int target = code.is(into + 1, "STRICT") ? into + 2 : into + 1;
+        while (target < code.size() && code.get(target).isName()) {
+            targets.add(name(target));
+            target += code.is(target + 1, ",") ? 2 : code.size();
+        }
+        int place = items.indexOf(counter.column());
+        if (targets.size() == 1 && (items.size() > 1 || items.contains("*"))) {
+            tables.put(targets.get(0) + "." + counter.column(), counter.table());
+        } else if (place >= 0 && place < targets.size()) {
+            tables.put(targets.get(place), counter.table());
+        }
+        returning = -1;
+    }
+
+    private String name(int i) {
+        return code.nameOf(code.get(i)).toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,195 @@
+package dev.fencing.sql.psql;
+
+import dev.fencing.sql.Chars;
+import dev.fencing.sql.Dialect;
+import dev.fencing.sql.Limit;
+import dev.fencing.sql.SqlText;
+import dev.fencing.sql.Token;
+import dev.fencing.sql.TokenKind;
+import dev.fencing.sql.Tokens;
+import dev.fencing.sql.lex.Lexer;
+import dev.fencing.sql.psql.PsqlValues.Value;
+import dev.fencing.sql.script.RowChunks;
+import dev.fencing.sql.script.Statement;
+import dev.fencing.sql.script.Statements;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/**
+ * The text that psql sends for a script: what {@code \set name text} says stands in the place of {@code :name},
+ * {@code :"name"} and {@code :'name'} behind it (manual of psql, "SQL Interpolation").
+ *
+ * <p>A variable that the script gives a value nobody knows is filled in as a query where a value is wanted, since it is
+ * no token; one that stands where a condition is wanted is a hole, since its text may be any condition. Others stay as
+ * they are.
+ */
+public final class PsqlVariables {
+
+    private static final Set<String> BEFORE_CONDITIONS = Set.of("WHERE", "AND", "OR", "NOT", "ON", "WHEN");
+
+    private static final Set<String> BEHIND_VALUES = Set.of("IS", "IN", "LIKE", "ILIKE", "BETWEEN", "COLLATE", "NOT");
+
+    private final SqlText script;
+    private final Chars text;
+    private final SqlText.Builder sent = SqlText.builder();
+    private final PsqlValues values = new PsqlValues();
+    private final NavigableMap<Integer, String> unfilled = new TreeMap<>();
+    private final Map<String, String> distinct = new HashMap<>();
+    private int copied;
+    private int filled;
+
+    private PsqlVariables(SqlText script) {
+        this.script = script;
+        this.text = script.chars();
+    }
+
+    /**
+     * A script after substitution.
+     *
+     * @param unfilled by their position in {@code text}, the values left out past {@link Limit#PSQL_SUBSTITUTION}
+     */
+    public record Filled(SqlText text, NavigableMap<Integer, String> unfilled) {}
+
+    /** The script with its variables filled in; the script itself if it says nothing to psql. */
+    public static Filled fillIn(SqlText script, Dialect dialect) {
+        boolean psql = dialect.clientCommands() == Dialect.ClientCommands.PSQL
+                || dialect.clientCommands() == Dialect.ClientCommands.ANY;
+        return psql && PsqlCommands.areIn(script.chars())
+                ? new PsqlVariables(script).filledIn(Statements.split(script, dialect), dialect)
+                : new Filled(script, Collections.emptyNavigableMap());
+    }
+
+    private Filled filledIn(List<Statement> statements, Dialect dialect) {
+        Tokens before = Tokens.none(script);
+        int from = 0;
+        for (Statement statement : statements) {
+            Tokens next = statement.tokens();
+            run(before, from, next.start());
+            if (IntStream.range(next.start(), next.end()).anyMatch(at -> text.charAt(at) == ':')) {
+                fillStatement(statement, dialect);
+            }
+            before = Lexer.exceeded(next).isEmpty() ? next : Tokens.none(script);
+            from = statement.copyData() ? behindData(next.end()) : next.end();
+        }
+        return new Filled(
+                filled == 0
+                        ? script
+                        : sent.append(script.slice(copied, text.length())).build(),
+                unfilled);
+    }
+
+    private void fillStatement(Statement statement, Dialect dialect) {
+        // Chunks repeat their head and tail, so substitutions are collected first and applied in order.
+        Map<Integer, Substitution> found = new TreeMap<>();
+        RowChunks.forEach(statement, dialect, chunk -> {
+            Tokens tokens = chunk.tokens();
+            int size = Lexer.exceeded(tokens).isEmpty() ? tokens.size() : 0;
+            for (int i = 0; i < size; i++) {
+                Token token = tokens.get(i);
+                valueAt(tokens, i)
+                        .ifPresent(value -> found.put(
+                                token.start(), new Substitution(token, distinct.computeIfAbsent(value, same -> same))));
+            }
+        });
+        found.values().forEach(each -> fill(each.token(), each.value()));
+    }
+
+    private record Substitution(Token token, String value) {}
+
+    private void run(Tokens before, int from, int to) {
+        for (PsqlCommands.Command command : PsqlCommands.between(text, Math.min(from, to), to)) {
+            values.run(command, before);
+        }
+    }
+
+    private int behindData(int from) {
+        int end = text.indexOf("\n\\.", from);
+        return end < 0 ? from : end + 3;
+    }
+
+    private Optional<String> valueAt(Tokens statement, int i) {
+        Token token = statement.get(i);
+        if (token.kind() != TokenKind.PARAMETER || text.charAt(token.start()) != ':') {
+            return Optional.empty();
+        }
+        String name = statement.nameOf(token);
+        char quote = text.charAt(token.start() + 1);
+        boolean quoted = quote == '\'' || quote == '"';
+        Optional<Value> value = values.of(name);
+        if (value.isPresent() && value.get() instanceof Value.Known known) {
+            String mark = String.valueOf(quote);
+            return Optional.of(quoted ? mark + known.text().replace(mark, mark + mark) + mark : known.text());
+        } else if (!quoted && isCondition(statement, i)) {
+            return Optional.of(String.valueOf(SqlText.HOLE));
+        } else if (value.isPresent() && isValue(statement, i)) {
+            return Optional.of("(SELECT \"" + name.replace("\"", "\"\"") + "\" FROM \"\\gset\")");
+        }
+        return Optional.empty();
+    }
+
+    private void fill(Token token, String value) {
+        int length = value.length();
+        if (filled + length > Limit.PSQL_SUBSTITUTION.value()) {
+            unfilled.put(sent.length() + token.start() - copied, value);
+            return;
+        }
+        sent.append(script.slice(copied, token.start()));
+        sent.appendWithHoles(value, script.sourceOffset(token.start()));
+        copied = token.end();
+        filled += length + 1;
+    }
+
+    /** Whether the parameter at {@code i} is all of a condition, or goes on with one. */
+    private static boolean isCondition(Tokens statement, int i) {
+        if (i == 0) {
+            return false;
+        }
+        Token before = statement.get(i - 1);
+        boolean goesOn = before.kind() != TokenKind.SYMBOL && before.kind() != TokenKind.WORD;
+        boolean begins = before.kind() == TokenKind.WORD
+                && BEFORE_CONDITIONS.contains(before.value().toUpperCase(Locale.ROOT))
+                && !endsBetween(statement, i - 1)
+                && !isOperand(statement, i + 1);
+        return goesOn || begins;
+    }
+
+    private static boolean endsBetween(Tokens statement, int and) {
+        for (int i = and - 1; i >= 0 && i > and - 8; i--) {
+            if (statement.is(i, "BETWEEN")) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Whether what stands at {@code i} makes a value of what stands before it. */
+    private static boolean isOperand(Tokens statement, int i) {
+        if (i >= statement.size()) {
+            return false;
+        }
+        Token token = statement.get(i);
+        return token.kind() == TokenKind.SYMBOL
+                ? !token.is(")") && !token.is(";")
+                : token.kind() == TokenKind.WORD
+                        && BEHIND_VALUES.contains(token.value().toUpperCase(Locale.ROOT));
+    }
+
+    /** Whether a value is wanted at {@code i}, and not a name or a statement. */
+    private static boolean isValue(Tokens statement, int i) {
+        if (i == 0) {
+            return false;
+        }
+        Token before = statement.get(i - 1);
+        return before.kind() == TokenKind.SYMBOL
+                ? !before.is(".") && !before.is(";")
+                : statement.is(i - 1, "BETWEEN") || statement.is(i - 1, "AND") || isOperand(statement, i + 1);
+    }
+}

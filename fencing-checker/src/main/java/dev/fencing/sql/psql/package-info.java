@@ -1,0 +1,5 @@
+/** Evaluates the commands and variables of psql, PostgreSQL's client. */
+@NullMarked
+package dev.fencing.sql.psql;
+
+import org.jspecify.annotations.NullMarked;

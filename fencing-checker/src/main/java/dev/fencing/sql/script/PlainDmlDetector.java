@@ -1,0 +1,54 @@
+package dev.fencing.sql.script;
+
+import dev.fencing.sql.TokenKind;
+import dev.fencing.sql.lex.Scanner;
+import dev.fencing.sql.procedural.Branches;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Recognises, while a script is split, the statements that dumps consist of. They cannot affect the analysis of other
+ * statements, so they are parsed once, when they are checked, and never retained.
+ */
+final class PlainDmlDetector {
+
+    /** By length, the words with which a statement may branch, change the schema, or move a counter. */
+    private static final Map<Integer, List<String>> EFFECTS = Stream.concat(
+                    Branches.BRANCHES.stream(),
+                    Stream.of(
+                            "IF", "DECLARE", "CREATE", "ALTER", "DROP", "EXEC", "EXECUTE", "PREPARE", "LAST_INSERT_ID"))
+            .collect(Collectors.groupingBy(String::length));
+
+    private boolean possible;
+    private boolean variable;
+
+    /** Starts a statement at the scanner's token. */
+    void begin(Scanner at) {
+        possible = at.isWord("INSERT")
+                || at.isWord("REPLACE")
+                || at.isWord("UPDATE")
+                || at.isWord("DELETE")
+                || at.isWord("MERGE")
+                || at.isWord("COPY");
+        variable = false;
+    }
+
+    void see(Scanner at) {
+        variable |= at.kind == TokenKind.PARAMETER && at.firstCharacter() == '@';
+        if (possible && at.kind == TokenKind.WORD) {
+            for (String word : EFFECTS.getOrDefault(at.end - at.start, List.of())) {
+                possible &= !at.isWord(word);
+            }
+        }
+    }
+
+    boolean holds() {
+        return possible && !variable;
+    }
+
+    boolean usesVariable() {
+        return variable;
+    }
+}

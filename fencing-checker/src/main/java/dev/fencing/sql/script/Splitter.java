@@ -1,0 +1,149 @@
+package dev.fencing.sql.script;
+
+import dev.fencing.sql.Chars;
+import dev.fencing.sql.Dialect;
+import dev.fencing.sql.SqlText;
+import dev.fencing.sql.lex.Scanner;
+import java.util.List;
+
+/** Goes through a script once and notes where each statement begins and ends. */
+final class Splitter {
+
+    private final Dialect dialect;
+    private final Scanner scanner;
+    private final ClientLines client;
+    private final BodyNesting body;
+    private final ImplicitStatementBoundaries sideBySide;
+
+    private final StatementIndex statements;
+    private final PlainDmlDetector dataOnly = new PlainDmlDetector();
+
+    private boolean batchHasVariables;
+    private int first = -1;
+    private int last;
+    private boolean copies;
+    private boolean fromStdin;
+    private boolean previousIsFrom;
+
+    Splitter(SqlText source, Dialect dialect) {
+        Chars text = source.chars();
+        this.dialect = dialect;
+        this.scanner = new Scanner(text, 0, text.length(), dialect);
+        this.client = new ClientLines(text, dialect);
+        this.body = new BodyNesting(dialect);
+        this.sideBySide = new ImplicitStatementBoundaries(dialect);
+        this.statements = new StatementIndex(source, dialect);
+    }
+
+    List<Statement> split() {
+        while (scanner.next()) {
+            if (scanner.isDelimiter()) {
+                finish();
+            } else if (!clientCommand()) {
+                token();
+            }
+        }
+        finish();
+        finishBatch();
+        return statements;
+    }
+
+    private void token() {
+        if (scanner.isSymbol(';') && client.delimiter().isEmpty() && body.semicolonEnds()) {
+            boolean data = fromStdin;
+            if (!finishBeforeData(data)) {
+                finish();
+            }
+            return;
+        }
+        if (first >= 0 && sideBySide.begins(scanner)) {
+            finish();
+        }
+        if (first < 0) {
+            begin();
+        }
+        last = scanner.end;
+        body.see(scanner);
+        dataOnly.see(scanner);
+        sideBySide.see(scanner);
+        if (copies) {
+            fromStdin |= previousIsFrom && scanner.isWord("STDIN");
+            previousIsFrom = scanner.isWord("FROM");
+        }
+    }
+
+    private void begin() {
+        first = scanner.start;
+        copies = scanner.isWord("COPY");
+        dataOnly.begin(scanner);
+    }
+
+    /** Passes over a command of the client program; false if none stands here. */
+    private boolean clientCommand() {
+        ClientLines.Command command = client.at(scanner, first < 0);
+        switch (command.effect()) {
+            case NONE -> {
+                return false;
+            }
+            case SKIPS -> {}
+            case ENDS_STATEMENT -> finish();
+            case RUNS_ROWS -> {
+                finish();
+                statements.runRows();
+            }
+            case ENDS_BATCH -> {
+                finish();
+                finishBatch();
+            }
+            case IS_STATEMENT -> {
+                finish();
+                begin();
+                last = command.end();
+                boolean data = client.copiesFromStdin(first, last);
+                scanner.moveTo(last);
+                if (!finishBeforeData(data)) {
+                    finish();
+                }
+                return true;
+            }
+        }
+        scanner.delimitBy(client.delimiter());
+        scanner.moveTo(command.end());
+        return true;
+    }
+
+    private boolean finishBeforeData(boolean data) {
+        if (!data) {
+            return false;
+        }
+        int end = client.endOfData(scanner.end);
+        if (end < 0) {
+            return false;
+        }
+        add(true);
+        scanner.moveTo(end);
+        return true;
+    }
+
+    private void finish() {
+        add(false);
+    }
+
+    private void add(boolean copyData) {
+        if (first >= 0) {
+            statements.append(first, last, dataOnly.holds(), copyData);
+            batchHasVariables |= dataOnly.usesVariable();
+        }
+        first = -1;
+        copies = false;
+        fromStdin = false;
+        previousIsFrom = false;
+        body.reset();
+        sideBySide.reset();
+    }
+
+    private void finishBatch() {
+        statements.endBatch(batchHasVariables && dialect.atNamesAreVariables());
+        batchHasVariables = false;
+    }
+}

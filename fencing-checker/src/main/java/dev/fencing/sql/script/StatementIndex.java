@@ -1,0 +1,83 @@
+package dev.fencing.sql.script;
+
+import dev.fencing.sql.Dialect;
+import dev.fencing.sql.SqlText;
+import dev.fencing.sql.lex.Lexer;
+import java.util.AbstractList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.RandomAccess;
+import java.util.TreeMap;
+
+/**
+ * The statements of a script as positions, about eight bytes each. Every access returns a new {@link Statement}, so its
+ * tokens live only as long as the caller keeps it.
+ */
+final class StatementIndex extends AbstractList<Statement> implements RandomAccess {
+
+    private final SqlText text;
+    private final Dialect dialect;
+    private final Batch withoutVariables;
+
+    /** The batch of the statements from each index on. */
+    private final NavigableMap<Integer, Batch> batches = new TreeMap<>();
+
+    private final BitSet dataOnly = new BitSet();
+    private final BitSet copyData = new BitSet();
+    private final BitSet rowsRun = new BitSet();
+    private int[] bounds = new int[4];
+    private int size;
+    private int batchStart;
+
+    StatementIndex(SqlText text, Dialect dialect) {
+        this.text = text;
+        this.dialect = dialect;
+        this.withoutVariables = Batch.alone(text);
+    }
+
+    void append(int from, int to, boolean isDataOnly, boolean hasCopyData) {
+        if (2 * size == bounds.length) {
+            bounds = Arrays.copyOf(bounds, 2 * (size + size / 2));
+        }
+        bounds[2 * size] = from;
+        bounds[2 * size + 1] = to;
+        dataOnly.set(size, isDataOnly);
+        copyData.set(size, hasCopyData);
+        size++;
+    }
+
+    /** Records that the client executes the rows of the last statement. */
+    void runRows() {
+        if (size > batchStart) {
+            rowsRun.set(size - 1);
+        }
+    }
+
+    void endBatch(boolean hasVariables) {
+        if (hasVariables) {
+            batches.put(batchStart, new Batch(text, subList(batchStart, size)));
+            batches.put(size, withoutVariables);
+        }
+        batchStart = size;
+    }
+
+    @Override
+    public Statement get(int index) {
+        Objects.checkIndex(index, size);
+        Map.Entry<Integer, Batch> batch = batches.floorEntry(index);
+        return new Statement(
+                Lexer.lazily(text, bounds[2 * index], bounds[2 * index + 1], dialect),
+                dataOnly.get(index),
+                copyData.get(index),
+                rowsRun.get(index),
+                batch == null ? withoutVariables : batch.getValue());
+    }
+
+    @Override
+    public int size() {
+        return size;
+    }
+}

@@ -1,0 +1,80 @@
+package dev.fencing.write.parse;
+
+import dev.fencing.sql.Token;
+import dev.fencing.sql.TokenKind;
+import dev.fencing.sql.Tokens;
+import dev.fencing.sql.procedural.Variables;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The values that code binds to the parameters of a text that it runs: {@code EXECUTE … USING p_sku, p_epoch}.
+ *
+ * @param values for each the name of the token that it is; empty if it is none
+ */
+record BoundValues(List<Optional<String>> values) {
+
+    static final BoundValues NONE = new BoundValues(List.of());
+
+    BoundValues {
+        values = List.copyOf(values);
+    }
+
+    static BoundValues of(ParseContext reading, List<Range> expressions) {
+        TokenCursor code = reading.code();
+        return new BoundValues(expressions.stream()
+                .map(each -> new Range(each.from() + (code.isAny(each.from(), "IN", "OUT") ? 1 : 0), each.to()))
+                .map(each -> reading.surroundings().variables().token(code.part(each.from(), each.to())))
+                .toList());
+    }
+
+    /** What the parameters of the text hold. */
+    Variables in(Tokens text) {
+        if (values.isEmpty()) {
+            return Variables.NONE;
+        }
+        Map<String, String> bound = new HashMap<>();
+        Set<String> others = new HashSet<>();
+        Map<String, Integer> places = new HashMap<>();
+        int place = 0;
+        for (int i = 0; i < text.size(); i++) {
+            Token parameter = text.get(i);
+            if (parameter.kind() != TokenKind.PARAMETER) {
+                continue;
+            }
+            String name = text.nameOf(parameter);
+            if (!isBlock(text) || !places.containsKey(name)) {
+                places.put(name, place++);
+            }
+            int at = isNumbered(text, parameter)
+                    ? Integer.parseInt(parameter.value()) - 1
+                    : places.getOrDefault(name, 0);
+            if (at < 0 || at >= values.size()) {
+                continue;
+            }
+            Optional<String> value = values.get(at);
+            value.ifPresent(held -> bound.putIfAbsent(name, held));
+            if (value.isEmpty() || !value.equals(Optional.ofNullable(bound.get(name)))) {
+                others.add(name);
+            }
+        }
+        return Variables.bound(bound, others);
+    }
+
+    /** PostgreSQL's {@code $2}; every other parameter stands for the next value. */
+    private static boolean isNumbered(Tokens text, Token parameter) {
+        return text.text().chars().charAt(parameter.start()) == '$'
+                && !parameter.value().isEmpty()
+                && parameter.value().length() < 6
+                && parameter.value().chars().allMatch(c -> c >= '0' && c <= '9');
+    }
+
+    /** In a block, as opposed to a statement, Oracle binds a name once, however often it stands there. */
+    private static boolean isBlock(Tokens text) {
+        return text.is(0, "BEGIN") || text.is(0, "DECLARE") || text.is(0, "CALL") || text.is(0, "<<");
+    }
+}

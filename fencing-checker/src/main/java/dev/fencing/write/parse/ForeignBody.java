@@ -1,0 +1,26 @@
+package dev.fencing.write.parse;
+
+import dev.fencing.sql.SqlText;
+import dev.fencing.sql.TokenKind;
+import dev.fencing.sql.Tokens;
+import dev.fencing.sql.lex.StringContents;
+import dev.fencing.sql.script.Batch;
+
+/** A body in a language that is not SQL (PL/Python, PL/Perl): the SQL in it stands in its strings. */
+final class ForeignBody {
+
+    private ForeignBody() {}
+
+    /** Reads each string of the body as a statement. */
+    static void read(ParseContext reading) {
+        Tokens body = reading.code().tokens();
+        for (int i = 0; i < body.size(); i++) {
+            TokenKind kind = body.get(i).kind();
+            if (kind == TokenKind.STRING || kind == TokenKind.QUOTED_NAME) {
+                SqlText content = StringContents.of(body.text(), body.get(i), reading.dialect());
+                reading.nested(content, reading.surroundings(), Batch.alone(content))
+                        .ifPresent(StatementDispatcher::read);
+            }
+        }
+    }
+}

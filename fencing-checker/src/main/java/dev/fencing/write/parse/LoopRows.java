@@ -1,0 +1,50 @@
+package dev.fencing.write.parse;
+
+import dev.fencing.write.TableReference;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/** What the variables of a loop hold: {@code FOR r IN SELECT id, epoch FROM unnest(ids, epochs) t (id, epoch) LOOP}. */
+final class LoopRows {
+
+    /** Tokens of the query of a loop; a longer one makes nobody's epochs up. */
+    private static final int LONGEST = 400;
+
+    private LoopRows() {}
+
+    /** Notes the rows of the loop that begins at {@code at}, if it goes through a query whose columns are known. */
+    static void read(ParseContext reading, int at) {
+        TokenCursor code = reading.code();
+        List<String> variables = new ArrayList<>();
+        int i = at + 1;
+        while (code.isName(i)) {
+            variables.add(code.get(i).value().toLowerCase(Locale.ROOT));
+            i += code.is(i + 1, ",") ? 2 : 1;
+            if (!code.is(i - 1, ",")) {
+                break;
+            }
+        }
+        boolean query = code.is(i, "IN") && (code.isAny(i + 1, "SELECT", "VALUES") || code.closing(i + 1) > 0);
+        int end = query ? code.findAny(i + 1, Math.min(code.size(), i + LONGEST), "LOOP", ";") : i;
+        if (!code.is(end, "LOOP") || variables.isEmpty()) {
+            return;
+        }
+        List<TableReference.Column> columns = new DerivedColumns(code, Map.of(), 0).of(new Range(i + 1, end), -1);
+        List<TableReference.Column> held = new ArrayList<>();
+        for (int column = 0; column < columns.size(); column++) {
+            boolean apart = variables.size() > 1 || columns.size() == 1;
+            if (apart && column < variables.size()) {
+                held.add(new TableReference.Column(
+                        variables.get(column), columns.get(column).values()));
+            }
+        }
+        if (variables.size() == 1) {
+            held.addAll(columns);
+        }
+        reading.surround(reading.surroundings()
+                .looping(new TableReference(Optional.empty(), Optional.of(variables.get(0)), Optional.empty(), held)));
+    }
+}

@@ -1,0 +1,218 @@
+package dev.fencing.write.parse;
+
+import dev.fencing.sql.Dialect;
+import dev.fencing.sql.Limit;
+import dev.fencing.sql.SqlText;
+import dev.fencing.sql.Token;
+import dev.fencing.sql.TokenKind;
+import dev.fencing.sql.Tokens;
+import dev.fencing.sql.lex.Lexer;
+import dev.fencing.sql.script.Batch;
+import dev.fencing.write.NestedSql;
+import dev.fencing.write.ParsedStatement;
+import dev.fencing.write.TableReference;
+import dev.fencing.write.Target;
+import dev.fencing.write.Write;
+import dev.fencing.write.WriteScope;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** One pass over one piece of code: what is known at the place that is being read, and the writes found so far. */
+final class ParseContext {
+
+    private final TokenCursor code;
+    private final List<Write> writes;
+    private final int level;
+    private final Batch batch;
+    private final Map<String, Range> ctes = new HashMap<>();
+    private WriteScope surroundings;
+    private boolean procedural;
+
+    private final List<NestedSql> executed;
+    private final Map<Tokens, Tokens> withClauses;
+    private Optional<Tokens> with = Optional.empty();
+
+    /** Starts a pass over a top-level statement. */
+    ParseContext(TokenCursor code, WriteScope surroundings, Batch batch) {
+        this.code = code;
+        this.surroundings = surroundings;
+        this.level = 0;
+        this.batch = batch;
+        this.writes = new ArrayList<>();
+        this.executed = new ArrayList<>();
+        this.withClauses = new HashMap<>();
+    }
+
+    private ParseContext(ParseContext outer, TokenCursor code, int level, Batch batch, List<NestedSql> executed) {
+        this.code = code;
+        this.surroundings = outer.surroundings;
+        this.level = level;
+        this.batch = batch;
+        this.writes = outer.writes;
+        this.executed = executed;
+        this.withClauses = outer.withClauses;
+    }
+
+    /** Returns another pass at the same level that adds to the same result. */
+    ParseContext over(TokenCursor other) {
+        return new ParseContext(this, other, level, batch, executed);
+    }
+
+    /**
+     * Returns a pass over the content of a string. This is the only way into nested SQL: past a limit it reports the
+     * content as unread and returns nothing.
+     */
+    Optional<ParseContext> nested(SqlText content, WriteScope inside, Batch shared) {
+        Optional<Limit> exceeded = level >= Limit.NESTED_SQL.value()
+                ? Optional.of(Limit.NESTED_SQL)
+                : Lexer.exceeded(content, 0, content.length(), dialect());
+        if (exceeded.isPresent()) {
+            found(new Write.Unread(Tokens.opaque(content, 0, content.length()), inside, exceeded.get()));
+            return Optional.empty();
+        }
+        ParseContext inner = new ParseContext(
+                this,
+                new TokenCursor(Lexer.tokens(content, dialect()), dialect()),
+                level + 1,
+                shared,
+                new ArrayList<>());
+        inner.surround(inside);
+        return Optional.of(inner);
+    }
+
+    /** Records that this code executes the code of a finished nested pass, so that its schema changes count. */
+    void executes(Token origin, ParseContext inner) {
+        executed.add(new NestedSql(origin, inner.code.tokens(), inner.executed));
+    }
+
+    /** Records a statement that begins with a WITH clause, unless it is part of the last such statement. */
+    void with(Tokens statement) {
+        if (with.isEmpty() || with.get().end() <= statement.start()) {
+            with = Optional.of(statement);
+        }
+    }
+
+    ParsedStatement result() {
+        return new ParsedStatement(code.tokens(), writes, executed, withClauses);
+    }
+
+    TokenCursor code() {
+        return code;
+    }
+
+    Dialect dialect() {
+        return code.dialect();
+    }
+
+    boolean procedural() {
+        return procedural;
+    }
+
+    Batch batch() {
+        return batch;
+    }
+
+    int level() {
+        return level;
+    }
+
+    WriteScope surroundings() {
+        return surroundings;
+    }
+
+    /** Goes on inside the body of a routine or block. */
+    void enter(WriteScope inner) {
+        surroundings = inner;
+        procedural = true;
+    }
+
+    /** Goes on in surroundings that have no variables of their own. */
+    void surround(WriteScope other) {
+        surroundings = other;
+    }
+
+    /** The queries of the WITH clause of the current statement, by the names that hide tables. */
+    Map<String, Range> ctes() {
+        return ctes;
+    }
+
+    void found(Write write) {
+        writes.add(write);
+        enclosing(write.at()).ifPresent(statement -> withClauses.put(write.at(), statement));
+    }
+
+    /** Reports a write whose tables are not all known; its WITH clause may name them. */
+    void unread(Tokens write, Limit limit) {
+        found(new Write.Unread(
+                write, surroundings, limit, List.of(List.of(enclosing(write).orElse(write))), false));
+    }
+
+    private Optional<Tokens> enclosing(Tokens write) {
+        return with.filter(statement -> write.start() >= statement.start() && write.start() < statement.end());
+    }
+
+    /** The statement at {@code verb} cannot be read. */
+    void unreadable(int verb, int end, TableNames.Found table, String why) {
+        found(new Write.Unreadable(code.part(verb, end), surroundings, target(table, Optional.empty()), why));
+    }
+
+    Target target(TableNames.Found table, Optional<String> alias) {
+        return new Target(table.name(), alias, code.part(table.start(), table.end()));
+    }
+
+    /**
+     * The tables that a statement joins, and the queries of its WITH clause that its subqueries may read. One that is
+     * called as the target is not among them: there, its name means the target.
+     */
+    List<TableReference> andQueries(List<TableReference> joined, Target target) {
+        List<TableReference> all = new ArrayList<>(joined);
+        Optional<String> itself = target.alias()
+                .or(() -> target.name() instanceof Target.Name.Known known
+                        ? Optional.of(known.table().name())
+                        : Optional.empty());
+        new TreeMap<>(ctes).forEach((name, query) -> {
+            Optional<String> called = Optional.of(name);
+            if (!itself.equals(called)
+                    && joined.stream().noneMatch(other -> other.alias().equals(called))) {
+                all.add(new TableReference(
+                        Optional.empty(),
+                        called,
+                        Optional.of(code.part(query.from(), query.to())),
+                        new DerivedColumns(code, ctes, 0).of(query, CteParser.columnsOf(code, query))));
+            }
+        });
+        return all;
+    }
+
+    FromClause from(int at, int to) {
+        return FromClause.read(code, at, to, ctes);
+    }
+
+    /**
+     * Whether a string, name, comment or parenthesis that begins in the statement at {@code verb} never ends, so that
+     * nobody can say where its clauses do; then it is noted as unreadable.
+     */
+    boolean breaksOff(int verb, int end, TableNames.Found table) {
+        if (end == code.size() && end > verb && code.isKind(end - 1, TokenKind.UNTERMINATED)) {
+            unreadable(verb, end, table, "it has an unterminated string, quoted name or comment");
+            return true;
+        }
+        if (!code.hasUnclosed(verb)) {
+            return false;
+        }
+        int open = verb;
+        while (open < end && (!code.is(open, "(") || code.closing(open) > 0)) {
+            open = code.next(open);
+        }
+        if (open >= end || code.hasHole(open, end)) {
+            // Text that is not known may close what the text before it has opened.
+            return false;
+        }
+        unreadable(verb, end, table, "it has an unclosed parenthesis");
+        return true;
+    }
+}

@@ -1,0 +1,75 @@
+package dev.fencing.write.parse;
+
+import dev.fencing.sql.Token;
+import dev.fencing.sql.Tokens;
+import dev.fencing.write.Parts;
+import dev.fencing.write.TableReference;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Puts what a column holds in the place of its name: {@code value ->> 'epoch'} over {@code json_each(:rows)} is
+ * {@code :rows … ->> 'epoch'}.
+ */
+final class ReadColumns {
+
+    /** No value that a proof can use is longer. */
+    private static final int LONGEST = 64;
+
+    private ReadColumns() {}
+
+    /** The value in each row of the table that the expression reads, as far as it is known. */
+    static List<Tokens> in(Tokens expression, TableReference table) {
+        int rows = table.columns().get(0).values().size();
+        List<Tokens> values = new ArrayList<>();
+        for (int row = 0; row < rows; row++) {
+            values.add(in(expression, table, row));
+        }
+        return values.isEmpty() ? List.of(expression) : values;
+    }
+
+    private static Tokens in(Tokens expression, TableReference table, int row) {
+        List<Token> put = new ArrayList<>();
+        int i = 0;
+        while (i < expression.size() && put.size() <= LONGEST) {
+            boolean qualified = expression.is(i + 1, ".")
+                    && i + 2 < expression.size()
+                    && name(expression, i).equals(table.alias());
+            int end = qualified ? i + 3 : i + 1;
+            Optional<Tokens> held =
+                    isColumn(expression, i, end) ? held(expression.get(end - 1), table, row) : Optional.empty();
+            if (held.isPresent() && expression.size() == end - i) {
+                return held.get();
+            }
+            if (held.isPresent()) {
+                put.addAll(Parts.enclosed(held.get()));
+            } else {
+                put.addAll(expression.list().subList(i, end));
+            }
+            i = end;
+        }
+        return put.size() > LONGEST ? expression : expression.standingFor(put);
+    }
+
+    private static Optional<String> name(Tokens expression, int i) {
+        Token token = expression.get(i);
+        return token.isName() ? Optional.of(token.value().toLowerCase(Locale.ROOT)) : Optional.empty();
+    }
+
+    /** Whether a column may stand there, rather than a function, a type or a part of a longer name. */
+    private static boolean isColumn(Tokens expression, int from, int end) {
+        return expression.get(end - 1).isName()
+                && !expression.is(end, "(")
+                && !expression.is(end, ".")
+                && !expression.is(from - 1, ".")
+                && !expression.is(from - 1, "::")
+                && !expression.is(from - 1, "AS");
+    }
+
+    private static Optional<Tokens> held(Token column, TableReference table, int row) {
+        String name = column.value().toLowerCase(Locale.ROOT);
+        return table.column(name).filter(values -> row < values.size()).map(values -> values.get(row));
+    }
+}

@@ -1,0 +1,133 @@
+package dev.fencing.write.parse;
+
+import dev.fencing.sql.TokenKind;
+import dev.fencing.sql.Tokens;
+import dev.fencing.write.Parts;
+import dev.fencing.write.TableReference;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What is known of the columns of functions that make rows of a value: {@code unnest(:a, :b) s (x, y)},
+ * {@code jsonb_to_recordset(:rows) s (x bigint, y bigint)}, {@code JSON_TABLE(:rows, '$[*]' COLUMNS (…)) s}.
+ */
+final class RowFunctions {
+
+    /** How functions call what they take out of their first argument, where the statement gives no other names. */
+    private static final Map<String, List<String>> PARTS = Map.ofEntries(
+            Map.entry("json_array_elements", List.of("value")),
+            Map.entry("json_array_elements_text", List.of("value")),
+            Map.entry("jsonb_array_elements", List.of("value")),
+            Map.entry("jsonb_array_elements_text", List.of("value")),
+            Map.entry("json_each", List.of("key", "value")),
+            Map.entry("json_each_text", List.of("key", "value")),
+            Map.entry("jsonb_each", List.of("key", "value")),
+            Map.entry("jsonb_each_text", List.of("key", "value")),
+            Map.entry("json_tree", List.of("key", "value")),
+            Map.entry("openjson", List.of("key", "value")),
+            Map.entry("string_split", List.of("value")),
+            Map.entry("string_to_table", List.of("string_to_table")),
+            Map.entry("regexp_split_to_table", List.of("regexp_split_to_table")));
+
+    private static final List<String> RECORDS =
+            List.of("json_to_recordset", "jsonb_to_recordset", "json_to_record", "jsonb_to_record");
+    private static final List<String> ROWS_OF_A_TYPE = List.of(
+            "json_populate_recordset", "jsonb_populate_recordset", "json_populate_record", "jsonb_populate_record");
+
+    private RowFunctions() {}
+
+    /**
+     * The columns of a function's rows; none if they are not known.
+     *
+     * @param open where the parenthesis with its arguments opens
+     * @param alias the name that the statement gives the rows
+     * @param columns where the parenthesis with the column names opens; negative if there is none
+     */
+    static List<TableReference.Column> columns(TokenCursor code, int open, Optional<String> alias, int columns) {
+        List<Tokens> arguments = Lists.parts(code, open + 1, code.closing(open));
+        if (arguments.isEmpty() || !code.isName(open - 1)) {
+            return List.of();
+        }
+        String function = code.get(open - 1).value().toLowerCase(Locale.ROOT);
+        List<String> names = columns < 0 ? List.of() : DerivedColumns.names(code, columns);
+        if (function.equals("unnest")) {
+            return columns < 0 ? elements(arguments, alias) : side(code, open, names);
+        }
+        if (function.equals("table") || ROWS_OF_A_TYPE.contains(function)) {
+            return List.of(every(arguments.get(arguments.size() - 1)));
+        }
+        if (function.equals("json_table")) {
+            return parts(arguments.get(0), described(code, open));
+        }
+        if (RECORDS.contains(function) || (function.equals("openjson") && columns >= 0)) {
+            return parts(arguments.get(0), names);
+        }
+        List<String> usual = PARTS.getOrDefault(function, List.of());
+        List<TableReference.Column> found = new ArrayList<>();
+        for (int i = 0; i < usual.size(); i++) {
+            Tokens part = Parts.of(arguments.get(0), usual.get(i));
+            found.add(new TableReference.Column(i < names.size() ? names.get(i) : usual.get(i), List.of(part)));
+            if (usual.size() == 1 && names.isEmpty()) {
+                // Rows of one value may be called by the name of the rows.
+                alias.ifPresent(name -> found.add(new TableReference.Column(name, List.of(part))));
+            }
+        }
+        return found;
+    }
+
+    /** A column for whatever the rows may have: those of a table that a routine is given, or of a type. */
+    static TableReference.Column every(Tokens whole) {
+        return new TableReference.Column(Parts.EVERY, List.of(whole));
+    }
+
+    /** Arrays side by side: each row has the next member of each. */
+    private static List<TableReference.Column> side(TokenCursor code, int open, List<String> names) {
+        List<Range> arrays = Lists.ranges(code, open + 1, code.closing(open));
+        List<TableReference.Column> found = new ArrayList<>();
+        for (int i = 0; i < Math.min(arrays.size(), names.size()); i++) {
+            found.add(new TableReference.Column(names.get(i), members(code, arrays.get(i))));
+        }
+        return found;
+    }
+
+    /** The members of {@code ARRAY[:a, :b]}; of any other array, the array stands for each. */
+    private static List<Tokens> members(TokenCursor code, Range array) {
+        int open = array.from() + 1;
+        List<Tokens> listed = code.is(array.from(), "ARRAY") && code.is(open, "[") && code.closing(open) > 0
+                ? Lists.parts(code, open + 1, code.closing(open))
+                : List.of();
+        return listed.isEmpty() ? List.of(code.part(array.from(), array.to())) : listed;
+    }
+
+    /** One array without names for its columns: of plain values, or of rows. */
+    private static List<TableReference.Column> elements(List<Tokens> arrays, Optional<String> alias) {
+        if (arrays.size() > 1) {
+            return List.of();
+        }
+        List<TableReference.Column> found = new ArrayList<>(List.of(every(arrays.get(0))));
+        found.add(new TableReference.Column(alias.orElse("unnest"), arrays));
+        return found;
+    }
+
+    private static List<TableReference.Column> parts(Tokens whole, List<String> names) {
+        return names.stream()
+                .map(name -> new TableReference.Column(name, List.of(Parts.of(whole, name))))
+                .toList();
+    }
+
+    /** The names in {@code COLUMNS (id bigint PATH '$.id', NESTED PATH '$.a' COLUMNS (…), n FOR ORDINALITY)}. */
+    private static List<String> described(TokenCursor code, int open) {
+        List<String> names = new ArrayList<>();
+        for (int i = open + 1; i < code.closing(open); i++) {
+            boolean first = code.is(i - 1, ",") || (code.is(i - 1, "(") && code.is(i - 2, "COLUMNS"));
+            boolean column = first && code.isName(i) && !code.is(i, "NESTED") && !code.is(i + 1, "FOR");
+            if (column && !code.isKind(i + 1, TokenKind.SYMBOL)) {
+                names.add(code.get(i).value().toLowerCase(Locale.ROOT));
+            }
+        }
+        return names;
+    }
+}

@@ -1,0 +1,76 @@
+package dev.fencing.write.parse;
+
+import dev.fencing.sql.Chars;
+import dev.fencing.sql.SqlText;
+import dev.fencing.sql.TokenKind;
+import dev.fencing.sql.Tokens;
+import dev.fencing.sql.lex.StringContents;
+import dev.fencing.sql.script.Batch;
+import dev.fencing.write.Target;
+import dev.fencing.write.Write;
+import java.util.Optional;
+
+/**
+ * A line for the operating system's shell: psql's {@code \!}, SQL*Plus's {@code HOST}, {@code xp_cmdshell}. A client
+ * that it starts is given SQL in quotes: {@code \! psql -c "UPDATE …"}.
+ */
+final class ShellLine {
+
+    /** How client programs mark such a line, in lower case. */
+    private static final String[] MARKS = {"\\!", "!", ":!!", ".shell ", ".system ", "host ", "ho ", "system "};
+
+    private ShellLine() {}
+
+    /** Whether the whole statement is such a line. */
+    static boolean is(TokenCursor code) {
+        if (code.size() < 2 || code.isKind(0, TokenKind.STRING)) {
+            return false;
+        }
+        Chars text = code.tokens().text().chars();
+        int start = code.get(0).start();
+        for (String mark : MARKS) {
+            if (text.regionMatches(true, start, mark, 0, mark.length())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Notes the writes in all that is quoted in the line. */
+    static void read(ParseContext reading, Tokens line) {
+        bulkCopy(reading, line);
+        for (int i = 0; i < line.size(); i++) {
+            TokenKind kind = line.get(i).kind();
+            if (kind == TokenKind.STRING || kind == TokenKind.QUOTED_NAME) {
+                quoted(reading, StringContents.of(line.text(), line.get(i), reading.dialect()));
+            }
+        }
+    }
+
+    private static void quoted(ParseContext reading, SqlText content) {
+        reading.nested(content, reading.surroundings().inExecutedText(), Batch.alone(content))
+                .ifPresent(inner -> {
+                    Tokens tokens = inner.code().tokens();
+                    // Quoted text that is not SQL may be another shell command.
+                    if (StatementDispatcher.VERBS.stream().anyMatch(verb -> tokens.is(0, verb))) {
+                        StatementDispatcher.read(inner);
+                    } else {
+                        read(inner, tokens);
+                    }
+                });
+    }
+
+    /** SQL Server's {@code bcp shop.dbo.inventory in stock.csv} fills a table. */
+    private static void bulkCopy(ParseContext reading, Tokens line) {
+        if (!line.is(0, "BCP")) {
+            return;
+        }
+        TokenCursor code = new TokenCursor(line, reading.dialect());
+        Optional<TableNames.Found> table = TableNames.at(code, 1).filter(name -> code.is(name.end(), "IN"));
+        table.ifPresent(name -> reading.found(new Write.NeverFenced(
+                line,
+                reading.surroundings(),
+                new Target(name.name(), Optional.empty(), code.part(name.start(), name.end())),
+                "bcp in")));
+    }
+}

@@ -1,0 +1,33 @@
+package dev.fencing.write.parse;
+
+import dev.fencing.sql.Limit;
+import dev.fencing.sql.Tokens;
+import dev.fencing.write.Write;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Collects what the parser skips in one statement when it reaches a limit. */
+final class UnreadParts {
+
+    private final Set<List<Tokens>> parts = Collections.newSetFromMap(new IdentityHashMap<>());
+    private Optional<Limit> first = Optional.empty();
+
+    void add(Limit limit, List<Tokens> skipped) {
+        first = first.or(() -> Optional.of(limit));
+        parts.add(skipped);
+    }
+
+    /**
+     * Reports the parts at a statement and returns whether there were any.
+     *
+     * @param executed see {@link Write.Unread#executed()}
+     */
+    boolean report(ParseContext reading, Tokens statement, boolean executed) {
+        first.ifPresent(limit -> reading.found(
+                new Write.Unread(statement, reading.surroundings(), limit, List.copyOf(parts), executed)));
+        return first.isPresent();
+    }
+}

@@ -1,0 +1,52 @@
+package dev.fencing.write.parse;
+
+import dev.fencing.sql.Dialect;
+import dev.fencing.sql.Limit;
+import dev.fencing.sql.Tokens;
+import dev.fencing.sql.lex.Lexer;
+import dev.fencing.sql.script.Batch;
+import dev.fencing.sql.script.Statement;
+import dev.fencing.write.ParsedStatement;
+import dev.fencing.write.Write;
+import dev.fencing.write.WriteScope;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Finds every write in a statement: its own, and those in the CTEs, bodies and texts that it holds. */
+public final class WriteFinder {
+
+    private WriteFinder() {}
+
+    /** The writes in a statement that stands alone in the given surroundings. */
+    public static List<Write> writesIn(Tokens statement, WriteScope surroundings, Dialect dialect) {
+        ParseContext reading =
+                new ParseContext(new TokenCursor(statement, dialect), surroundings, Batch.alone(statement.text()));
+        StatementDispatcher.read(reading);
+        return reading.result().writes();
+    }
+
+    /** The writes in a statement. Takes time linear in the statement's length and never throws. */
+    public static List<Write> writesIn(Statement statement, Dialect dialect) {
+        return parse(statement, dialect).writes();
+    }
+
+    /** Returns the writes of a statement together with the SQL that it executes. */
+    public static ParsedStatement parse(Statement statement, Dialect dialect) {
+        Tokens tokens = statement.tokens();
+        WriteScope script = WriteScope.script().with(statement.batch().variables());
+        Optional<Limit> exceeded = Lexer.exceeded(tokens);
+        if (exceeded.isPresent()) {
+            Tokens unread = Tokens.opaque(tokens.text(), tokens.start(), tokens.end());
+            return new ParsedStatement(
+                    unread, List.of(new Write.Unread(unread, script, exceeded.get())), List.of(), Map.of());
+        }
+        ParseContext reading = new ParseContext(new TokenCursor(tokens.lexed(), dialect), script, statement.batch());
+        ParseContext rows = reading.over(reading.code());
+        StatementDispatcher.read(reading);
+        if (statement.rowsRun()) {
+            GexecParser.read(rows);
+        }
+        return reading.result();
+    }
+}

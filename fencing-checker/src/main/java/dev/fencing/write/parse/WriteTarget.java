@@ -1,0 +1,235 @@
+package dev.fencing.write.parse;
+
+import dev.fencing.sql.Token;
+import dev.fencing.sql.Tokens;
+import dev.fencing.write.Assignment;
+import dev.fencing.write.Condition;
+import dev.fencing.write.TableReference;
+import dev.fencing.write.Target;
+import dev.fencing.write.parse.FromClause.Item;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * One of the tables that an UPDATE or DELETE writes, with what the statement's joins say of its rows.
+ *
+ * @param conditions the conditions that hold of each of its rows beside WHERE
+ * @param others the tables that are read
+ * @param hidden names of columns that mean something else than a column of the table, because a query renames them
+ * @param outer whether WHERE speaks of this table's columns at all
+ * @param only the names by which assignments to it are qualified; empty for all assignments
+ * @param query what the statement calls the query through which it writes the table
+ */
+record WriteTarget(
+        Target target,
+        List<Tokens> conditions,
+        List<TableReference> others,
+        Set<String> hidden,
+        boolean outer,
+        Set<String> only,
+        Optional<String> query) {
+
+    /** A table that is written by its own name. */
+    WriteTarget(
+            Target target,
+            List<Tokens> conditions,
+            List<TableReference> others,
+            Set<String> hidden,
+            boolean outer,
+            Set<String> only) {
+        this(target, conditions, others, hidden, outer, only, Optional.empty());
+    }
+
+    WriteTarget {
+        conditions = List.copyOf(conditions);
+        others = List.copyOf(others);
+        hidden = Set.copyOf(hidden);
+        only = Set.copyOf(only);
+    }
+
+    /** What holds of each of its rows, of which the statement's WHERE may be taken as said of this table's columns. */
+    Condition condition(Optional<Tokens> where) {
+        List<Tokens> parts = new ArrayList<>(conditions);
+        if (outer && where.isPresent()) {
+            if (hidden.isEmpty()) {
+                parts.add(ofTable(where.get()));
+            } else {
+                Conjuncts.of(where.get()).stream()
+                        .filter(this::concerns)
+                        .map(this::ofTable)
+                        .forEach(parts::add);
+            }
+        }
+        return new Condition(parts);
+    }
+
+    private boolean concerns(Tokens part) {
+        return part.list().stream()
+                .noneMatch(t -> t.isName() && hidden.contains(t.value().toLowerCase(Locale.ROOT)));
+    }
+
+    private Assignment ofTable(Assignment assignment) {
+        return new Assignment(
+                assignment.qualifier().filter(q -> !query.equals(Optional.of(q))),
+                assignment.column(),
+                ofTable(assignment.value()),
+                assignment.added().map(this::ofTable));
+    }
+
+    /** An expression without the query's name, which nothing in the query itself is called by. */
+    private Tokens ofTable(Tokens expression) {
+        if (query.isEmpty()) {
+            return expression;
+        }
+        List<Token> own = new ArrayList<>();
+        for (int i = 0; i < expression.size(); i++) {
+            boolean qualifies = expression.is(i + 1, ".") && !expression.is(i - 1, ".") && isQuery(expression.get(i));
+            if (qualifies) {
+                i++;
+            } else {
+                own.add(expression.get(i));
+            }
+        }
+        return new Tokens(expression.text(), own);
+    }
+
+    private boolean isQuery(Token token) {
+        return token.isName() && query.equals(Optional.of(token.value().toLowerCase(Locale.ROOT)));
+    }
+
+    /** Those of the statement's assignments that may store something in this table. */
+    List<Assignment> assignments(List<Assignment> all) {
+        if (query.isPresent()) {
+            return all.stream().map(this::ofTable).toList();
+        }
+        if (only.isEmpty()) {
+            return all;
+        }
+        return all.stream()
+                .filter(a -> a.qualifier().map(only::contains).orElse(true))
+                .toList();
+    }
+
+    /** The tables that an UPDATE writes: those of its list that it assigns to. */
+    static List<WriteTarget> by(
+            ParseContext reading, FromClause targets, FromClause joined, List<Assignment> assignments) {
+        List<Item> tables = targets.tables();
+        List<WriteTarget> written = new ArrayList<>();
+        if (tables.size() == 1) {
+            Set<String> assigned = assignments.stream().map(Assignment::column).collect(Collectors.toSet());
+            single(reading, tables.get(0), joined, assigned, written);
+            return written;
+        }
+        // No database that takes several tables in front of SET writes through a query.
+        boolean anyTable = tables.stream().anyMatch(item -> isTable(reading, item));
+        for (Item item : tables) {
+            if (anyTable && !isTable(reading, item)) {
+                continue;
+            }
+            Set<String> names = namesOf(item);
+            boolean assigned = assignments.isEmpty()
+                    || assignments.stream()
+                            .anyMatch(a -> a.qualifier().map(names::contains).orElse(true));
+            if (assigned) {
+                resolve(
+                        reading,
+                        item,
+                        Set.of(),
+                        targets.conditionsFor(item),
+                        targets.referencesExcept(item),
+                        names,
+                        written);
+            }
+        }
+        return written;
+    }
+
+    /**
+     * The one table that an UPDATE or DELETE names, which its FROM clause may explain.
+     *
+     * @param assigned the columns that it assigns; none for a DELETE
+     */
+    static void single(
+            ParseContext reading, Item target, FromClause joined, Set<String> assigned, List<WriteTarget> into) {
+        Optional<String> simple = target.table().flatMap(TableNames.Found::simple);
+        Optional<Item> explained = simple.filter(s -> target.alias().isEmpty())
+                .flatMap(joined::called)
+                .or(() -> byTable(reading, target, joined));
+        if (explained.isPresent()) {
+            Item item = explained.get();
+            resolve(reading, item, assigned, joined.conditionsFor(item), joined.referencesExcept(item), Set.of(), into);
+        } else {
+            resolve(reading, target, assigned, joined.conditions(), joined.references(), Set.of(), into);
+        }
+    }
+
+    /** SQL Server: {@code UPDATE dbo.t … FROM dbo.t AS a} writes the rows that {@code a} stands for. */
+    private static Optional<Item> byTable(ParseContext reading, Item target, FromClause joined) {
+        if (!reading.dialect().fromExplainsTarget()
+                || target.alias().isPresent()
+                || target.table().isEmpty()) {
+            return Optional.empty();
+        }
+        List<Item> same = joined.tables().stream()
+                .filter(item -> item.table().isPresent()
+                        && sameTable(
+                                item.table().get().name(), target.table().get().name()))
+                .toList();
+        return same.size() == 1 ? Optional.of(same.get(0)) : Optional.empty();
+    }
+
+    private static boolean sameTable(Target.Name a, Target.Name b) {
+        return a instanceof Target.Name.Known x
+                && b instanceof Target.Name.Known y
+                && x.table().matches(y.table());
+    }
+
+    private static boolean isTable(ParseContext reading, Item item) {
+        return item.table().isPresent()
+                && item.table()
+                        .flatMap(TableNames.Found::simple)
+                        .map(reading.ctes()::get)
+                        .isEmpty();
+    }
+
+    private static Set<String> namesOf(Item item) {
+        Set<String> names = new LinkedHashSet<>();
+        item.alias().ifPresent(names::add);
+        if (item.table().isPresent() && item.table().get().name() instanceof Target.Name.Known known) {
+            names.add(known.table().name());
+        }
+        return names;
+    }
+
+    /** Notes the item, or the tables behind it if it is a query; of these the ones whose columns are assigned. */
+    static void resolve(
+            ParseContext reading,
+            Item item,
+            Set<String> assigned,
+            List<Tokens> conditions,
+            List<TableReference> others,
+            Set<String> only,
+            List<WriteTarget> into) {
+        if (item.table().isEmpty()) {
+            item.subquery()
+                    .ifPresent(query ->
+                            QueryTargets.behind(reading, query, item.alias(), assigned, conditions, others, into));
+            return;
+        }
+        TableNames.Found table = item.table().get();
+        Optional<Range> cte = table.simple().map(reading.ctes()::get);
+        if (cte.isPresent() && reading.dialect().updatesThroughQueries()) {
+            QueryTargets.behind(reading, cte.get(), item.alias().or(table::simple), assigned, conditions, others, into);
+            boolean same = into.stream().anyMatch(w -> sameTable(w.target().name(), table.name()));
+            if (same || reading.dialect().queriesHideTables()) {
+                return;
+            }
+        }
+        into.add(new WriteTarget(reading.target(table, item.alias()), conditions, others, Set.of(), true, only));
+    }
+}

@@ -1,0 +1,5 @@
+/** Finds the writes of a statement, with one parser per kind of statement, routine or dynamic SQL. */
+@NullMarked
+package dev.fencing.write.parse;
+
+import org.jspecify.annotations.NullMarked;
