@@ -490,7 +490,7 @@
             </properties>
         </profile>
         <profile>
-            <!-- The long chaos runs: -Pchaos; see docs/chaos.md. -->
+            <!-- The long chaos runs: -Pchaos; see docs/soundness.md. -->
             <id>chaos</id>
             <properties>
                 <test.groups>chaos</test.groups>

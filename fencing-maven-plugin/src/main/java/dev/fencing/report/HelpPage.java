@@ -7,6 +7,8 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -17,32 +19,48 @@ public final class HelpPage {
     public static final List<String> GUIDES = List.of(
             "annotations",
             "benchmarks",
-            "chaos",
             "claims",
             "cli",
             "compatibility",
             "corpus",
-            "executions",
             "fenced-transactions",
             "fenced-writes",
+            "glossary",
             "gradle",
             "guards",
             "inputs",
             "javac",
-            "job-tables",
             "jpa",
             "limits",
             "maven",
-            "named-leases",
-            "non-job-writers",
             "operations",
-            "reports",
             "runtime",
-            "schedulers",
-            "shared-counter",
+            "soundness",
             "spring",
-            "takeover",
             "writes");
+
+    /** Released page names, and the guide that has each as a section. */
+    private static final Map<String, String> SECTIONS = Map.of(
+            "chaos",
+            "soundness",
+            "executions",
+            "runtime",
+            "job-tables",
+            "runtime",
+            "named-leases",
+            "runtime",
+            "non-job-writers",
+            "annotations",
+            "reports",
+            "maven",
+            "schedulers",
+            "spring",
+            "shared-counter",
+            "fenced-writes",
+            "takeover",
+            "operations",
+            "verdicts",
+            "soundness");
 
     private static final String RULES = "rules/README";
 
@@ -65,9 +83,10 @@ public final class HelpPage {
      */
     public static Optional<String> named(String name) {
         String plain = name.strip().replaceFirst("\\.md(#.*)?$", "").replaceFirst("^.*/", "");
+        String wanted = SECTIONS.getOrDefault(plain.toLowerCase(Locale.ROOT), plain);
         Stream<String> rules = Arrays.stream(Rule.values()).map(rule -> "rules/" + rule.id());
         return Stream.concat(Stream.concat(Stream.of(RULES), rules), GUIDES.stream())
-                .filter(page -> page.replaceFirst("^.*/", "").equalsIgnoreCase(plain))
+                .filter(page -> page.replaceFirst("^.*/", "").equalsIgnoreCase(wanted))
                 .findFirst()
                 .flatMap(HelpPage::read);
     }

@@ -9,8 +9,10 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Who has but the plugin can read on. */
+/** The plugin carries the manual, so that it can be read offline. */
 class HelpPageTest {
 
     private static final Pattern LINK = Pattern.compile("\\]\\(([^):]+\\.md(?:#[^)]*)?)\\)");
@@ -26,8 +28,26 @@ class HelpPageTest {
         assertThat(HelpPage.named("UnfencedRead")).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "chaos, Chaos tests",
+        "executions, Executions",
+        "job-tables, Tables",
+        "named-leases, Named leases",
+        "non-job-writers, @NonJobWriter",
+        "reports, Reports",
+        "Schedulers, Schedulers",
+        "shared-counter, A shared counter",
+        "takeover.md#races, Takeover",
+        "verdicts, Claims against the database"
+    })
+    void aReleasedPageNameOpensTheGuideWithItsSection(String name, String heading) {
+        assertThat(HelpPage.named(name))
+                .hasValueSatisfying(page -> assertThat(page).contains("\n## " + heading + "\n"));
+    }
+
     @Test
-    void whatAPagePointsToIsAPageAsWell() {
+    void everyLinkedPageIsAvailable() {
         List<String> links = Stream.concat(Arrays.stream(Rule.values()).map(Rule::id), HelpPage.GUIDES.stream())
                 .flatMap(
                         page -> LINK.matcher(HelpPage.named(page).orElseThrow()).results())

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The table, column and status names of a job table, which has one row per job. See {@code docs/job-tables.md} for the
+ * The table, column and status names of a job table, which has one row per job. See {@code docs/runtime.md} for the
  * DDL.
  *
  * <p>A <em>pending</em> job is due at its {@code run_at}. It is then <em>claimed</em> under a lease, and ends as
