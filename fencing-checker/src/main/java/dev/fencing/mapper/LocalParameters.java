@@ -16,7 +16,7 @@ final class LocalParameters {
 
     private static final Pattern PARAMETER = Pattern.compile("#\\{([\\w.]++)}");
 
-    /** An expression that only gives another name to one of the caller's parameters. */
+    /** Matches an expression that is only an alias for one of the caller's parameters. */
     private static final Pattern ALIAS =
             Pattern.compile("(?:_parameter\\.)?([A-Za-z_][\\w.]*?)(\\.(?:epoch|getEpoch)\\(\\))?");
 
@@ -44,7 +44,7 @@ final class LocalParameters {
         return replacements.isEmpty();
     }
 
-    /** Rewrites each computed parameter as a function call, which the prover does not accept as a token. */
+    /** Rewrites each computed parameter as a function call, which the proofs do not accept as an epoch. */
     SqlText resolve(SqlText text) {
         return text.replace(PARAMETER, use -> Optional.ofNullable(replacements.get(use.group(1))));
     }

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The texts that a statement of MyBatis can come to, depending on what is passed to it.
+ * Expands a MyBatis statement into the SQL strings that it can produce, depending on its arguments.
  *
  * @see <a href="https://mybatis.org/mybatis-3/dynamic-sql.html">MyBatis: dynamic SQL</a>
  */
@@ -21,9 +21,9 @@ public final class MapperSql {
     private MapperSql() {}
 
     /**
-     * The texts of an element of a mapper file.
+     * Expands a statement element of a mapper file.
      *
-     * @param fragments returns the fragments that a {@code refid} may mean
+     * @param fragments returns the fragments that a {@code refid} may refer to
      */
     public static MapperTexts ofElement(Element element, Function<String, List<Element>> fragments) {
         MapperTextReader reader = new MapperTextReader(fragments);
@@ -40,20 +40,20 @@ public final class MapperSql {
                 reader.tags());
     }
 
-    /** Whether a string is dynamic SQL, written as an element of a mapper file is. */
+    /** Returns whether a string is a {@code <script>}, which uses the same dynamic tags as a mapper file. */
     public static boolean isScript(SqlText text) {
         return text.text().stripLeading().startsWith(SCRIPT);
     }
 
-    /** A statement of which all stands, with its parameters as they are called. */
+    /** Returns a statement without dynamic tags, with the options of its parameters removed. */
     public static SqlText plain(SqlText text) {
         return MapperTextReader.plain(text, Map.of());
     }
 
     /**
-     * The texts of a script, at least one.
+     * Expands a {@code <script>} into at least one SQL string.
      *
-     * @return empty if the script is broken XML
+     * @return empty if the script is malformed XML
      */
     public static Optional<List<SqlText>> ofScript(SqlText text) {
         int start = text.text().indexOf(SCRIPT);

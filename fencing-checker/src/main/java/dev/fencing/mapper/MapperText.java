@@ -8,16 +8,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A mapper's SQL with its dynamic parts: what stands in it, what may stand in it, and what MyBatis trims.
+ * The syntax tree of a mapper statement: static SQL, conditional and repeated parts, and parts that MyBatis trims.
  *
  * @see <a href="https://mybatis.org/mybatis-3/dynamic-sql.html">MyBatis: dynamic SQL</a>
  */
 sealed interface MapperText {
 
-    /** SQL as it stands. */
+    /** Static SQL. */
     record Plain(SqlText text) implements MapperText {}
 
-    /** Parts that follow each other. */
+    /** A concatenation of parts. */
     record Sequence(List<MapperText> parts) implements MapperText {
         public Sequence {
             parts = List.copyOf(parts);
@@ -25,9 +25,9 @@ sealed interface MapperText {
     }
 
     /**
-     * One of several texts; an {@code <if>} is a choice between its body and nothing.
+     * One of several alternatives. An {@code <if>} is a choice between its body and nothing.
      *
-     * @param number tells choices of one statement apart; those with the same number are decided together
+     * @param number identifies the choice within its statement; choices with the same number take the same alternative
      */
     record Choice(int number, List<MapperText> alternatives, int start) implements MapperText {
         public Choice {
@@ -35,7 +35,7 @@ sealed interface MapperText {
         }
     }
 
-    /** A body that is trimmed and, unless nothing is left, put between a prefix and a suffix. */
+    /** A body that is trimmed and, unless the result is empty, wrapped in a prefix and a suffix. */
     record Trimmed(
             MapperText body, String prefix, String suffix, List<String> prefixes, List<String> suffixes, int start)
             implements MapperText {
@@ -45,40 +45,40 @@ sealed interface MapperText {
         }
     }
 
-    /** A body for each element of a collection; it stands twice, so that what joins two of them is seen. */
+    /** The body of a {@code <foreach>}. It is expanded twice, so that the separator appears in the SQL. */
     record Repeated(MapperText body, String open, String separator, String close, int start) implements MapperText {}
 
-    /** Which alternative each choice takes; {@link #OPEN} if that is left open. */
+    /** Selects an alternative for each choice. {@link #UNKNOWN} replaces the choice by a hole. */
     @FunctionalInterface
     interface Decision {
 
-        int OPEN = -1;
+        int UNKNOWN = -1;
 
         int of(Choice choice);
     }
 
-    /** The text that comes of a decision. */
-    default SqlText decided(Decision decision) {
-        return decided(decision, true);
+    /** Returns the SQL that results from a decision. */
+    default SqlText expand(Decision decision) {
+        return expand(decision, true);
     }
 
     /** MyBatis separates the parts with a space, except inside a trimmed element. */
-    private SqlText decided(Decision decision, boolean spaced) {
+    private SqlText expand(Decision decision, boolean spaced) {
         if (this instanceof Plain plain) {
             return plain.text();
         }
         if (this instanceof Choice choice) {
-            int taken = decision.of(choice);
-            return taken == Decision.OPEN
+            int selected = decision.of(choice);
+            return selected == Decision.UNKNOWN
                     ? SqlText.builder().hole(choice.start()).build()
-                    : choice.alternatives().get(taken).decided(decision, spaced);
+                    : choice.alternatives().get(selected).expand(decision, spaced);
         }
         SqlText.Builder text = SqlText.builder();
         if (this instanceof Sequence sequence) {
 
             boolean separated = true;
             for (MapperText part : sequence.parts()) {
-                SqlText next = part.decided(decision, spaced);
+                SqlText next = part.expand(decision, spaced);
                 if (next.length() > 0) {
                     if (spaced
                             && !separated
@@ -90,19 +90,19 @@ sealed interface MapperText {
                 }
             }
         } else if (this instanceof Repeated repeated) {
-            SqlText body = repeated.body().decided(decision, spaced);
+            SqlText body = repeated.body().expand(decision, spaced);
             text.appendWithHoles(repeated.open(), repeated.start())
                     .append(body)
                     .appendWithHoles(" " + repeated.separator() + " ", repeated.start())
                     .append(body)
                     .appendWithHoles(repeated.close(), repeated.start());
         } else if (this instanceof Trimmed trimmed) {
-            text.append(trimmed(trimmed, trimmed.body().decided(decision, false)));
+            text.append(trimmed(trimmed, trimmed.body().expand(decision, false)));
         }
         return text.build();
     }
 
-    private static SqlText trimmed(Trimmed rule, SqlText body) {
+    private static SqlText trimmed(Trimmed trim, SqlText body) {
         String text = body.text();
         int from = text.length() - text.stripLeading().length();
         int to = text.stripTrailing().length();
@@ -110,25 +110,25 @@ sealed interface MapperText {
             return SqlText.of("");
         }
         String upper = text.toUpperCase(Locale.ROOT);
-        Optional<String> leading = rule.prefixes().stream()
+        Optional<String> leading = trim.prefixes().stream()
                 .filter(p -> upper.startsWith(
                         p.toUpperCase(Locale.ROOT),
                         text.length() - text.stripLeading().length()))
                 .findFirst();
         from += leading.map(String::length).orElse(0);
         String kept = upper.substring(0, to);
-        Optional<String> trailing = rule.suffixes().stream()
+        Optional<String> trailing = trim.suffixes().stream()
                 .filter(s -> kept.endsWith(s.toUpperCase(Locale.ROOT)))
                 .findFirst();
         to -= trailing.map(String::length).orElse(0);
         return SqlText.builder()
-                .appendWithHoles(rule.prefix() + " ", rule.start())
+                .appendWithHoles(trim.prefix() + " ", trim.start())
                 .append(body.slice(Math.min(from, to), to))
-                .appendWithHoles(" " + rule.suffix(), rule.start())
+                .appendWithHoles(" " + trim.suffix(), trim.start())
                 .build();
     }
 
-    /** Whether a text has parts that may be left out or repeated. */
+    /** Returns whether a statement has parts that may be omitted or repeated. */
     static boolean isDynamic(MapperText text) {
         if (text instanceof Sequence sequence) {
             return sequence.parts().stream().anyMatch(MapperText::isDynamic);
@@ -138,7 +138,7 @@ sealed interface MapperText {
                 || (text instanceof Trimmed trimmed && isDynamic(trimmed.body()));
     }
 
-    /** The choices in a text, in order; of those that are decided together, the first. */
+    /** Returns the choices of a statement in order, with only the first of those that share a number. */
     static List<Choice> choices(MapperText text) {
         Map<Integer, Choice> found = new LinkedHashMap<>();
         collect(text, found);

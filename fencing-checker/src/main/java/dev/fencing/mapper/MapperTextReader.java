@@ -15,11 +15,11 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads the body of a mapper's statement, its fragments included. */
+/** Parses the body of a mapper statement, including the fragments that it refers to. */
 final class MapperTextReader {
 
-    private static final int DEEPEST = 32;
-    private static final int MOST_PARTS = 20_000;
+    private static final int MAX_DEPTH = 32;
+    private static final int MAX_PARTS = 20_000;
     private static final Pattern PROPERTY = Pattern.compile("\\$\\{([^}]{1,200})}");
     private static final Pattern OPTIONS = Pattern.compile("#\\{\\s*([\\w.\\[\\]]+)\\s*(,[^}]{0,1000})?}");
 
@@ -35,7 +35,7 @@ final class MapperTextReader {
         this.fragments = fragments;
     }
 
-    /** Returns why parts of the body are unknown. */
+    /** Returns the reasons why parts of the body are unknown. */
     Set<String> gaps() {
         return gaps;
     }
@@ -70,11 +70,11 @@ final class MapperTextReader {
     }
 
     private MapperText dynamic(Element element, Map<String, String> properties, int depth) {
-        // Fragments that include fragments grow fast; past any sensible size the rest is left open.
-        if (depth > DEEPEST || parts++ > MOST_PARTS) {
+        // Nested includes can grow exponentially, so anything past the limits becomes a hole.
+        if (depth > MAX_DEPTH || parts++ > MAX_PARTS) {
             return hole(
                     element,
-                    "it is nested more than " + DEEPEST + " levels deep or has more than " + MOST_PARTS + " elements");
+                    "it is nested more than " + MAX_DEPTH + " levels deep or has more than " + MAX_PARTS + " elements");
         }
         tags.add(element);
         return switch (element.name()) {
@@ -123,12 +123,12 @@ final class MapperTextReader {
                 : new MapperText.Choice(choices++, alternatives, element.start());
     }
 
-    /** What stands if a test holds, and what if not: all choices by the same test are one decision. */
-    private MapperText either(Element element, Element tested, MapperText holds, MapperText otherwise) {
+    /** Creates a two-way choice. All choices with the same test expression take the same alternative. */
+    private MapperText either(Element element, Element tested, MapperText ifTrue, MapperText otherwise) {
         PartCondition test = PartCondition.of(tested.attribute("test").orElse(""));
         int number = tests.computeIfAbsent(test.text(), text -> choices++);
         return new MapperText.Choice(
-                number, test.negated() ? List.of(otherwise, holds) : List.of(holds, otherwise), element.start());
+                number, test.negated() ? List.of(otherwise, ifTrue) : List.of(ifTrue, otherwise), element.start());
     }
 
     private MapperText trim(Element element, Map<String, String> properties, int depth) {
@@ -182,7 +182,7 @@ final class MapperTextReader {
         return found.size() == 1 ? found.get(0) : new MapperText.Choice(choices++, found, element.start());
     }
 
-    /** The properties of an include apply to attributes as well as to text. */
+    /** Substitutes the properties of an include in attributes, where they apply as they do in text. */
     private static Element withProperties(Element element, Map<String, String> properties) {
         Map<String, String> attributes = new HashMap<>(element.attributes());
         attributes.replaceAll(
@@ -190,7 +190,7 @@ final class MapperTextReader {
         return new Element(element.name(), attributes, element.children(), element.start(), element.end());
     }
 
-    /** Text with the properties of its inclusion filled in, and parameters without their options. */
+    /** Substitutes the properties of an include, and removes options such as {@code jdbcType} from parameters. */
     static SqlText plain(SqlText text, Map<String, String> properties) {
         SqlText filled = text;
         if (!properties.isEmpty()) {
@@ -222,8 +222,8 @@ final class MapperTextReader {
         return new MapperText.Sequence(List.of());
     }
 
-    private MapperText hole(Element element, String why) {
-        gaps.add(why);
+    private MapperText hole(Element element, String reason) {
+        gaps.add(reason);
         return new MapperText.Plain(SqlText.builder().hole(element.start()).build());
     }
 }

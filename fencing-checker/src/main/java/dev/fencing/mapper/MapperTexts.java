@@ -5,12 +5,12 @@ import dev.fencing.sql.StatementDigest;
 import java.util.List;
 
 /**
- * What a mapper's statement comes to.
+ * The expansion of a mapper statement.
  *
- * @param texts all the texts that it can come to, at least one
- * @param dynamic whether it has parts that may be left out or repeated, so that none of the texts is the statement
- * @param gaps why parts of the texts are unknown
- * @param tags identifies the dynamic tags, whose conditions do not appear in the texts
+ * @param texts the SQL strings that it can produce, at least one
+ * @param dynamic whether it has parts that may be omitted or repeated, so that no single string represents it
+ * @param gaps the reasons why parts of the strings are unknown
+ * @param tags identifies the dynamic tags, whose conditions do not appear in the strings
  */
 public record MapperTexts(List<SqlText> texts, boolean dynamic, List<String> gaps, StatementDigest tags) {
     public MapperTexts {

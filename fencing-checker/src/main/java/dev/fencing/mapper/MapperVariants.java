@@ -11,45 +11,45 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * The texts that a dynamic statement can come to.
+ * Enumerates the SQL strings that a dynamic statement can produce.
  *
- * <p>Few choices are tried in all combinations. Of many, each is taken the other way once while all others stand and
- * once while all others are left out: a predicate that may be missing, and a condition that may come in, are both seen.
- * Of a statement that reads in any case, one text is enough.
+ * <p>With few choices, every combination is generated. With many, each choice is varied once with all others included
+ * and once with all others omitted. This finds both a predicate that may be missing and a condition that may be added.
+ * A statement that never writes needs only one variant.
  */
 final class MapperVariants {
 
-    private static final int MOST_COMBINATIONS = 64;
-    private static final int MOST_CHOICES = 200;
-    private static final int LARGEST = 4_000_000;
+    private static final int MAX_COMBINATIONS = 64;
+    private static final int MAX_CHOICES = 200;
+    private static final int MAX_TOTAL_LENGTH = 4_000_000;
 
     private MapperVariants() {}
 
     static List<SqlText> of(MapperText text, Consumer<String> gaps) {
         if (PlainQuery.is(text)) {
-            return List.of(text.decided(choice -> 0));
+            return List.of(text.expand(choice -> 0));
         }
         List<Choice> choices = MapperText.choices(text);
-        List<Map<Integer, Integer>> decisions = combinations(choices) <= MOST_COMBINATIONS
+        List<Map<Integer, Integer>> decisions = combinations(choices) <= MAX_COMBINATIONS
                 ? all(choices)
-                : choices.size() <= MOST_CHOICES ? each(choices) : List.of();
+                : choices.size() <= MAX_CHOICES ? oneAtATime(choices) : List.of();
         Map<String, SqlText> variants = new LinkedHashMap<>();
         int size = 0;
         for (Map<Integer, Integer> decision : decisions) {
-            SqlText variant = text.decided(choice -> decision.getOrDefault(choice.number(), 0));
+            SqlText variant = text.expand(choice -> decision.getOrDefault(choice.number(), 0));
             size += variant.length();
-            if (size > LARGEST) {
+            if (size > MAX_TOTAL_LENGTH) {
                 break;
             }
             variants.putIfAbsent(variant.text(), variant);
         }
-        if (size > LARGEST || decisions.isEmpty()) {
-            // Too much to try: what may be there is left open, so that no proof rests on it.
-            SqlText open = text.decided(choice -> Decision.OPEN);
-            variants.put(open.text(), open);
+        if (size > MAX_TOTAL_LENGTH || decisions.isEmpty()) {
+            // There are too many variants. Replace the choices by holes, so that no proof relies on them.
+            SqlText withHoles = text.expand(choice -> Decision.UNKNOWN);
+            variants.put(withHoles.text(), withHoles);
             if (choices.stream().anyMatch(PlainQuery::writes)) {
-                gaps.accept("it has more than " + MOST_CHOICES + " conditions, or its variants exceed " + LARGEST
-                        + " characters");
+                gaps.accept("it has more than " + MAX_CHOICES + " conditions, or its variants exceed "
+                        + MAX_TOTAL_LENGTH + " characters");
             }
         }
         return List.copyOf(variants.values());
@@ -59,7 +59,7 @@ final class MapperVariants {
         long combinations = 1;
         for (Choice choice : choices) {
             combinations = Math.min(
-                    MOST_COMBINATIONS + 1L, combinations * choice.alternatives().size());
+                    MAX_COMBINATIONS + 1L, combinations * choice.alternatives().size());
         }
         return combinations;
     }
@@ -67,18 +67,18 @@ final class MapperVariants {
     private static List<Map<Integer, Integer>> all(List<Choice> choices) {
         List<Map<Integer, Integer>> decisions = List.of(Map.of());
         for (Choice choice : choices) {
-            List<Map<Integer, Integer>> wider = new ArrayList<>();
+            List<Map<Integer, Integer>> extended = new ArrayList<>();
             for (Map<Integer, Integer> decision : decisions) {
                 for (int i = 0; i < choice.alternatives().size(); i++) {
-                    wider.add(with(decision, choice, i));
+                    extended.add(with(decision, choice, i));
                 }
             }
-            decisions = wider;
+            decisions = extended;
         }
         return decisions;
     }
 
-    private static List<Map<Integer, Integer>> each(List<Choice> choices) {
+    private static List<Map<Integer, Integer>> oneAtATime(List<Choice> choices) {
         Map<Integer, Integer> first = new HashMap<>();
         Map<Integer, Integer> last = new HashMap<>();
         choices.forEach(
@@ -94,8 +94,8 @@ final class MapperVariants {
     }
 
     private static Map<Integer, Integer> with(Map<Integer, Integer> decision, Choice choice, int alternative) {
-        Map<Integer, Integer> wider = new HashMap<>(decision);
-        wider.put(choice.number(), alternative);
-        return wider;
+        Map<Integer, Integer> extended = new HashMap<>(decision);
+        extended.put(choice.number(), alternative);
+        return extended;
     }
 }

@@ -4,16 +4,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The test of a dynamic part, so that parts that stand together, and parts of which one stands, are known as such.
+ * A normalised test expression, used to recognise parts that are included together or exclude each other.
  *
- * @param text the test without its negation, however it is spaced
- * @param negated whether the part stands if that does not hold
+ * @param text the test without its negation, with normalised white space
+ * @param negated whether the part is included if {@code text} is false
  */
 record PartCondition(String text, boolean negated) {
 
     private static final Pattern NOT = Pattern.compile("(?:!|not )([\\w.]+)");
     private static final Pattern IS_NULL = Pattern.compile("([\\w.]+) ?== ?null");
-    private static final Pattern IS_GIVEN = Pattern.compile("([\\w.]+) ?!= ?null");
+    private static final Pattern IS_NOT_NULL = Pattern.compile("([\\w.]+) ?!= ?null");
 
     static PartCondition of(String test) {
         String plain = test.strip().replaceAll("\\s+", " ");
@@ -25,7 +25,7 @@ record PartCondition(String text, boolean negated) {
         if (isNull.matches()) {
             return new PartCondition(isNull.group(1) + " != null", true);
         }
-        Matcher given = IS_GIVEN.matcher(plain);
-        return new PartCondition(given.matches() ? given.group(1) + " != null" : plain, false);
+        Matcher isNotNull = IS_NOT_NULL.matcher(plain);
+        return new PartCondition(isNotNull.matches() ? isNotNull.group(1) + " != null" : plain, false);
     }
 }

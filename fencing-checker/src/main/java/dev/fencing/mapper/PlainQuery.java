@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Tells the dynamic statements that read, whatever is chosen in them: a query without any word that writes.
+ * Recognises dynamic statements that never write: queries that contain no write keyword in any branch.
  *
- * <p>Searches have the most choices of all statements, and nothing depends on them.
+ * <p>Search queries have the most variants of all statements, and no finding depends on them.
  */
 final class PlainQuery {
 
@@ -27,7 +27,9 @@ final class PlainQuery {
         return reads(text) && !writes(text);
     }
 
-    /** Whether a query stands in it whatever is chosen; its first word may come from a parameter. */
+    /**
+     * Returns whether the static SQL contains SELECT or FROM. FROM is enough, since SELECT may come from a parameter.
+     */
     private static boolean reads(MapperText text) {
         return text instanceof Sequence sequence
                 ? sequence.parts().stream().anyMatch(PlainQuery::reads)
@@ -54,7 +56,7 @@ final class PlainQuery {
         return parts.stream().anyMatch(PlainQuery::writes);
     }
 
-    /** Whether it is nothing but a comment of the file. */
+    /** Returns whether the text is only a converted XML comment. */
     private static boolean isComment(String text) {
         return text.startsWith("/* ")
                 && text.indexOf("*/") == text.stripTrailing().length() - 2;

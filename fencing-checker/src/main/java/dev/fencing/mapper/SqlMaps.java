@@ -12,17 +12,17 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * The files of iBATIS 2, {@code <sqlMap>}, in the words of MyBatis, which came of it: {@code #sku:VARCHAR#} is
- * {@code #{sku}}, and {@code <isNotNull prepend="AND" property="sku">} is an {@code <if>}.
+ * Translates iBATIS 2 {@code <sqlMap>} files to the syntax of its successor, MyBatis: {@code #sku:VARCHAR#} becomes
+ * {@code #{sku}}, and {@code <isNotNull prepend="AND" property="sku">} becomes an {@code <if>}.
  */
 public final class SqlMaps {
 
     private static final Pattern VALUE = Pattern.compile("#([\\w.\\[\\]]{1,200})(?::[^#\\n]{0,200})?#");
     private static final Pattern TEXT = Pattern.compile("\\$([\\w.\\[\\]]{1,200})\\$");
-    private static final Pattern MARK = Pattern.compile("##|\\$\\$");
-    private static final Pattern OF_MYBATIS = Pattern.compile("#\\{([^}]{1,200})}");
+    private static final Pattern ESCAPED_MARK = Pattern.compile("##|\\$\\$");
+    private static final Pattern MYBATIS_PARAMETER = Pattern.compile("#\\{([^}]{1,200})}");
 
-    /** Each test with its opposite. */
+    /** Maps each conditional tag to its negation. */
     private static final Map<String, String> OPPOSITES = Map.of(
             "isNull", "isNotNull",
             "isEmpty", "isNotEmpty",
@@ -34,23 +34,23 @@ public final class SqlMaps {
 
     private SqlMaps() {}
 
-    /** The file's root as that of a mapper. */
+    /** Converts the root element of a file to a MyBatis mapper. */
     public static Element asMapper(Element root) {
-        return new Element("mapper", root.attributes(), inWords(root.children()), root.start(), root.end());
+        return new Element("mapper", root.attributes(), toMyBatis(root.children()), root.start(), root.end());
     }
 
-    /** What is said of a statement in the words of MyBatis, in those of its file. */
-    public static String inItsWords(String said) {
-        return OF_MYBATIS.matcher(said).replaceAll("#$1#").replace("<if> or <choose>", "dynamic element");
+    /** Translates the MyBatis syntax in a message back to iBATIS syntax. */
+    public static String inItsWords(String message) {
+        return MYBATIS_PARAMETER.matcher(message).replaceAll("#$1#").replace("<if> or <choose>", "dynamic element");
     }
 
-    private static List<XmlNode> inWords(List<XmlNode> children) {
+    private static List<XmlNode> toMyBatis(List<XmlNode> children) {
         List<XmlNode> all = new ArrayList<>();
         for (XmlNode child : children) {
             if (child instanceof XmlNode.Text text) {
                 all.add(new XmlNode.Text(parameters(text.text()), text.start()));
             } else if (child instanceof Element element) {
-                all.add(inWords(element));
+                all.add(toMyBatis(element));
             } else {
                 all.add(child);
             }
@@ -61,11 +61,11 @@ public final class SqlMaps {
     private static SqlText parameters(SqlText text) {
         return text.replace(VALUE, match -> Optional.of("#{" + match.group(1) + "}"))
                 .replace(TEXT, match -> Optional.of("${" + match.group(1) + "}"))
-                .replace(MARK, match -> Optional.of(match.group().substring(1)));
+                .replace(ESCAPED_MARK, match -> Optional.of(match.group().substring(1)));
     }
 
-    private static Element inWords(Element element) {
-        List<XmlNode> body = inWords(element.children());
+    private static Element toMyBatis(Element element) {
+        List<XmlNode> body = toMyBatis(element.children());
         if (element.name().equals("dynamic")) {
             return trimmed(element, body);
         }
@@ -85,7 +85,7 @@ public final class SqlMaps {
         return new Element(element.name(), element.attributes(), body, element.start(), element.end());
     }
 
-    /** A body behind what is prepended; that takes the place of what the first element in it would prepend. */
+    /** Converts {@code prepend} to a {@code <trim>}. The outer prefix may replace that of the first nested element. */
     private static Element trimmed(Element element, List<XmlNode> body) {
         String prepend = element.attribute("prepend").orElse("");
         boolean first =
@@ -106,13 +106,13 @@ public final class SqlMaps {
         return String.join("|", all);
     }
 
-    /** The same for all elements that are decided together. */
+    /** Returns a test expression that is the same for all elements with the same condition. */
     private static String test(Element element) {
         String positive = OPPOSITES.getOrDefault(element.name(), element.name());
-        String what = element.attribute("property").orElse("")
+        String operands = element.attribute("property").orElse("")
                 + "." + element.attribute("compareValue").orElse("")
                 + "." + element.attribute("compareProperty").orElse("");
-        String test = positive + "." + what.replaceAll("[^\\w.]", "_");
+        String test = positive + "." + operands.replaceAll("[^\\w.]", "_");
         return positive.equals(element.name()) ? test : "!" + test;
     }
 }

@@ -11,14 +11,14 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** Reads {@code ALTER} of tables, views, routines and triggers; an ALTER TABLE may hold any number of actions. */
+/** Parses {@code ALTER} of tables, views, routines and triggers. An ALTER TABLE may have any number of actions. */
 final class AlterParser {
 
     private static final Set<String> VERBS = Set.of("ADD", "DROP", "MODIFY", "RENAME", "ALTER", "CHANGE");
 
     private AlterParser() {}
 
-    static void read(Tokens at, String kind, Reader reader, Dialect dialect, List<SchemaChange> into) {
+    static void parse(Tokens at, String kind, Reader reader, Dialect dialect, List<SchemaChange> into) {
         reader.skipIfExists();
         reader.take("ONLY");
         Optional<TableName> name = reader.takeName();
@@ -30,7 +30,7 @@ final class AlterParser {
             case "VIEW" -> view(at, name.get(), reader, into);
             case "SCHEMA" -> transfer(at, name.get(), reader, into);
             case "FUNCTION", "PROCEDURE", "PROC" -> {
-                // In T-SQL the whole routine follows; elsewhere only an option of it.
+                // In T-SQL, ALTER repeats the whole routine; in other dialects it only changes an option.
                 if (hasBody(reader)) {
                     into.add(new SchemaChange.Define(at, CreateParser.routine(name.get(), reader)));
                 }
@@ -41,7 +41,7 @@ final class AlterParser {
                 }
             }
             default -> {
-                // Nothing else that has a name changes what it does when it is altered.
+                // Altering any other kind of object has no effect on writes.
             }
         }
     }
@@ -54,11 +54,11 @@ final class AlterParser {
         if (reader.take("RENAME", "TO")) {
             reader.takeName().ifPresent(to -> into.add(rename(at, name, to)));
         } else if (hasBody(reader)) {
-            into.add(new SchemaChange.CreateView(at, name, ViewParser.read(reader)));
+            into.add(new SchemaChange.CreateView(at, name, ViewParser.parse(reader)));
         }
     }
 
-    /** {@code ALTER SCHEMA app TRANSFER dbo.inventory} */
+    /** Parses {@code ALTER SCHEMA app TRANSFER dbo.inventory}. */
     private static void transfer(Tokens at, TableName schema, Reader reader, List<SchemaChange> into) {
         if (reader.take("TRANSFER")) {
             if (reader.take("OBJECT")) {
@@ -83,16 +83,16 @@ final class AlterParser {
                 // T-SQL: WITH CHECK ADD, WITH NOCHECK ADD
                 action.skip();
             }
-            Optional<String> said = action.peek()
+            Optional<String> keyword = action.peek()
                     .filter(t -> t.kind() == TokenKind.WORD)
                     .map(t -> t.value().toUpperCase(Locale.ROOT));
-            if (said.filter(VERBS::contains).isPresent()) {
-                verb = said.get();
+            if (keyword.filter(VERBS::contains).isPresent()) {
+                verb = keyword.get();
                 action.skip();
             } else if (first) {
                 verb = "";
             }
-            // The first action is told by the statement: it is there that a reader looks.
+            // Report the first action at the start of the statement, where users expect it.
             Tokens at = first ? statement : part;
             first = false;
             switch (verb) {
@@ -107,7 +107,7 @@ final class AlterParser {
         }
     }
 
-    /** Actions stand between commas, and in Oracle also side by side, each in parentheses. */
+    /** Splits the actions at commas. In Oracle, parenthesised actions may also follow each other without one. */
     private static List<Tokens> actions(Tokens tokens) {
         List<Tokens> actions = new ArrayList<>();
         for (Tokens part : Reader.splitAtCommas(tokens)) {
@@ -139,8 +139,8 @@ final class AlterParser {
         }
         action.take("COLUMN");
         action.skipIfExists();
-        Optional<Tokens> several = action.takeParentheses();
-        ColumnParser.Elements elements = ColumnParser.elements(table, several.orElse(action.rest()));
+        Optional<Tokens> list = action.takeParentheses();
+        ColumnParser.Elements elements = ColumnParser.elements(table, list.orElse(action.rest()));
         elements.columns().forEach(column -> into.add(new SchemaChange.AddColumn(at, table, column)));
         elements.foreignKeys().forEach(key -> into.add(new SchemaChange.AddForeignKey(at, key)));
         for (String column : elements.notNull()) {
@@ -163,14 +163,14 @@ final class AlterParser {
         }
         action.takeOneOf("COLUMN", "COLUMNS");
         action.skipIfExists();
-        Optional<List<String>> several = action.takeColumns();
-        if (several.isPresent()) {
-            several.get().forEach(column -> into.add(new SchemaChange.DropColumn(at, table, column)));
+        Optional<List<String>> list = action.takeColumns();
+        if (list.isPresent()) {
+            list.get().forEach(column -> into.add(new SchemaChange.DropColumn(at, table, column)));
             return;
         }
         action.takeColumn().ifPresent(name -> {
             into.add(new SchemaChange.DropColumn(at, table, name));
-            // T-SQL drops a constraint without saying that it is one.
+            // In T-SQL, the keyword CONSTRAINT is optional, so the name may be a constraint's.
             into.add(new SchemaChange.DropConstraint(at, table, name));
         });
     }
@@ -180,11 +180,11 @@ final class AlterParser {
             return;
         }
         action.skipIfExists();
-        Optional<String> read = action.takeColumn();
-        if (read.isEmpty()) {
+        Optional<String> parsed = action.takeColumn();
+        if (parsed.isEmpty()) {
             return;
         }
-        String column = read.get();
+        String column = parsed.get();
         if (action.take("SET", "NOT", "NULL") || action.take("SET", "DATA", "NOT", "NULL")) {
             into.add(nullable(at, table, column, false));
         } else if (action.take("DROP", "NOT", "NULL") || action.take("SET", "NULL") || action.take("NULL")) {
@@ -215,11 +215,11 @@ final class AlterParser {
         }
         action.take("COLUMN");
         action.skipIfExists();
-        Optional<Tokens> several = action.takeParentheses();
-        for (Tokens part : several.map(Reader::splitAtCommas).orElse(List.of(action.rest()))) {
+        Optional<Tokens> list = action.takeParentheses();
+        for (Tokens part : list.map(Reader::splitAtCommas).orElse(List.of(action.rest()))) {
             Reader column = new Reader(part);
-            boolean forgets = several.isEmpty() && dialect.redefiningForgetsNotNull();
-            column.takeColumn().ifPresent(name -> redefine(at, table, name, column, forgets, into));
+            boolean dropsNotNull = list.isEmpty() && dialect.redefiningForgetsNotNull();
+            column.takeColumn().ifPresent(name -> redefine(at, table, name, column, dropsNotNull, into));
         }
     }
 
@@ -237,12 +237,12 @@ final class AlterParser {
     }
 
     /**
-     * A column's type and nullability, which come next.
+     * Parses the new type and nullability of a column.
      *
-     * @param forgets whether NOT NULL goes unless it is said again
+     * @param dropsNotNull whether NOT NULL is dropped unless it is repeated
      */
     private static void redefine(
-            Tokens at, TableName table, String column, Reader action, boolean forgets, List<SchemaChange> into) {
+            Tokens at, TableName table, String column, Reader action, boolean dropsNotNull, List<SchemaChange> into) {
         Tokens rest = action.rest();
         ColumnParser.Definition definition = ColumnParser.definition(table, column, new Reader(rest), rest);
         boolean typed = definition.hasType();
@@ -250,7 +250,7 @@ final class AlterParser {
             return;
         }
         Optional<Boolean> nullable = definition.nullable();
-        if (nullable.isEmpty() && forgets && typed) {
+        if (nullable.isEmpty() && dropsNotNull && typed) {
             nullable = Optional.of(true);
         }
         Optional<DataType> type = typed ? Optional.of(definition.column().type()) : Optional.empty();
@@ -293,8 +293,8 @@ final class AlterParser {
                             into.add(new SchemaChange.RenameTable(at, table, TableName.of(schema, table.name()))));
         } else if (action.take("SET", "UNUSED")) {
             action.take("COLUMN");
-            Optional<List<String>> several = action.takeColumns();
-            several.or(() -> action.takeColumn().map(List::of))
+            Optional<List<String>> list = action.takeColumns();
+            list.or(() -> action.takeColumn().map(List::of))
                     .ifPresent(columns -> columns.forEach(c -> into.add(new SchemaChange.DropColumn(at, table, c))));
         } else if (action.take("ATTACH", "PARTITION")) {
             action.takeName().ifPresent(child -> into.add(new SchemaChange.AttachChild(at, table, child)));

@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** Reads what stands between the parentheses of {@code CREATE TABLE}: columns and constraints. */
+/** Parses the columns and constraints between the parentheses of {@code CREATE TABLE}. */
 final class ColumnParser {
 
     /** The words that can follow a column's type. */
@@ -60,7 +60,7 @@ final class ColumnParser {
 
     private ColumnParser() {}
 
-    /** Columns and constraints, as far as they concern an epoch. */
+    /** The columns and constraints of a table, limited to what the checks need. */
     record Elements(List<Column> columns, List<ForeignKey> foreignKeys, List<String> notNull, List<TableName> copied) {}
 
     /** A column's definition. */
@@ -95,7 +95,7 @@ final class ColumnParser {
         });
     }
 
-    /** Whether the part is a table constraint, and not a column; if so it is added. */
+    /** Parses a table constraint and adds it to {@code into}. Returns false if the part is a column instead. */
     static boolean constraint(TableName table, Tokens part, Elements into) {
         Reader reader = new Reader(part);
         Optional<String> name = Optional.empty();
@@ -137,7 +137,9 @@ final class ColumnParser {
         return named || isIndex(reader);
     }
 
-    /** MySQL's {@code KEY name (columns)}, which reads like a column of that name except for what follows. */
+    /**
+     * Matches MySQL's {@code KEY name (columns)}. Only what follows the name distinguishes it from a column called KEY.
+     */
     private static boolean isIndex(Reader reader) {
         if (!reader.takeOneOf("KEY", "INDEX")) {
             return false;
@@ -146,13 +148,13 @@ final class ColumnParser {
         return reader.sees("(") || reader.sees("USING");
     }
 
-    /** A column: its name, its type, and what follows them. */
+    /** Parses a column definition: its name, type and constraints. */
     static Optional<Definition> definition(TableName table, Tokens part) {
         Reader reader = new Reader(part);
         return reader.takeColumn().map(name -> definition(table, name, reader, part));
     }
 
-    /** A column's definition behind its name. */
+    /** Parses the part of a column definition after the name. */
     static Definition definition(TableName table, String name, Reader reader, Tokens part) {
         List<Token> type = type(reader);
         Optional<Boolean> nullable = Optional.empty();
@@ -186,10 +188,10 @@ final class ColumnParser {
         return new Definition(column, !type.isEmpty(), nullable, foreignKeys);
     }
 
-    /** Whether the default that comes next is 0. */
+    /** Parses a default value and returns whether it is 0. */
     private static boolean isZero(Reader reader) {
         Optional<Tokens> inside = reader.takeParentheses();
-        // SQL Server's tools write ((0)).
+        // SQL Server's tools generate ((0)).
         while (inside.isPresent()) {
             Reader nested = new Reader(inside.get());
             inside = nested.takeParentheses();
@@ -201,12 +203,12 @@ final class ColumnParser {
         if (!reader.atEnd()) {
             reader.skip();
         }
-        // A function's arguments, or a cast.
+        // Skip the arguments of a function or cast.
         reader.takeParentheses();
         return zero;
     }
 
-    /** The tokens of a type; none if what comes next is no type. */
+    /** Consumes and returns the tokens of a type; empty if no type follows. */
     static List<Token> type(Reader reader) {
         int from = reader.position();
         while (!reader.atEnd()) {
@@ -224,7 +226,7 @@ final class ColumnParser {
         return reader.since(from).list();
     }
 
-    /** {@code REFERENCES parent [(columns)] [ON DELETE …] [ON UPDATE …]}, which comes next. */
+    /** Parses {@code REFERENCES parent [(columns)] [ON DELETE …] [ON UPDATE …]}. */
     private static Optional<ForeignKey> references(
             Tokens at, TableName child, Optional<String> name, List<String> columns, Reader reader) {
         if (!reader.take("REFERENCES")) {
@@ -272,7 +274,7 @@ final class ColumnParser {
         return ForeignKey.Action.REFUSE;
     }
 
-    /** The column of {@code (column IS NOT NULL)}, if the check says just that. */
+    /** Returns the column if the CHECK condition is exactly {@code column IS NOT NULL}. */
     private static Optional<String> notNullCheck(Tokens inside) {
         Reader reader = new Reader(inside);
         Optional<Tokens> nested = reader.takeParentheses();

@@ -7,34 +7,34 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads {@code CREATE} of tables, views, synonyms, routines, triggers and rules. */
+/** Parses {@code CREATE} of tables, views, synonyms, routines, triggers and rules. */
 final class CreateParser {
 
     private CreateParser() {}
 
-    static void read(Tokens at, String kind, boolean temporary, Reader reader, List<SchemaChange> into) {
+    static void parse(Tokens at, String kind, boolean temporary, Reader reader, List<SchemaChange> into) {
         boolean onlyIfMissing = reader.sees("IF");
         reader.skipIfExists();
         boolean body = kind.equals("PACKAGE") && reader.take("BODY");
-        Optional<TableName> read = reader.takeName();
-        if (read.isEmpty()) {
+        Optional<TableName> parsed = reader.takeName();
+        if (parsed.isEmpty()) {
             return;
         }
-        TableName name = read.get();
+        TableName name = parsed.get();
         switch (kind) {
             case "TABLE" -> {
-                // A temporary table goes with its session, and nothing else sees it.
+                // Ignore temporary tables, which are private to their session.
                 if (!temporary) {
                     if (replaces(at)) {
                         into.add(new SchemaChange.DropTable(at, name));
                     }
-                    into.add(ForeignTables.behind(at)
-                            .filter(behind -> !behind.name().equals(name.name()))
-                            .<SchemaChange>map(behind -> new SchemaChange.CreateSynonym(at, name, behind))
+                    into.add(ForeignTables.remoteTable(at)
+                            .filter(remoteTable -> !remoteTable.name().equals(name.name()))
+                            .<SchemaChange>map(remoteTable -> new SchemaChange.CreateSynonym(at, name, remoteTable))
                             .orElseGet(() -> table(at, name, onlyIfMissing, reader)));
                 }
             }
-            case "VIEW" -> into.add(new SchemaChange.CreateView(at, name, ViewParser.read(reader)));
+            case "VIEW" -> into.add(new SchemaChange.CreateView(at, name, ViewParser.parse(reader)));
             case "SYNONYM" -> {
                 if (reader.take("FOR")) {
                     reader.takeName().ifPresent(of -> into.add(new SchemaChange.CreateSynonym(at, name, of)));
@@ -47,12 +47,12 @@ final class CreateParser {
                         at, plain(body ? Definition.Kind.PACKAGE_BODY : Definition.Kind.PACKAGE, name)));
             case "FUNCTION", "PROCEDURE", "PROC" -> into.add(new SchemaChange.Define(at, routine(name, reader)));
             default -> {
-                // A schema; what is made in it comes next.
+                // CREATE SCHEMA: the objects inside it are parsed as separate changes.
             }
         }
     }
 
-    /** MariaDB's {@code CREATE OR REPLACE TABLE} drops the table that is there. */
+    /** MariaDB's {@code CREATE OR REPLACE TABLE} drops the existing table. */
     private static boolean replaces(Tokens at) {
         return at.is(1, "OR") && at.is(2, "REPLACE");
     }
@@ -87,7 +87,7 @@ final class CreateParser {
                 parents.addAll(inherited);
                 copied.addAll(inherited);
             } else if (reader.sees("SELECT") || reader.sees("WITH", "RECURSIVE") || isQuery(reader)) {
-                // Its columns are the query's. A query that takes all columns of one table has that table's.
+                // The columns come from the query. They are known only for SELECT * from a single table.
                 Optional<TableName> source = ViewParser.allColumnsOf(reader.rest());
                 source.ifPresent(copied::add);
                 known &= source.isPresent();
@@ -101,7 +101,7 @@ final class CreateParser {
                 at, name, columns, copied, known && any, onlyIfMissing, parents, foreignKeys);
     }
 
-    /** {@code SELECT … INTO t FROM …}, where that creates a table. */
+    /** Parses {@code SELECT … INTO t FROM …} in dialects where it creates a table. */
     static void selectInto(Tokens query, List<SchemaChange> into) {
         Reader reader = new Reader(query);
         while (!reader.atEnd() && !reader.seesOneOf("INTO", "FROM")) {
@@ -143,8 +143,8 @@ final class CreateParser {
 
     static Definition routine(TableName name, Reader reader) {
         Optional<List<String>> parameters = reader.takeParentheses().map(DropParser::parameters);
-        // Where a language must be named, several routines may share a name and differ in their parameters; elsewhere
-        // a routine of the same name takes the place of the one before.
+        // Databases that require a LANGUAGE clause allow overloading by parameter types. In the others, a new routine
+        // replaces the one with the same name.
         while (!reader.atEnd() && !reader.sees("LANGUAGE")) {
             reader.skip();
         }

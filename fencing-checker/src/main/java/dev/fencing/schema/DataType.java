@@ -21,9 +21,7 @@ public record DataType(String name, OptionalDouble digits) {
     /** A 64-bit integer, which holds every epoch. */
     public static final DataType BIGINT = new DataType("BIGINT", OptionalDouble.of(18.96));
 
-    /**
-     * Reads the tokens of a type: {@code bigint}, {@code NUMBER(19)}, {@code int unsigned}, {@code double precision}.
-     */
+    /** Parses a type such as {@code bigint}, {@code NUMBER(19)}, {@code int unsigned} or {@code double precision}. */
     static DataType of(List<Token> tokens) {
         if (tokens.isEmpty()) {
             return UNKNOWN;
@@ -49,13 +47,14 @@ public record DataType(String name, OptionalDouble digits) {
         while (at + 2 < tokens.size() && tokens.get(at + 1).is(".")) {
             at += 2;
         }
-        // Signed or not, an integer is as wide as before.
+        // UNSIGNED is ignored: it does not change the width.
         double digits = switch (tokens.get(at).value().toUpperCase(Locale.ROOT)) {
             case "TINYINT", "INT1" -> 2.1;
             case "SMALLINT", "INT2", "SMALLSERIAL", "SERIAL2", "YEAR" -> 4.51;
             case "MEDIUMINT", "INT3", "MIDDLEINT" -> 6.92;
             case "INT", "INTEGER", "INT4", "SERIAL4", "SIGNED", "BINARY_INTEGER", "PLS_INTEGER" -> 9.33;
-            // MySQL's SERIAL is a BIGINT UNSIGNED, PostgreSQL's an integer: the narrower one is the safe one.
+            // SERIAL is a BIGINT UNSIGNED in MySQL and an integer in PostgreSQL. Assume the narrower one, which is
+            // safe.
             case "SERIAL" -> 9.33;
             case "BIGINT", "INT8", "BIGSERIAL", "SERIAL8", "LONG", "IDENTITY" -> 18.96;
             case "HUGEINT" -> 38;
@@ -68,7 +67,9 @@ public record DataType(String name, OptionalDouble digits) {
         return OptionalDouble.of(digits);
     }
 
-    /** The whole digits of {@code NUMERIC(p, s)}; it holds no whole numbers alone if it has a scale. */
+    /**
+     * Returns the precision of {@code NUMERIC(p, s)}, or NaN if the scale is not 0, since that is not an integer type.
+     */
     private static double precision(List<Token> tokens, int at) {
         if (at + 2 >= tokens.size() || !tokens.get(at + 1).is("(")) {
             return 38;

@@ -8,7 +8,7 @@ import java.util.Optional;
  * A stored routine, trigger or rule.
  *
  * @param parameters the parameters in lower case if the name can be overloaded, otherwise empty
- * @param on the table whose changes fire it
+ * @param on the table of a trigger or rule
  * @param calls the function that a trigger calls
  */
 public record Definition(
@@ -28,17 +28,17 @@ public record Definition(
         parameters = List.copyOf(parameters);
     }
 
-    /** What tells definitions of one name apart, their schemas aside. */
+    /** Returns a key that distinguishes definitions with the same name, ignoring their schemas. */
     String key() {
         return kind + " " + parameters + " " + on.map(TableName::name).orElse("");
     }
 
-    /** Whether defining {@code newer} takes the place of this one. */
+    /** Returns whether defining {@code newer} replaces this definition. */
     boolean isReplacedBy(Definition newer) {
         return key().equals(newer.key()) && name.matches(newer.name);
     }
 
-    /** Whether {@code drop} drops it. */
+    /** Returns whether a DROP statement removes this definition. */
     boolean isDroppedBy(SchemaChange.Undefine drop) {
         boolean sameKind = kind == drop.kind() || (kind == Kind.PACKAGE_BODY && drop.kind() == Kind.PACKAGE);
         return sameKind
@@ -51,7 +51,10 @@ public record Definition(
                         || sameTypes(drop.parameters().get()));
     }
 
-    /** {@code DROP FUNCTION f (text)} names the types alone, {@code CREATE FUNCTION f (sku text)} the names as well. */
+    /**
+     * Compares parameter types, allowing for {@code DROP FUNCTION f (text)} to omit the names in {@code CREATE FUNCTION
+     * f (sku text)}.
+     */
     private boolean sameTypes(List<String> types) {
         if (types.size() != parameters.size()) {
             return false;

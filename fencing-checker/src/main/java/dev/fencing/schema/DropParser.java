@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Reads {@code DROP} of tables, views, synonyms, routines, triggers and rules; several names may follow. */
+/** Parses {@code DROP} of one or more tables, views, synonyms, routines, triggers or rules. */
 final class DropParser {
 
     private DropParser() {}
 
-    static void read(Tokens at, String kind, Reader reader, List<SchemaChange> into) {
+    static void parse(Tokens at, String kind, Reader reader, List<SchemaChange> into) {
         if (kind.equals("PACKAGE") && reader.take("BODY")) {
             drop(at, "PACKAGE BODY", reader, into);
             return;
@@ -25,11 +25,11 @@ final class DropParser {
     }
 
     private static void drop(Tokens at, String kind, Reader reader, List<SchemaChange> into) {
-        Optional<TableName> read = reader.takeName();
-        if (read.isEmpty()) {
+        Optional<TableName> parsed = reader.takeName();
+        if (parsed.isEmpty()) {
             return;
         }
-        TableName name = read.get();
+        TableName name = parsed.get();
         switch (kind) {
             case "TABLE" -> into.add(new SchemaChange.DropTable(at, name));
             case "VIEW" -> into.add(new SchemaChange.DropView(at, name));
@@ -41,7 +41,7 @@ final class DropParser {
             case "FUNCTION", "PROCEDURE", "PROC", "ROUTINE" ->
                 into.add(undefine(at, Definition.Kind.ROUTINE, name, reader));
             default -> {
-                // DROP SCHEMA says nothing of the tables in it by name.
+                // DROP SCHEMA does not name the tables that it drops.
             }
         }
     }
@@ -52,7 +52,7 @@ final class DropParser {
         return new SchemaChange.Undefine(at, kind, name, parameters, on);
     }
 
-    /** One text for each parameter, without its default, in lower case. */
+    /** Returns each parameter as a lower-case string, without its default value. */
     static List<String> parameters(Tokens inside) {
         List<String> parameters = new ArrayList<>();
         for (Tokens part : Reader.splitAtCommas(inside)) {
@@ -65,7 +65,7 @@ final class DropParser {
                     text.append(text.isEmpty() ? "" : " ").append(token.value().toLowerCase(Locale.ROOT));
                 }
             }
-            // PostgreSQL leaves what a function only hands out aside when it tells functions apart.
+            // PostgreSQL ignores OUT parameters when it resolves overloads.
             if (!text.toString().startsWith("out ")) {
                 parameters.add(text.toString());
             }

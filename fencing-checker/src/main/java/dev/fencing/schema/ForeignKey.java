@@ -46,7 +46,7 @@ public record ForeignKey(
         columns = List.copyOf(columns);
     }
 
-    /** Whether deleting or changing a row of the parent writes rows of the child. */
+    /** Returns whether deleting or updating a parent row writes child rows. */
     public boolean writesChildren() {
         return onDelete != Action.REFUSE || onUpdate != Action.REFUSE;
     }

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds the table elsewhere that a foreign table is a name for: {@code CREATE FOREIGN TABLE x (…) SERVER shop OPTIONS
- * (table_name 'inventory')}, MySQL's {@code ENGINE = FEDERATED CONNECTION = 'shop/inventory'}.
+ * Finds the remote table that a foreign table refers to, as in {@code CREATE FOREIGN TABLE x (…) SERVER shop OPTIONS
+ * (table_name 'inventory')} or MySQL's {@code ENGINE = FEDERATED CONNECTION = 'shop/inventory'}.
  */
 final class ForeignTables {
 
@@ -18,11 +18,11 @@ final class ForeignTables {
 
     private ForeignTables() {}
 
-    /** The table behind the one that a statement creates; empty if the rows are its own. */
-    static Optional<TableName> behind(Tokens create) {
+    /** Returns the remote table of a CREATE TABLE statement; empty for an ordinary table. */
+    static Optional<TableName> remoteTable(Tokens create) {
         for (int i = 2; i < create.size(); i++) {
             if (create.is(i, "SERVER") && create.is(1, "FOREIGN")) {
-                return behind(create, i);
+                return remoteTable(create, i);
             }
             if (create.is(i, "CONNECTION")) {
                 return text(create, create.is(i + 1, "=") ? i + 2 : i + 1)
@@ -34,7 +34,7 @@ final class ForeignTables {
         return Optional.empty();
     }
 
-    private static Optional<TableName> behind(Tokens create, int server) {
+    private static Optional<TableName> remoteTable(Tokens create, int server) {
         Optional<String> table = Optional.empty();
         Optional<String> schema = Optional.empty();
         for (int i = server + 2; i < create.size(); i++) {

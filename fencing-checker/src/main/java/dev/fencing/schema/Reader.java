@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Reads a run of tokens from left to right. Each method either takes what it names and says so, or takes nothing. */
+/** A cursor over the tokens of a DDL statement. A {@code take} method consumes nothing unless it matches. */
 final class Reader {
 
     private final Tokens tokens;
@@ -27,7 +27,7 @@ final class Reader {
         return at;
     }
 
-    /** Whether these keywords or marks come next. */
+    /** Returns whether the next tokens are these keywords or symbols. */
     boolean sees(String... keywords) {
         for (int i = 0; i < keywords.length; i++) {
             if (!tokens.is(at + i, keywords[i])) {
@@ -70,7 +70,7 @@ final class Reader {
         at++;
     }
 
-    /** {@code IF EXISTS} or {@code IF NOT EXISTS}. */
+    /** Skips {@code IF EXISTS} or {@code IF NOT EXISTS}. */
     void skipIfExists() {
         if (!take("IF", "EXISTS")) {
             take("IF", "NOT", "EXISTS");
@@ -78,8 +78,8 @@ final class Reader {
     }
 
     /**
-     * A table's name with any number of qualifiers, of which the nearest counts as the schema. A qualifier that is only
-     * known at run time counts as none; a name that is only known at run time is no name.
+     * Consumes a table name with any number of qualifiers, the last of which is the schema. A qualifier that is
+     * computed at run time is ignored. If the name itself is computed, the result is empty.
      */
     Optional<TableName> takeName() {
         int i = at;
@@ -88,13 +88,13 @@ final class Reader {
             Token token = tokens.get(i);
             boolean dotted = tokens.is(i + 1, ".");
             if (dotted && tokens.is(i + 2, ".")) {
-                // T-SQL leaves the schema between two dots out: master..inventory
+                // T-SQL allows the schema to be omitted: master..inventory
                 schema = Optional.empty();
                 i += 3;
             } else if (dotted) {
                 schema = token.isName() ? Optional.of(token.value()) : Optional.empty();
                 i += 2;
-            } else if (token.isName() && !isGluedToHole(i)) {
+            } else if (token.isName() && !isPartlyComputed(i)) {
                 at = i + 1;
                 return Optional.of(new TableName(schema, token.value()));
             } else {
@@ -104,7 +104,7 @@ final class Reader {
         return Optional.empty();
     }
 
-    /** The name of a column or constraint, in lower case. */
+    /** Consumes the name of a column or constraint and returns it in lower case. */
     Optional<String> takeColumn() {
         if (atEnd() || !tokens.get(at).isName()) {
             return Optional.empty();
@@ -112,7 +112,7 @@ final class Reader {
         return Optional.of(tokens.get(at++).value().toLowerCase(Locale.ROOT));
     }
 
-    /** What stands between the parenthesis that comes next and the one that closes it, which is taken too. */
+    /** Consumes a parenthesised group and returns the tokens inside it. */
     Optional<Tokens> takeParentheses() {
         if (!sees("(")) {
             return Optional.empty();
@@ -123,7 +123,7 @@ final class Reader {
         return Optional.of(inside);
     }
 
-    /** The names in the parentheses that come next, in lower case: {@code (a, b)}. */
+    /** Consumes a list of names such as {@code (a, b)} and returns them in lower case. */
     Optional<List<String>> takeColumns() {
         return takeParentheses().map(inside -> {
             List<String> columns = new ArrayList<>();
@@ -134,17 +134,17 @@ final class Reader {
         });
     }
 
-    /** All that is left. */
+    /** Returns the remaining tokens. */
     Tokens rest() {
         return tokens.part(Math.min(at, tokens.size()), tokens.size());
     }
 
-    /** The tokens from {@code from} to here. */
+    /** Returns the tokens from index {@code from} to the current position. */
     Tokens since(int from) {
         return tokens.part(from, at);
     }
 
-    /** The parts between commas that stand in no parentheses; none of an empty run. */
+    /** Splits tokens at the commas outside parentheses. Returns no parts if there are no tokens. */
     static List<Tokens> splitAtCommas(Tokens tokens) {
         List<Tokens> parts = new ArrayList<>();
         int depth = 0;
@@ -181,12 +181,12 @@ final class Reader {
         return tokens.size();
     }
 
-    /** {@code tmp_${suffix}}: text that is only known at run time touches the name. */
-    private boolean isGluedToHole(int index) {
-        return isGlue(index, index - 1) || isGlue(index, index + 1);
+    /** Returns whether part of the name is computed at run time, as in {@code tmp_${suffix}}. */
+    private boolean isPartlyComputed(int index) {
+        return isAdjacentPlaceholder(index, index - 1) || isAdjacentPlaceholder(index, index + 1);
     }
 
-    private boolean isGlue(int name, int other) {
+    private boolean isAdjacentPlaceholder(int name, int other) {
         if (other < 0 || other >= tokens.size()) {
             return false;
         }

@@ -9,23 +9,20 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/**
- * Reads the renames that are statements of their own: {@code RENAME TABLE a TO b}, {@code RENAME a TO b},
- * {@code sp_rename}.
- */
+/** Parses standalone rename statements: {@code RENAME TABLE a TO b}, {@code RENAME a TO b} and {@code sp_rename}. */
 final class RenameParser {
 
     private RenameParser() {}
 
-    /** Whether the statement begins with RENAME; if so, its renames are added. */
-    static boolean read(Tokens tokens, List<SchemaChange> into) {
+    /** Adds the renames of a RENAME statement. Returns false for any other statement. */
+    static boolean parse(Tokens tokens, List<SchemaChange> into) {
         Reader reader = new Reader(tokens);
         if (!reader.take("RENAME")) {
             return false;
         }
         reader.takeOneOf("TABLE", "TABLES");
         reader.skipIfExists();
-        // MySQL renames from left to right, so that two tables can change places.
+        // MySQL applies the renames from left to right, so one statement can swap two tables.
         do {
             Optional<TableName> from = reader.takeName();
             boolean to = reader.take("TO");
@@ -37,7 +34,7 @@ final class RenameParser {
         return true;
     }
 
-    /** {@code EXEC sp_rename 'inventory.writer_epoch', 'version', 'COLUMN'}. */
+    /** Parses {@code EXEC sp_rename 'inventory.writer_epoch', 'version', 'COLUMN'}. */
     static void procedure(Tokens tokens, List<SchemaChange> into) {
         Reader reader = new Reader(tokens);
         reader.skip();
@@ -65,7 +62,7 @@ final class RenameParser {
         }
     }
 
-    /** A table keeps its schema if the new name says none. */
+    /** Returns the new name, with the old schema if the new name is unqualified. */
     static TableName inSchemaOf(TableName old, TableName renamed) {
         return renamed.schema().isPresent() ? renamed : new TableName(old.schema(), renamed.name());
     }

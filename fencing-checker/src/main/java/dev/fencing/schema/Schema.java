@@ -22,15 +22,15 @@ public final class Schema {
 
     final Map<Integer, Table> tables = new LinkedHashMap<>();
     final Map<String, List<Table>> tablesByName = new HashMap<>();
-    /** By the name of a table, the numbers of the tables that have had a foreign key to it. */
+    /** Maps a table name to the ids of the tables that have, or once had, a foreign key to it. */
     final Map<String, Set<Integer>> referring = new HashMap<>();
 
     final Map<String, List<View>> views = new HashMap<>();
     final Map<String, List<Synonym>> synonyms = new HashMap<>();
-    /** By bare name, and by what tells definitions of one name apart. */
+    /** Routines, triggers and rules, by unqualified name and then by {@link Definition#key}. */
     final Map<String, Map<String, List<Definition>>> definitions = new LinkedHashMap<>();
 
-    /** By bare name of a function, the triggers that call it. */
+    /** Maps the unqualified name of a function to the triggers that call it. */
     final Map<String, List<Definition>> callers = new HashMap<>();
 
     record View(TableName name, ViewQuery query) {}
@@ -44,7 +44,7 @@ public final class Schema {
         return new Schema();
     }
 
-    /** Every table that was created or mentioned, and not dropped. */
+    /** Returns every table that was created or altered, and not dropped. */
     public Collection<Table> tables() {
         return Collections.unmodifiableCollection(tables.values());
     }
@@ -60,7 +60,7 @@ public final class Schema {
         return Optional.ofNullable(tables.get(id));
     }
 
-    /** The tables whose foreign keys lead to a table, directly or through others. */
+    /** Returns the tables that reference a table through foreign keys, directly or indirectly. */
     public List<Table> referringTo(TableName parent) {
         List<Table> found = new ArrayList<>();
         Set<Integer> seen = new HashSet<>();
@@ -88,8 +88,8 @@ public final class Schema {
                 .toList();
     }
 
-    /** Whether this very definition is still there: not dropped, and not replaced by a newer one. */
-    @SuppressWarnings("ReferenceEquality") // a definition written again in the same words is another one
+    /** Returns whether this definition is still current: neither dropped nor replaced. */
+    @SuppressWarnings("ReferenceEquality") // an identical redefinition counts as a different definition
     public boolean has(Definition definition) {
         return definitions
                 .getOrDefault(definition.name().name(), Map.of())
@@ -98,20 +98,20 @@ public final class Schema {
                 .anyMatch(d -> d == definition);
     }
 
-    /** Whether a trigger calls a function. */
+    /** Returns whether any trigger calls the function. */
     public boolean isTriggered(TableName function) {
         return callers.getOrDefault(function.name(), List.of()).stream()
                 .anyMatch(d -> d.calls().filter(function::matches).isPresent() && has(d));
     }
 
-    /** Whether the name is that of a table, view or synonym that is known here. */
+    /** Returns whether the name belongs to a known table, view or synonym. */
     public boolean knows(TableName written) {
         return tablesByName.containsKey(written.name())
                 || views.containsKey(written.name())
                 || synonyms.containsKey(written.name());
     }
 
-    /** The names of tables, views and synonyms that are known, without their schemas, in lower case. */
+    /** Returns the unqualified, lower-case names of the known tables, views and synonyms. */
     public Set<String> names() {
         Set<String> names = new HashSet<>(tablesByName.keySet());
         names.addAll(views.keySet());
@@ -123,8 +123,8 @@ public final class Schema {
      * Returns the nearest table that matches the predicate and is affected by a write to this name. A write to a
      * partition or child affects its parents, and the reverse.
      */
-    public Optional<Reached> reached(TableName written, Predicate<Reached> sought) {
-        return search(written, sought, new ArrayDeque<>());
+    public Optional<Reached> reached(TableName written, Predicate<Reached> predicate) {
+        return search(written, predicate, new ArrayDeque<>());
     }
 
     /** Returns whether resolving this name exceeds {@link Limit#ALIAS_DEPTH}. */
@@ -136,17 +136,17 @@ public final class Schema {
         return search(written, any -> false, open).isEmpty() && !open.isEmpty();
     }
 
-    /** Searches breadth first; {@code open} keeps what was not visited. */
-    private Optional<Reached> search(TableName written, Predicate<Reached> sought, Deque<Reached> open) {
+    /** Searches breadth first. Afterwards, {@code open} holds the entries that were not visited. */
+    private Optional<Reached> search(TableName written, Predicate<Reached> predicate, Deque<Reached> open) {
         Set<Object> seen = new HashSet<>();
         Set<Integer> ancestors = new HashSet<>();
         open.add(new Reached(written, Optional.empty(), Optional.empty()));
-        // The step from a name to its table is not a level.
+        // Resolving a name to its table takes one step, which does not count towards the limit.
         for (int depth = 0; depth <= Limit.ALIAS_DEPTH.value() + 1 && !open.isEmpty(); depth++) {
             for (int left = open.size(); left > 0; left--) {
                 Reached next = open.remove();
                 boolean isNew = seen.add(next.table().<Object>map(Table::id).orElse(next.name()));
-                if (isNew && (next.table().isPresent() || !follow(next, open)) && sought.test(next)) {
+                if (isNew && (next.table().isPresent() || !follow(next, open)) && predicate.test(next)) {
                     return Optional.of(next);
                 }
                 if (isNew && next.table().isPresent()) {
@@ -157,7 +157,7 @@ public final class Schema {
         return Optional.empty();
     }
 
-    /** Adds what a name stands for; whether it stands for anything that is known. */
+    /** Queues the tables, synonym targets and view sources that a name refers to. Returns false if it is unknown. */
     private boolean follow(Reached name, Deque<Reached> open) {
         List<Table> named = tables(name.name());
         for (Table table : named) {
@@ -188,7 +188,7 @@ public final class Schema {
 
     private void relatives(Reached reached, Set<Integer> ancestors, Deque<Reached> open) {
         Table table = reached.table().orElseThrow();
-        // A partition's siblings are not written with it.
+        // A write to a partition does not affect its siblings.
         Set<Integer> children = ancestors.contains(table.id()) ? Set.of() : table.children;
         ancestors.addAll(table.parents);
         Stream.concat(table.parents.stream(), children.stream())

@@ -11,12 +11,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Applies one change after another, and has the schema as it is after each. */
+/** Computes a schema by applying changes in order. */
 public final class SchemaBuilder {
 
     private final Schema schema = new Schema();
-    private final List<Table> every = new ArrayList<>();
-    private final Map<String, List<Definition>> firingOn = new HashMap<>();
+    private final List<Table> allTables = new ArrayList<>();
+    private final Map<String, List<Definition>> triggersByTable = new HashMap<>();
     private int nextId;
 
     private SchemaBuilder() {}
@@ -25,39 +25,39 @@ public final class SchemaBuilder {
         return new SchemaBuilder();
     }
 
-    /** A fold that begins where another one ended, and leaves that one's schema as it is. */
+    /** Returns a builder that starts from a copy of the given schema. */
     public static SchemaBuilder from(Schema start) {
-        SchemaBuilder fold = new SchemaBuilder();
+        SchemaBuilder builder = new SchemaBuilder();
         start.tables.values().forEach(table -> {
             Table copy = table.copy();
-            fold.schema.tables.put(copy.id(), copy);
-            fold.every.add(copy);
-            fold.index(copy);
-            fold.nextId = Math.max(fold.nextId, copy.id() + 1);
+            builder.schema.tables.put(copy.id(), copy);
+            builder.allTables.add(copy);
+            builder.index(copy);
+            builder.nextId = Math.max(builder.nextId, copy.id() + 1);
         });
-        start.referring.forEach((name, ids) -> fold.schema.referring.put(name, new LinkedHashSet<>(ids)));
-        start.views.forEach((name, views) -> fold.schema.views.put(name, new ArrayList<>(views)));
-        start.synonyms.forEach((name, synonyms) -> fold.schema.synonyms.put(name, new ArrayList<>(synonyms)));
-        start.definitions().forEach(fold::define);
-        return fold;
+        start.referring.forEach((name, ids) -> builder.schema.referring.put(name, new LinkedHashSet<>(ids)));
+        start.views.forEach((name, views) -> builder.schema.views.put(name, new ArrayList<>(views)));
+        start.synonyms.forEach((name, synonyms) -> builder.schema.synonyms.put(name, new ArrayList<>(synonyms)));
+        start.definitions().forEach(builder::define);
+        return builder;
     }
 
-    /** The schema after the changes so far. It goes on changing with the fold. */
+    /** Returns a live view of the schema, which reflects later changes too. */
     public Schema schema() {
         return schema;
     }
 
-    /** Every table that there was at any time, dropped ones too. */
+    /** Returns every table that ever existed, including dropped ones. */
     public List<Table> everyTable() {
-        return Collections.unmodifiableList(every);
+        return Collections.unmodifiableList(allTables);
     }
 
     public void apply(SchemaChange change) {
         if (change instanceof SchemaChange.CreateTable create) {
             create(create);
         } else if (change instanceof SchemaChange.DropTable drop) {
-            dropFiring(drop.table());
-            // A foreign table is a name for another one.
+            dropTriggers(drop.table());
+            // Foreign tables are stored as synonyms.
             dropSynonym(drop.table());
             schema.tables(drop.table()).forEach(this::drop);
         } else if (change instanceof SchemaChange.RenameTable rename) {
@@ -99,7 +99,7 @@ public final class SchemaBuilder {
         } else if (change instanceof SchemaChange.Undefine drop) {
             undefine(drop);
         } else if (!(change instanceof SchemaChange.ReplaceValues)) {
-            // What the rows hold is no part of the schema; every other change is.
+            // ReplaceValues changes only rows; every other kind of change must be handled above.
             throw new AssertionError("unknown change: " + change);
         }
     }
@@ -110,7 +110,7 @@ public final class SchemaBuilder {
                 .computeIfAbsent(newer.key(), k -> new ArrayList<>(1));
         same.removeIf(d -> d.isReplacedBy(newer));
         same.add(newer);
-        note(newer);
+        indexTrigger(newer);
     }
 
     private void undefine(SchemaChange.Undefine drop) {
@@ -121,10 +121,11 @@ public final class SchemaBuilder {
         }
     }
 
-    private void note(Definition definition) {
+    private void indexTrigger(Definition definition) {
         definition
                 .on()
-                .ifPresent(on -> firingOn.computeIfAbsent(on.name(), n -> new ArrayList<>())
+                .ifPresent(on -> triggersByTable
+                        .computeIfAbsent(on.name(), n -> new ArrayList<>())
                         .add(definition));
         definition
                 .calls()
@@ -139,11 +140,11 @@ public final class SchemaBuilder {
     }
 
     private void create(SchemaChange.CreateTable create) {
-        Optional<Table> there = exactly(create.table());
-        if (create.onlyIfMissing() && there.filter(Table::created).isPresent()) {
+        Optional<Table> existing = bestMatch(create.table());
+        if (create.onlyIfMissing() && existing.filter(Table::created).isPresent()) {
             return;
         }
-        Table table = there.orElseGet(() -> newTable(create.table()));
+        Table table = existing.orElseGet(() -> newTable(create.table()));
         boolean known = create.columnsKnown();
         List<Column> copied = new ArrayList<>();
         for (TableName source : create.copied()) {
@@ -158,10 +159,10 @@ public final class SchemaBuilder {
         create.parents().forEach(parent -> attach(table, parent));
     }
 
-    /** What fires on a table goes with it. */
-    @SuppressWarnings("ReferenceEquality") // a definition written again in the same words is another one
-    private void dropFiring(TableName table) {
-        firingOn.getOrDefault(table.name(), new ArrayList<>()).removeIf(definition -> {
+    /** Drops the triggers and rules of a dropped table. */
+    @SuppressWarnings("ReferenceEquality") // an identical redefinition counts as a different definition
+    private void dropTriggers(TableName table) {
+        triggersByTable.getOrDefault(table.name(), new ArrayList<>()).removeIf(definition -> {
             boolean fires = definition.on().filter(table::matches).isPresent();
             if (fires) {
                 schema.definitions
@@ -221,13 +222,13 @@ public final class SchemaBuilder {
         return redefine.nullable().map(typed::nullable).orElse(typed);
     }
 
-    /** Does something to the tables of a name; one that nobody has created yet was there before. */
+    /** Applies a change to the tables with this name. An unknown table is assumed to exist already. */
     private void on(TableName name, Consumer<Table> change) {
         List<Table> named = schema.tables(name);
         (named.isEmpty() ? List.of(newTable(name)) : named).forEach(change);
     }
 
-    private Optional<Table> exactly(TableName name) {
+    private Optional<Table> bestMatch(TableName name) {
         List<Table> named = schema.tables(name);
         return named.stream()
                 .filter(t -> t.name().equals(name))
@@ -238,7 +239,7 @@ public final class SchemaBuilder {
     private Table newTable(TableName name) {
         Table table = new Table(nextId++, name);
         schema.tables.put(table.id(), table);
-        every.add(table);
+        allTables.add(table);
         index(table);
         return table;
     }

@@ -5,23 +5,21 @@ import dev.fencing.table.TableName;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * One thing that a statement does to the schema. Names of columns and constraints are without quotes, in lower case.
- */
+/** One change that a statement makes to the schema. Column and constraint names are unquoted and in lower case. */
 public sealed interface SchemaChange {
 
-    /** The statement, or the action of an {@code ALTER}; a finding stands at the first of them. */
+    /** Returns the statement, or the action of an {@code ALTER}. Findings are reported at its first token. */
     Tokens at();
 
     /**
      * {@code CREATE TABLE}.
      *
-     * @param columns in order, the ones that are spelt out
-     * @param copied tables whose columns come in addition: {@code LIKE}, {@code INHERITS}, {@code PARTITION OF},
+     * @param columns the explicitly listed columns, in order
+     * @param copied the tables whose columns are added by {@code LIKE}, {@code INHERITS}, {@code PARTITION OF} or
      *     {@code AS SELECT * FROM}
-     * @param columnsKnown whether {@code columns} and {@code copied} are all of them
-     * @param onlyIfMissing whether a table of that name stays as it is ({@code IF NOT EXISTS})
-     * @param parents the tables that show this one's rows too: {@code INHERITS}, {@code PARTITION OF}
+     * @param columnsKnown whether {@code columns} and {@code copied} cover all columns
+     * @param onlyIfMissing whether an existing table is left unchanged ({@code IF NOT EXISTS})
+     * @param parents the tables that include this table's rows, through {@code INHERITS} or {@code PARTITION OF}
      */
     record CreateTable(
             Tokens at,
@@ -55,14 +53,14 @@ public sealed interface SchemaChange {
     /**
      * A new type, a new nullability, or both.
      *
-     * @param type empty if it stays
-     * @param nullable empty if it stays
+     * @param type empty if unchanged
+     * @param nullable empty if unchanged
      */
     record RedefineColumn(
             Tokens at, TableName table, String column, Optional<DataType> type, Optional<Boolean> nullable)
             implements SchemaChange {}
 
-    /** {@code TYPE bigint USING 0}: every row gets a value that is not made of the one which it had. */
+    /** A conversion such as {@code TYPE bigint USING 0}, which discards the column's old values. */
     record ReplaceValues(Tokens at, TableName table, String column) implements SchemaChange {}
 
     record AddForeignKey(Tokens at, ForeignKey foreignKey) implements SchemaChange {}
@@ -71,7 +69,7 @@ public sealed interface SchemaChange {
 
     record RenameConstraint(Tokens at, TableName table, String from, String to) implements SchemaChange {}
 
-    /** {@code ATTACH PARTITION}, {@code INHERIT}: the child's rows are rows of the parent from here on. */
+    /** {@code ATTACH PARTITION} or {@code INHERIT}: from now on, the parent includes the child's rows. */
     record AttachChild(Tokens at, TableName parent, TableName child) implements SchemaChange {}
 
     record DetachChild(Tokens at, TableName parent, TableName child) implements SchemaChange {}
@@ -85,14 +83,14 @@ public sealed interface SchemaChange {
 
     record DropSynonym(Tokens at, TableName synonym) implements SchemaChange {}
 
-    /** A routine, trigger or rule is made or made anew. */
+    /** Creates or replaces a routine, trigger or rule. */
     record Define(Tokens at, Definition definition) implements SchemaChange {}
 
     /**
-     * A routine, trigger or rule is dropped.
+     * Drops a routine, trigger or rule.
      *
-     * @param parameters the types between the parentheses behind the name; empty if there are no parentheses
-     * @param on the table behind {@code ON}
+     * @param parameters the parameter types after the name; empty if there are no parentheses
+     * @param on the table after {@code ON}
      */
     record Undefine(
             Tokens at, Definition.Kind kind, TableName name, Optional<List<String>> parameters, Optional<TableName> on)

@@ -17,11 +17,11 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * Finds what a statement does to the schema.
+ * Finds the changes that a statement makes to the schema.
  *
- * <p>A change counts wherever the statement makes it at once: at its beginning, behind a guard ({@code IF OBJECT_ID(…)
- * IS NOT NULL DROP TABLE …}), in a batch without semicolons, in an anonymous block, in dynamic SQL. The body of a
- * routine or trigger changes nothing when it is defined.
+ * <p>A change counts wherever it runs immediately: at the start of the statement, under a condition ({@code IF
+ * OBJECT_ID(…) IS NOT NULL DROP TABLE …}), in a batch without semicolons, in an anonymous block or in dynamic SQL. The
+ * body of a routine or trigger is ignored, because defining it does not run it.
  */
 public final class SchemaChanges {
 
@@ -38,7 +38,7 @@ public final class SchemaChanges {
             "ROUTINE",
             "SCHEMA");
 
-    /** What can stand between CREATE and the kind of object. */
+    /** Keywords that may appear between CREATE and the object type. */
     private static final Set<String> MODIFIERS = Set.of(
             "OR",
             "REPLACE",
@@ -82,28 +82,28 @@ public final class SchemaChanges {
             "INVOKER",
             "CURRENT_USER");
 
-    /** Words in front of CREATE, ALTER or DROP that show it to be something else: a privilege, an event, a question. */
+    /** After these tokens, CREATE, ALTER or DROP is a privilege, a trigger event or part of SHOW, not a statement. */
     private static final Set<String> NOT_BEFORE =
             Set.of("GRANT", "REVOKE", "DENY", "AFTER", "BEFORE", "FOR", "ON", "SHOW", ",");
 
-    private static final int LONGEST_MODIFIERS = 16;
+    private static final int MAX_MODIFIERS = 16;
 
     private SchemaChanges() {}
 
-    /** The changes that the statement makes, in order; none if it makes none that concern a table's rows. */
+    /** Returns the statement's changes in order, ignoring objects that cannot affect the rows of a table. */
     public static List<SchemaChange> in(Statement statement, Dialect dialect) {
         return in(WriteFinder.parse(statement, dialect), dialect);
     }
 
-    /** The same for a parsed statement. Nested SQL comes from the traversal that found its writes. */
+    /** Returns the changes of a parsed statement, reusing the nested SQL that was found with its writes. */
     public static List<SchemaChange> in(ParsedStatement statement, Dialect dialect) {
         List<SchemaChange> changes = new ArrayList<>();
-        read(statement.tokens(), statement.nested(), dialect, changes);
+        parse(statement.tokens(), statement.nested(), dialect, changes);
         return List.copyOf(changes);
     }
 
-    private static void read(Tokens tokens, List<NestedSql> nested, Dialect dialect, List<SchemaChange> into) {
-        if (RenameParser.read(tokens, into)) {
+    private static void parse(Tokens tokens, List<NestedSql> nested, Dialect dialect, List<SchemaChange> into) {
+        if (RenameParser.parse(tokens, into)) {
             return;
         }
         if (tokens.is(0, "SELECT") && dialect.selectIntoCreatesTable(false)) {
@@ -112,7 +112,7 @@ public final class SchemaChanges {
         Deque<NestedSql> pending = new ArrayDeque<>(nested);
         int at = 0;
         while (at < tokens.size()) {
-            readNested(tokens, pending, tokens.get(at).start(), dialect, into);
+            parseNested(tokens, pending, tokens.get(at).start(), dialect, into);
             int object = objectAt(tokens, at);
             if (object < 0) {
                 if (tokens.is(at, "EXEC") || tokens.is(at, "EXECUTE")) {
@@ -131,19 +131,22 @@ public final class SchemaChanges {
             }
             at = end;
         }
-        readNested(tokens, pending, tokens.end(), dialect, into);
+        parseNested(tokens, pending, tokens.end(), dialect, into);
     }
 
-    /** Reads the nested SQL that begins before a position. */
-    private static void readNested(
+    /** Parses the nested SQL that starts before an offset. */
+    private static void parseNested(
             Tokens outer, Deque<NestedSql> pending, int before, Dialect dialect, List<SchemaChange> into) {
         while (!pending.isEmpty() && pending.element().origin().start() < before) {
             NestedSql sql = pending.remove();
-            read(located(outer, sql), sql.nested(), dialect, into);
+            parse(located(outer, sql), sql.nested(), dialect, into);
         }
     }
 
-    /** A body that is a string or a function call ends at the semicolon; any other takes the rest of the code. */
+    /**
+     * Returns the end of a routine or trigger: the semicolon if its body is a string or a function call, otherwise the
+     * end of the code.
+     */
     private static int endOfDefinition(Tokens tokens, int object) {
         boolean closed = false;
         for (int i = object + 1; i < tokens.size() && !tokens.is(i, "BEGIN"); i++) {
@@ -165,20 +168,20 @@ public final class SchemaChanges {
             reader.skip();
         }
         switch (part.get(0).value().toUpperCase(Locale.ROOT)) {
-            case "CREATE" -> CreateParser.read(part, kind, isTemporary(part, object), reader, into);
-            case "ALTER" -> AlterParser.read(part, kind, reader, dialect, into);
-            case "DROP" -> DropParser.read(part, kind, reader, into);
+            case "CREATE" -> CreateParser.parse(part, kind, isTemporary(part, object), reader, into);
+            case "ALTER" -> AlterParser.parse(part, kind, reader, dialect, into);
+            case "DROP" -> DropParser.parse(part, kind, reader, into);
             default -> throw new AssertionError("unknown schema change: " + part.get(0));
         }
     }
 
-    /** The index of the kind of object that a change which begins at {@code at} is about; -1 if none begins there. */
+    /** Returns the index of the object type (such as TABLE) if a change starts at {@code at}, otherwise -1. */
     private static int objectAt(Tokens tokens, int at) {
         boolean begins = tokens.is(at, "CREATE") || tokens.is(at, "ALTER") || tokens.is(at, "DROP");
         if (!begins || (at > 0 && NOT_BEFORE.contains(tokens.get(at - 1).value().toUpperCase(Locale.ROOT)))) {
             return -1;
         }
-        int limit = Math.min(tokens.size(), at + LONGEST_MODIFIERS);
+        int limit = Math.min(tokens.size(), at + MAX_MODIFIERS);
         boolean definer = false;
         for (int i = at + 1; i < limit; i++) {
             Token token = tokens.get(i);
@@ -209,7 +212,7 @@ public final class SchemaChanges {
         return false;
     }
 
-    /** Where the change ends: at a semicolon, or where the next one begins. */
+    /** Returns the end of a change: the next semicolon or the start of the next change. */
     private static int endOf(Tokens tokens, int from) {
         int depth = 0;
         for (int i = from; i < tokens.size(); i++) {
@@ -225,7 +228,10 @@ public final class SchemaChanges {
         return tokens.size();
     }
 
-    /** Changes in a string with escapes are located at its quote: version 1 baselines depend on that position. */
+    /**
+     * Locates changes inside a string with escapes at its opening quote, because version 1 baselines store that
+     * position.
+     */
     private static Tokens located(Tokens outer, NestedSql sql) {
         Token origin = sql.origin();
         int start = outer.text().sourceOffset(origin.start());

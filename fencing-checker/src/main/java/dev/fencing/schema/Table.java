@@ -74,12 +74,12 @@ public final class Table {
         return created;
     }
 
-    /** Whether {@link #columns()} are all of its columns. */
+    /** Returns whether {@link #columns()} is complete. */
     public boolean columnsKnown() {
         return columnsKnown;
     }
 
-    /** The columns that are known, in order. */
+    /** Returns the known columns in order. */
     public List<Column> columns() {
         return List.copyOf(columns.values());
     }
@@ -88,12 +88,12 @@ public final class Table {
         return Optional.ofNullable(columns.get(column));
     }
 
-    /** The foreign keys of this table's rows. */
+    /** Returns the foreign keys that this table declares. */
     public Collection<ForeignKey> foreignKeys() {
         return Collections.unmodifiableCollection(foreignKeys.values());
     }
 
-    /** The names of its columns in order, if all are known. */
+    /** Returns the column names in order, if all are known. */
     Optional<List<String>> columnNames() {
         return columnsKnown ? Optional.of(List.copyOf(columns.keySet())) : Optional.empty();
     }
@@ -124,7 +124,7 @@ public final class Table {
         columns.remove(column);
     }
 
-    /** Renames a column in its place. */
+    /** Renames a column, keeping its position. */
     void rename(String from, String to) {
         if (!columns.containsKey(from)) {
             put(new Column(to, DataType.UNKNOWN, false, false));
@@ -137,7 +137,7 @@ public final class Table {
         }
     }
 
-    /** Adds a key; a second one of the same name gets a number, as the database would do. */
+    /** Adds a foreign key. A duplicate name gets a numeric suffix, as it would in the database. */
     void put(ForeignKey key) {
         String free = key.name();
         while (foreignKeys.containsKey(free)) {

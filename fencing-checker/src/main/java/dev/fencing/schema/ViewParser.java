@@ -9,15 +9,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Reads the query of a view: which rows of which tables can be written through it, and under which column names. */
+/** Parses the query of a view to find the tables that can be written through it, and the names of their columns. */
 final class ViewParser {
 
     private static final ViewQuery NOT_WRITABLE = new ViewQuery(Optional.empty(), List.of(), List.of());
 
     private ViewParser() {}
 
-    /** The view whose column list or options come next. */
-    static ViewQuery read(Reader reader) {
+    /** Parses the part of a view definition after its name. */
+    static ViewQuery parse(Reader reader) {
         Optional<List<String>> names = reader.takeColumns();
         while (!reader.atEnd() && !reader.take("AS")) {
             if (reader.takeParentheses().isEmpty()) {
@@ -27,19 +27,19 @@ final class ViewParser {
         return query(names, reader.rest());
     }
 
-    /** The table of {@code SELECT * FROM table}, {@code TABLE table}. */
+    /** Returns the table if the query is {@code SELECT * FROM table} or {@code TABLE table}. */
     static Optional<TableName> allColumnsOf(Tokens query) {
-        ViewQuery read = query(Optional.empty(), query);
-        boolean all = read.from().size() == 1
-                && read.items().size() == 1
-                && read.items().get(0) instanceof Item.Star;
-        return all ? Optional.of(read.from().get(0).table()) : Optional.empty();
+        ViewQuery parsed = query(Optional.empty(), query);
+        boolean all = parsed.from().size() == 1
+                && parsed.items().size() == 1
+                && parsed.items().get(0) instanceof Item.Star;
+        return all ? Optional.of(parsed.from().get(0).table()) : Optional.empty();
     }
 
     private static ViewQuery query(Optional<List<String>> names, Tokens tokens) {
         Reader reader = new Reader(tokens);
         Optional<Tokens> inner = reader.takeParentheses();
-        // As many parentheses as one likes may stand around a query.
+        // A query may be wrapped in any number of parentheses.
         while (inner.isPresent()) {
             reader = new Reader(inner.get());
             inner = reader.takeParentheses();
@@ -93,7 +93,7 @@ final class ViewParser {
         return reader.atEnd() ? new Item.Of(qualifier, column.get(), as) : new Item.Expression();
     }
 
-    /** The tables behind FROM; empty if what follows them makes the view read-only. */
+    /** Returns the tables of the FROM clause; empty if a later clause makes the view read-only. */
     private static Optional<List<From>> from(Reader reader) {
         List<From> tables = new ArrayList<>();
         boolean expected = true;

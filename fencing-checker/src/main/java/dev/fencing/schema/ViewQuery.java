@@ -29,18 +29,18 @@ public record ViewQuery(Optional<List<String>> names, List<Item> items, List<Fro
     /** One item of the select list. */
     public sealed interface Item {
 
-        /** {@code *} or {@code alias.*} */
+        /** {@code *} or {@code alias.*}. */
         record Star(Optional<String> of) implements Item {}
 
-        /** A column, under its own name or another. */
+        /** A column, with or without an alias. */
         record Of(Optional<String> qualifier, String column, String as) implements Item {}
 
-        /** An expression, through which nothing can be written. */
+        /** A computed column, which cannot be written. */
         record Expression() implements Item {}
     }
 
     /**
-     * The name under which the view shows a column of one of its tables; empty if it does not, or if nobody can say.
+     * Returns the view's name for a column of one of its tables; empty if the column is hidden or its name is unknown.
      *
      * @param columnsOfTable the table's columns in order, if they are known
      */

@@ -3,7 +3,7 @@ package dev.fencing.sql;
 import java.util.Optional;
 
 /**
- * What a program binds to a parameter.
+ * The value that a program binds to a parameter.
  *
  * @param identity equal for two parameters only if they are computed from the same value
  * @param incremented whether a positive constant is added to that value

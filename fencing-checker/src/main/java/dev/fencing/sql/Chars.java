@@ -19,13 +19,15 @@ public final class Chars implements CharSequence {
     private final List<Piece> pieces;
     private final int length;
 
-    /** Formats other than SQL ask for the whole string many times. */
+    /** Caches the whole text as a string, because parsers of formats other than SQL request it many times. */
     private volatile @Nullable String copied;
 
     /** The piece last accessed. A data race only costs a search, because pieces are immutable. */
     private Piece recent = Piece.EMPTY;
 
-    /** The characters from {@code start} to {@code end} are in {@code buffer}, {@code shift} positions later. */
+    /**
+     * Maps the range from {@code start} to {@code end} to {@code buffer}: character {@code i} is at {@code i + shift}.
+     */
     private record Piece(CharBuffer buffer, int start, int end, int shift) {
         static final Piece EMPTY = new Piece(CharBuffer.allocate(0), 0, 0, 0);
     }

@@ -165,12 +165,14 @@ public interface Dialect {
         return "p_" + name;
     }
 
-    /** How a statement reads the epoch that its session presents; empty if it cannot. */
+    /** Returns the SQL expression for the epoch that is set on the database session; empty if there is none. */
     default Optional<String> sessionEpoch() {
         return Optional.empty();
     }
 
-    /** Returns an expression that increments the epoch so that the claimant can read the result. */
+    /**
+     * Returns an expression that increments the epoch in such a way that the claiming worker can read the new value.
+     */
     default String nextEpoch(String column) {
         return column + " + 1";
     }
@@ -199,20 +201,20 @@ public interface Dialect {
         EITHER
     }
 
-    /** Client programs whose commands scripts contain. */
+    /** The command-line clients whose commands may appear in a script. */
     enum ClientCommands {
         NONE,
         /** Backslash commands, and the data of {@code COPY … FROM stdin}. */
         PSQL,
         /** {@code DELIMITER}, {@code USE} and {@code SOURCE}. */
         MYSQL,
-        /** {@code /} and the commands that end with their line. */
+        /** {@code /}, and the SQL*Plus commands that end at the end of the line. */
         SQLPLUS,
         /** {@code GO} and commands that begin with a colon. */
         SQLCMD,
         /** Commands that begin with a dot. */
         SQLITE,
-        /** Any of the above that is unambiguous. */
+        /** Any of the above commands that is unambiguous. */
         ANY
     }
 

@@ -2,7 +2,10 @@ package dev.fencing.sql;
 
 import java.util.Locale;
 
-/** The limits past which SQL is left unread and reported. {@code docs/limits.md} lists them for users. */
+/**
+ * The size limits of the analysis. SQL that exceeds one is skipped and reported. {@code docs/limits.md} lists them for
+ * users.
+ */
 public enum Limit {
     STATEMENT_TOKENS(1_000_000, "tokens in one statement"),
     STATEMENT_LENGTH(32_000_000, "characters in one statement"),

@@ -3,21 +3,21 @@ package dev.fencing.sql;
 import java.util.Locale;
 import java.util.Set;
 
-/** Which files hold SQL, by their names. */
+/** Recognises SQL files by their extension. */
 public final class SqlFiles {
 
-    private static final Set<String> ENDINGS = Set.of(
+    private static final Set<String> EXTENSIONS = Set.of(
             "sql", "ddl", "dml", "psql", "pgsql", "mysql", "tsql", "plsql", "pls", "plb", "pks", "pkb", "pck", "prc",
             "fnc", "trg", "vw", "tab");
 
     private SqlFiles() {}
 
     /**
-     * Whether a file holds SQL.
+     * Returns whether a file has an SQL extension.
      *
-     * @param name with or without the folders that it stands in
+     * @param name the file name, with or without its directory
      */
     public static boolean isOne(String name) {
-        return ENDINGS.contains(name.substring(name.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT));
+        return EXTENSIONS.contains(name.substring(name.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT));
     }
 }

@@ -73,7 +73,7 @@ public final class SqlText {
         return text.indexOf(HOLE) >= 0;
     }
 
-    /** The offset in the source file of the character at {@code offset}, which may be the end of the text. */
+    /** Returns the source offset of the character at {@code offset}, which may be the end of the text. */
     public int sourceOffset(int offset) {
         if (starts.length == 0) {
             return 0;

@@ -7,11 +7,11 @@ import java.util.HexFormat;
 import java.util.stream.Stream;
 
 /**
- * Identifies a statement by its tokens, whatever its position, layout, comments and length. Baselines store values
- * derived from it: a change to the computation needs a new baseline version.
+ * Identifies a statement by its tokens, regardless of its position, layout, comments and length. Baselines store values
+ * derived from it, so a change to the computation needs a new baseline version.
  *
  * @param hash 128 bits in hexadecimal
- * @param complete whether all of the statement is known before run time
+ * @param complete whether the whole statement is known before run time
  */
 public record StatementDigest(String hash, boolean complete) {
 
@@ -34,7 +34,7 @@ public record StatementDigest(String hash, boolean complete) {
         return new StatementDigest(hex(digest), true);
     }
 
-    /** Returns the digest of a statement that may be this one or the other. */
+    /** Combines the digests of two alternative forms of one statement. */
     public StatementDigest and(StatementDigest other) {
         return new StatementDigest(of(Stream.of(hash, other.hash)).hash, complete && other.complete);
     }
@@ -42,7 +42,7 @@ public record StatementDigest(String hash, boolean complete) {
     private static void update(MessageDigest digest, CharSequence text, int from, int to) {
         for (int i = from; i < to; i++) {
             char c = text.charAt(i);
-            // Line ends depend on the checkout.
+            // Line endings depend on the checkout, so they must not affect the digest.
             if (c != '\r') {
                 digest.update((byte) (c >> 8));
                 digest.update((byte) c);

@@ -24,7 +24,7 @@ public record Token(TokenKind kind, int start, int end, String value) {
         return value.length() > 1 && Character.isUpperCase(value.charAt(0)) && Character.isLowerCase(value.charAt(1));
     }
 
-    /** Whether it can be a name: an unquoted word (which may be a keyword) or a quoted name. */
+    /** Returns whether this can be a name: an unquoted word (which may be a keyword) or a quoted name. */
     public boolean isName() {
         return kind == TokenKind.WORD || kind == TokenKind.QUOTED_NAME;
     }

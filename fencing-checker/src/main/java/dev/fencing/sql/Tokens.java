@@ -62,7 +62,7 @@ public final class Tokens {
         return index >= 0 && index < tokens.size() && tokens.get(index).is(keyword);
     }
 
-    /** Whether any token is of that kind. */
+    /** Returns whether any token has the given kind. */
     public boolean has(TokenKind kind) {
         for (int i = 0, size = size(); i < size; i++) {
             if (get(i).kind() == kind) {
@@ -72,17 +72,19 @@ public final class Tokens {
         return false;
     }
 
-    /** Returns the same tokens, already lexed, for faster access. */
+    /** Returns the same tokens with lazy lexing completed, for faster access. */
     public Tokens lexed() {
         return new Tokens(text, Lexer.unwrap(tokens), start, end);
     }
 
-    /** The tokens from {@code from} up to {@code to}, exclusive. */
+    /** Returns the tokens from index {@code from} up to {@code to}, exclusive. */
     public Tokens part(int from, int to) {
         return new Tokens(text, tokens.subList(from, to));
     }
 
-    /** Returns an equivalent sequence of other tokens from the same text, which need not be contiguous. */
+    /**
+     * Returns a sequence with this one's start and end but other tokens of the same text, which need not be contiguous.
+     */
     public Tokens standingFor(List<Token> others) {
         return new Tokens(text, List.copyOf(others), start, end);
     }
@@ -104,17 +106,17 @@ public final class Tokens {
         return tokens;
     }
 
-    /** Where the first token begins in the text; 0 if there is none. */
+    /** Returns the start offset of the first token; 0 if there is none. */
     public int start() {
         return start;
     }
 
-    /** Where the last token ends in the text; 0 if there is none. */
+    /** Returns the end offset of the last token; 0 if there is none. */
     public int end() {
         return end;
     }
 
-    /** The text from the first token to the last, comments and white space included. */
+    /** Returns the text from the first token to the last, including comments and white space. */
     public String asWritten() {
         return text.chars().substring(start(), end());
     }

@@ -1,7 +1,7 @@
 /**
- * Splits SQL into tokens and statements, in each supported dialect.
+ * The values that the whole SQL engine shares: text with source positions, tokens and dialects.
  *
- * <p>Every function accepts any input and runs in linear time.
+ * <p>Every function in this package and its sub-packages accepts any input and runs in linear time.
  */
 @NullMarked
 package dev.fencing.sql;

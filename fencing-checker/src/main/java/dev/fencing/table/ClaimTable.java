@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The table that serialises the claims: the arbiter.
+ * A table of jobs or leases that workers claim. It serialises the claims, and so acts as the arbiter.
  *
  * @param epochColumn the counter that each claim increments, in lower case
- * @param statusColumn in lower case; {@link #NONE} if only the lease says whether a row is held
- * @param claimedStatuses the statuses of a job that somebody holds
- * @param leaseColumn when the lease ends, in lower case; {@link #NONE} if claims do not expire
+ * @param statusColumn the status column in lower case; {@link #NONE} if only the lease shows whether a row is claimed
+ * @param claimedStatuses the statuses of a claimed job
+ * @param leaseColumn the column with the lease's expiry time, in lower case; {@link #NONE} if claims do not expire
  * @param declaredKey the columns that identify a job, in lower case; empty if they are not declared
  * @param holderColumn the column that names the holder, in lower case, if it is declared
  */
@@ -22,7 +22,7 @@ public record ClaimTable(
         List<String> declaredKey,
         Optional<String> holderColumn) {
 
-    /** A table with the default key. */
+    /** Creates a claim table with the default key and no holder column. */
     public ClaimTable(
             TableName name, String epochColumn, String statusColumn, List<String> claimedStatuses, String leaseColumn) {
         this(name, epochColumn, statusColumn, claimedStatuses, leaseColumn, List.of(), Optional.empty());

@@ -6,16 +6,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Puts declarations from several places together: a table may be declared often, but only in one way. */
+/** Merges declarations from several sources. A table may be declared more than once if the declarations agree. */
 final class DeclarationMerge {
 
     private DeclarationMerge() {}
 
     static List<FencedTable> fenced(List<FencedTable> first, List<FencedTable> second) {
         Map<TableName, FencedTable> tables = new LinkedHashMap<>();
-        for (List<FencedTable> some : List.of(first, second)) {
-            for (FencedTable table : some) {
-                tables.merge(table.name(), table, DeclarationMerge::same);
+        for (List<FencedTable> declared : List.of(first, second)) {
+            for (FencedTable table : declared) {
+                tables.merge(table.name(), table, DeclarationMerge::mergeEqual);
             }
         }
         return new ArrayList<>(tables.values());
@@ -23,18 +23,18 @@ final class DeclarationMerge {
 
     static List<ClaimTable> claims(List<ClaimTable> first, List<ClaimTable> second) {
         Map<TableName, ClaimTable> tables = new LinkedHashMap<>();
-        for (List<ClaimTable> some : List.of(first, second)) {
-            for (ClaimTable table : some) {
-                tables.merge(table.name(), table, DeclarationMerge::same);
+        for (List<ClaimTable> declared : List.of(first, second)) {
+            for (ClaimTable table : declared) {
+                tables.merge(table.name(), table, DeclarationMerge::mergeEqual);
             }
         }
         return new ArrayList<>(tables.values());
     }
 
-    private static FencedTable same(FencedTable one, FencedTable other) {
-        agree(one.name(), "fence", one.fence().name(), other.fence().name());
-        agree(one.name(), "epoch column", one.epochColumn(), other.epochColumn());
-        agree(
+    private static FencedTable mergeEqual(FencedTable one, FencedTable other) {
+        requireEqual(one.name(), "fence", one.fence().name(), other.fence().name());
+        requireEqual(one.name(), "epoch column", one.epochColumn(), other.epochColumn());
+        requireEqual(
                 one.name(),
                 "comparison",
                 one.comparison().name(),
@@ -44,35 +44,36 @@ final class DeclarationMerge {
         return new FencedTable(one.name(), one.epochColumn(), one.comparison(), sequence, repository, one.fence());
     }
 
-    private static ClaimTable same(ClaimTable one, ClaimTable other) {
-        agree(one.name(), "epoch column", one.epochColumn(), other.epochColumn());
-        agree(one.name(), "status column", one.statusColumn(), other.statusColumn());
-        agree(
+    private static ClaimTable mergeEqual(ClaimTable one, ClaimTable other) {
+        requireEqual(one.name(), "epoch column", one.epochColumn(), other.epochColumn());
+        requireEqual(one.name(), "status column", one.statusColumn(), other.statusColumn());
+        requireEqual(
                 one.name(),
                 "claimed statuses",
                 String.join("|", one.claimedStatuses()),
                 String.join("|", other.claimedStatuses()));
-        agree(one.name(), "lease column", one.leaseColumn(), other.leaseColumn());
+        requireEqual(one.name(), "lease column", one.leaseColumn(), other.leaseColumn());
         Optional<String> holder = either(one.name(), "holder column", one.holderColumn(), other.holderColumn());
         if (one.declaredKey().isEmpty()) {
             return other.withHolder(holder);
         }
         if (!other.declaredKey().isEmpty()) {
-            agree(one.name(), "key", String.join("|", one.declaredKey()), String.join("|", other.declaredKey()));
+            requireEqual(one.name(), "key", String.join("|", one.declaredKey()), String.join("|", other.declaredKey()));
         }
         return one.withHolder(holder);
     }
 
-    private static Optional<String> either(TableName table, String what, Optional<String> one, Optional<String> other) {
+    private static Optional<String> either(
+            TableName table, String setting, Optional<String> one, Optional<String> other) {
         if (one.isPresent() && other.isPresent()) {
-            agree(table, what, one.get(), other.get());
+            requireEqual(table, setting, one.get(), other.get());
         }
         return one.or(() -> other);
     }
 
-    private static void agree(TableName table, String what, String one, String other) {
+    private static void requireEqual(TableName table, String setting, String one, String other) {
         if (!one.equals(other)) {
-            throw new DeclarationException("The table " + table + " is declared twice, once with the " + what + " "
+            throw new DeclarationException("The table " + table + " is declared twice, once with the " + setting + " "
                     + one + " and once with " + other + ": make the declarations agree, or remove one.");
         }
     }

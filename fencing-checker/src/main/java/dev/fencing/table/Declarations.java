@@ -24,7 +24,7 @@ public final class Declarations {
         this(fenced, claims, Map.of());
     }
 
-    /** Declarations in which some names are quoted. Spellings are not part of equality. */
+    /** Creates declarations in which some names are quoted. Spellings are ignored by {@code equals}. */
     public Declarations(List<FencedTable> fenced, List<ClaimTable> claims, Map<TableName, Spelling> spellings) {
         this.spellings = Map.copyOf(spellings);
         this.fenced = List.copyOf(fenced);

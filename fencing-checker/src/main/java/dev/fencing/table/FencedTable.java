@@ -6,9 +6,9 @@ import java.util.Optional;
  * A table whose rows are protected from stale workers.
  *
  * @param name the table
- * @param epochColumn the column that holds the epoch of the row's last writer, in lower case; empty if the transaction
- *     is the fence
- * @param comparison how many writes one execution may make to a row
+ * @param epochColumn the column that holds the epoch of the row's last writer, in lower case; empty if the table is
+ *     fenced by transactions
+ * @param comparison whether one execution may write a row once or several times
  * @param sequenceColumn the column that orders the writes of one execution, in lower case
  * @param repository the fully qualified name of the only class that may write the table
  */
@@ -29,7 +29,7 @@ public record FencedTable(
         }
     }
 
-    /** A table that is fenced by its epoch column. */
+    /** Creates a table that is fenced by its epoch column. */
     public FencedTable(
             TableName name,
             String epochColumn,
@@ -43,19 +43,19 @@ public record FencedTable(
         return fence == Fence.EPOCH;
     }
 
-    /** What rejects a stale write. */
+    /** The mechanism that rejects a stale write. */
     public enum Fence {
         /** A predicate on the row's epoch column. */
         EPOCH,
-        /** A check of the claim, under the job row's lock, in the writing transaction. */
+        /** The writing transaction locks the job's row and checks that the claim is still current. */
         TRANSACTION
     }
 
     /** How a write's epoch must compare with the row's. */
     public enum Comparison {
-        /** {@code epoch < token}: one write per row and claim. */
+        /** The row's epoch must be less than the writer's: one write per row and claim. */
         STRICT,
-        /** {@code epoch <= token}: several writes by one execution. */
+        /** The row's epoch may also equal the writer's, so one execution can write a row several times. */
         REENTRANT
     }
 }

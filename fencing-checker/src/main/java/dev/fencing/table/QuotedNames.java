@@ -6,14 +6,14 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Reads names that may stand between quotes ({@code "…"}, {@code `…`}, {@code […]}), in options. */
+/** Parses names in options, which may be quoted with double quotes, backticks or square brackets. */
 final class QuotedNames {
 
     private static final Pattern BARE = Pattern.compile("[\\p{L}_][\\p{L}\\p{N}_$#]*");
 
     private QuotedNames() {}
 
-    /** The parts between the separators that stand outside quotes. */
+    /** Splits a text at the separators outside quotes. */
     static List<String> split(String text, char separator) {
         List<String> parts = new ArrayList<>();
         int from = 0;
@@ -35,7 +35,7 @@ final class QuotedNames {
         return parts;
     }
 
-    /** {@code table}, {@code schema.table} or {@code database.schema.table}, whose database is of no account. */
+    /** Parses {@code table}, {@code schema.table} or {@code database.schema.table}. The database is ignored. */
     static Optional<TableName> table(String text) {
         List<String> names = new ArrayList<>();
         for (String part : split(text, '.')) {
@@ -52,7 +52,7 @@ final class QuotedNames {
         };
     }
 
-    /** A column's name without its quotes, in lower case. */
+    /** Returns a column name without its quotes, in lower case; empty if it is invalid. */
     static Optional<String> column(String text) {
         if (BARE.matcher(text).matches()) {
             return Optional.of(text.toLowerCase(Locale.ROOT));

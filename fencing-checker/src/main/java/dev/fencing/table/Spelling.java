@@ -15,7 +15,7 @@ public record Spelling(
 
     public static final Spelling UNQUOTED = of("", "", "");
 
-    /** Takes the names as they are written in a declaration; an omitted one is empty. */
+    /** Extracts the quoted names from a declaration. An omitted name is passed as the empty string. */
     public static Spelling of(String table, String epochColumn, String sequenceColumn) {
         List<String> parts = QuotedNames.split(table, '.');
         return new Spelling(

@@ -10,18 +10,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The text form of declarations, as it lies in a jar at {@link #PATH}: the tables that one module declares hold for
- * every module that has it on its class path.
+ * Reads and writes the table index, which is stored in a jar at {@link #PATH}. Through it, the tables that a module
+ * declares also apply to every module that has the jar on its class path.
  *
- * <p>The first line names the format. Then one table a line, its fields separated by tabs; a tab, line break or
- * backslash in a name is escaped with a backslash. A line that is not understood is an error, never passed over: it may
- * declare a table that would then go unprotected.
+ * <p>The first line names the format. Each further line describes one table in tab-separated fields; a tab, line break
+ * or backslash in a name is escaped with a backslash. An unknown line is an error and is never skipped, because it may
+ * declare a table that would then be unprotected.
  *
- * <p>That also lets new kinds of line be added without a new version: a release that does not know them rejects them.
+ * <p>New kinds of line can therefore be added without a new version: older releases reject them.
  */
 public final class TableIndex {
 
-    /** Where the index lies in a jar. */
+    /** The path of the index inside a jar. */
     public static final String PATH = "META-INF/fencing/tables";
 
     private static final String HEADER = "fencing-tables 1";
@@ -34,7 +34,7 @@ public final class TableIndex {
 
     private TableIndex() {}
 
-    /** The text of an index that holds these declarations. */
+    /** Returns the index for these declarations. */
     public static String write(Declarations declarations) {
         List<TableName> quoted = Stream.concat(
                         declarations.fenced().stream().map(FencedTable::name),
@@ -93,10 +93,10 @@ public final class TableIndex {
     }
 
     /**
-     * The declarations of an index.
+     * Parses an index.
      *
      * @param text the content of the index
-     * @throws DeclarationException if a line of it cannot be understood
+     * @throws DeclarationException if a line is invalid
      */
     public static Declarations read(String text) {
         List<String> lines = text.lines().filter(line -> !line.isBlank()).toList();

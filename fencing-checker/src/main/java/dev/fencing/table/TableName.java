@@ -30,8 +30,8 @@ public record TableName(Optional<String> schema, String name) {
     }
 
     /**
-     * Whether a statement that writes {@code written} may write this declared table: the names agree, and so do the
-     * schemas if both are given.
+     * Returns whether {@code written} may refer to this table: the names are equal, and so are the schemas if both are
+     * given.
      */
     public boolean matches(TableName written) {
         return name.equals(written.name)

@@ -14,34 +14,34 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Reads tables that are declared without Java, in build options:
+ * Parses the table declarations in build options, such as
  * {@code inventory:writer_epoch:STRICT,app.report_line:writer_epoch:REENTRANT:writer_seq} and
  * {@code jobs:lease_epoch:status:claimed|running:lease_expires_at}.
  *
- * <p>A table that is fenced by the transaction has no epoch column: {@code ledger:-:TRANSACTION}. A claim table may
- * have no status column: {@code locks:epoch:-:-:held_until}.
+ * <p>A table that is fenced by transactions has no epoch column: {@code ledger:-:TRANSACTION}. A claim table may have
+ * no status column: {@code locks:epoch:-:-:held_until}.
  *
- * <p>All fields but the table may be left out from the right; then the defaults of the annotations hold. Names may be
- * quoted as in SQL.
+ * <p>Trailing fields may be omitted, and then have the same defaults as in the annotations. Names may be quoted as in
+ * SQL.
  */
 public final class TableOptions {
 
-    /** The epoch column of a fenced table that names none. */
+    /** The default epoch column of a fenced table. */
     public static final String EPOCH_COLUMN = "writer_epoch";
 
-    /** The epoch column of a claim table that names none. */
+    /** The default epoch column of a claim table. */
     public static final String CLAIM_EPOCH_COLUMN = "lease_epoch";
 
-    /** The status column of a claim table that names none. */
+    /** The default status column of a claim table. */
     public static final String STATUS_COLUMN = "status";
 
-    /** The status of a job that somebody holds, for a claim table that names none. */
+    /** The default status of a claimed job. */
     public static final String CLAIMED_STATUS = "claimed";
 
-    /** The lease column of a claim table that names none. */
+    /** The default lease column of a claim table. */
     public static final String LEASE_COLUMN = "lease_expires_at";
 
-    /** What javac's {@code -XepOpt:name} and Maven's {@code -Dname} give an option that has no value. */
+    /** The value that javac's {@code -XepOpt:name} and Maven's {@code -Dname} pass for an option without a value. */
     private static final String NO_VALUE = "true";
 
     private static final Kind FENCED = new Kind("tables", "table:epochColumn:STRICT|REENTRANT:sequenceColumn", 4);
@@ -51,11 +51,11 @@ public final class TableOptions {
     private TableOptions() {}
 
     /**
-     * The tables that the two options declare.
+     * Parses the {@code tables} and {@code claimTables} options.
      *
      * @param tables the fenced tables, separated by commas; may be blank
      * @param claimTables the claim tables, separated by commas; may be blank
-     * @throws DeclarationException if one of them cannot be understood or is declared twice
+     * @throws DeclarationException if an entry is invalid or a table is declared twice
      */
     public static Declarations parse(String tables, String claimTables) {
         Map<TableName, Spelling> spellings = new HashMap<>();
@@ -85,12 +85,12 @@ public final class TableOptions {
         if (entry.fields().size() == 2
                 && List.of("STRICT", "REENTRANT", "TRANSACTION")
                         .contains(entry.fields().get(1))) {
-            throw entry.wrong(
+            throw entry.invalid(
                     "the epoch column is missing: write table:epochColumn:STRICT|REENTRANT or table:-:TRANSACTION");
         }
         if (entry.field(2).filter("TRANSACTION"::equalsIgnoreCase).isPresent()) {
             if (entry.field(3).isPresent()) {
-                throw entry.wrong("a TRANSACTION table has no sequence column: write table:-:TRANSACTION");
+                throw entry.invalid("a TRANSACTION table has no sequence column: write table:-:TRANSACTION");
             }
             return new FencedTable(
                     entry.table(), "", STRICT, Optional.empty(), Optional.empty(), FencedTable.Fence.TRANSACTION);
@@ -108,7 +108,7 @@ public final class TableOptions {
             case "STRICT" -> STRICT;
             case "REENTRANT" -> REENTRANT;
             default ->
-                throw entry.wrong(
+                throw entry.invalid(
                         "'" + field + "' is not a comparison: write STRICT or REENTRANT, or TRANSACTION for fenced"
                                 + " transactions");
         };
@@ -116,10 +116,10 @@ public final class TableOptions {
 
     private static ClaimTable claim(Entry entry) {
         if (entry.isAbsent(2) && entry.isAbsent(4)) {
-            throw entry.wrong("a claim table needs a status column or a lease column: name one of them");
+            throw entry.invalid("a claim table needs a status column or a lease column: name one of them");
         }
         if (entry.field(3).isPresent() && entry.isAbsent(2) != entry.isAbsent(3)) {
-            throw entry.wrong("write - for both the status column and its claimed values, or for neither");
+            throw entry.invalid("write - for both the status column and its claimed values, or for neither");
         }
         return new ClaimTable(
                 entry.table(),
@@ -133,7 +133,7 @@ public final class TableOptions {
         List<String> statuses = new ArrayList<>();
         for (String status : field.split("\\|", -1)) {
             if (status.isBlank()) {
-                throw entry.wrong("a claimed status is empty in '" + field + "': separate the statuses with one |");
+                throw entry.invalid("a claimed status is empty in '" + field + "': separate the statuses with one |");
             }
             statuses.add(status.strip());
         }
@@ -157,7 +157,7 @@ public final class TableOptions {
             }
             Entry entry = Entry.of(text.strip(), kind);
             if (!seen.add(entry.table())) {
-                throw entry.wrong("the table " + entry.table() + " is declared twice: keep one of the entries");
+                throw entry.invalid("the table " + entry.table() + " is declared twice: keep one of the entries");
             }
             entries.add(entry);
         }
@@ -165,15 +165,15 @@ public final class TableOptions {
     }
 
     /**
-     * What one of the options declares.
+     * The syntax of one option.
      *
-     * @param option its name
-     * @param form what an entry looks like
-     * @param fields how many fields an entry has at most
+     * @param option the option's name
+     * @param form the form of an entry, for error messages
+     * @param fields the maximum number of fields in an entry
      */
     private record Kind(String option, String form, int fields) {}
 
-    /** What one table is declared with, field by field. */
+    /** The declaration of one table, split into its fields. */
     private record Entry(String text, Kind kind, TableName table, List<String> fields) {
 
         static Entry of(String text, Kind kind) {
@@ -182,14 +182,14 @@ public final class TableOptions {
             Optional<TableName> table = QuotedNames.table(fields.get(0));
             Entry entry = new Entry(text, kind, table.orElse(TableName.of("")), fields);
             if (fields.size() > kind.fields()) {
-                throw entry.wrong("it has " + fields.size() + " fields: write " + kind.form());
+                throw entry.invalid("it has " + fields.size() + " fields: write " + kind.form());
             }
             if (fields.stream().anyMatch(String::isEmpty)) {
-                throw entry.wrong(
+                throw entry.invalid(
                         "one of its fields is empty: write " + kind.form() + " and omit only trailing fields");
             }
             if (table.isEmpty()) {
-                throw entry.wrong("'" + fields.get(0) + "' is not a table name: write table or schema.table");
+                throw entry.invalid("'" + fields.get(0) + "' is not a table name: write table or schema.table");
             }
             return entry;
         }
@@ -215,12 +215,12 @@ public final class TableOptions {
 
         private String columnName(String written) {
             return QuotedNames.column(written)
-                    .orElseThrow(() -> wrong("'" + written + "' is not a column name: write " + kind.form()));
+                    .orElseThrow(() -> invalid("'" + written + "' is not a column name: write " + kind.form()));
         }
 
-        DeclarationException wrong(String what) {
+        DeclarationException invalid(String problem) {
             return new DeclarationException(
-                    "The option " + kind.option() + " is invalid at '" + text + "': " + what + ".");
+                    "The option " + kind.option() + " is invalid at '" + text + "': " + problem + ".");
         }
     }
 }

@@ -1,6 +1,5 @@
 /**
- * The declared tables: their names, their epoch columns, and the index that carries declarations from one module to the
- * next inside its jar.
+ * The declared tables: their names, their epoch columns, and the index that passes declarations to dependent modules.
  */
 @NullMarked
 package dev.fencing.table;

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * One text that an expression can give.
+ * One possible value of a string expression.
  *
- * @param atUse the text, with what came from a constant placed where the constant is used
- * @param atHome the same text, with what came from a constant of this file placed where it is written
- * @param constants the constants that it is made of, qualified
- * @param parameters the parameters of the method that stand in it as holes, from 0
+ * @param atUse the value, with text from constants mapped to the positions where they are used
+ * @param atHome the same value, with text from this file's constants mapped to their declarations
+ * @param constants the qualified names of the constants that it contains
+ * @param parameters the indexes, from 0, of the method parameters that appear in it as holes
  */
 public record Alternative(SqlText atUse, SqlText atHome, Set<String> constants, List<Integer> parameters) {
 
@@ -19,7 +19,7 @@ public record Alternative(SqlText atUse, SqlText atHome, Set<String> constants, 
         parameters = List.copyOf(parameters);
     }
 
-    /** Whether nothing of it is known but white space and punctuation. */
+    /** Returns whether the value consists only of holes, white space and punctuation. */
     public boolean isUnknown() {
         return isUnknown(atUse.text());
     }

@@ -27,28 +27,28 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The texts that an expression can give, a bounded number of them.
+ * Enumerates a bounded number of the values of a string expression.
  *
- * <p>Up to {@value #MANY} combinations of choices are all formed. Behind that, each further choice is tried out on one
- * text alone, so that each piece still stands in some text; and where even that would be too many, it is a hole. Text
- * beyond a bound in its pieces and length is a hole too.
+ * <p>All combinations of choices are generated up to a limit of {@value #SAMPLE_SIZE}. Past that, each further choice
+ * is combined with only one value, so that every piece still occurs in some value. If even that gives too many, the
+ * choice becomes a hole. So does text past the limits on the number and length of pieces.
  */
 public final class Expansion {
 
-    private static final int MANY = 32;
+    private static final int SAMPLE_SIZE = 32;
     private static final int MAX_COMBINATIONS = 1024;
-    private static final int TOO_MANY = 256;
-    private static final int DEEP = 64;
-    private static final int MOST_LEAVES = 100_000;
-    private static final long MOST_CHARACTERS = 64L * 1024 * 1024;
+    private static final int MAX_SAMPLE_SIZE = 256;
+    private static final int MAX_DEPTH = 64;
+    private static final int MAX_LEAVES = 100_000;
+    private static final long MAX_CHARACTERS = 64L * 1024 * 1024;
 
-    private int leaves = MOST_LEAVES;
-    private long characters = MOST_CHARACTERS;
+    private int leaves = MAX_LEAVES;
+    private long characters = MAX_CHARACTERS;
 
     private final int combinations;
     private boolean complete = true;
 
-    /** Values of a string, and whether they are all of its values. */
+    /** The values of a string, and whether the list is complete. */
     public record Values(List<Alternative> alternatives, boolean complete) {}
 
     private Expansion(int combinations) {
@@ -57,7 +57,7 @@ public final class Expansion {
 
     /** Returns a sample in which every piece occurs. A proof needs {@link #all}. */
     public static List<Alternative> of(TextExpression expression) {
-        return alternatives(new Expansion(MANY).pieces(expression));
+        return alternatives(new Expansion(SAMPLE_SIZE).pieces(expression));
     }
 
     /** Returns every value, or a sample if there are more than {@value #MAX_COMBINATIONS}. */
@@ -69,9 +69,9 @@ public final class Expansion {
 
     /** Returns the same sample as {@link #of}, lazily and without source positions, which is much cheaper. */
     public static Stream<String> strings(TextExpression expression) {
-        // Most questions are settled by the first value, which takes linear time.
+        // Most callers need only the first value, which takes linear time.
         Expansion first = new Expansion(1);
-        return Stream.of(first, new Expansion(MANY))
+        return Stream.of(first, new Expansion(SAMPLE_SIZE))
                 .filter(each -> each == first || !first.complete)
                 .flatMap(each -> each.pieces(expression).stream())
                 .map(piece -> piece.plain().text())
@@ -88,7 +88,7 @@ public final class Expansion {
     }
 
     private List<Piece> pieces(TextExpression expression) {
-        return expand(expression, new Place(0, true, null, List.of()), 0);
+        return expand(expression, new Context(0, true, null, List.of()), 0);
     }
 
     private static List<Alternative> alternatives(List<Piece> pieces) {
@@ -99,25 +99,25 @@ public final class Expansion {
                 .toList();
     }
 
-    /** The text of an expression that can give one text alone, all of which is known. */
+    /** Returns the expression's value if it has exactly one and that has no holes. */
     public static Optional<String> only(TextExpression expression) {
         List<String> all = strings(expression).limit(2).toList();
         return all.size() == 1 && all.get(0).indexOf(SqlText.HOLE) < 0 ? Optional.of(all.get(0)) : Optional.empty();
     }
 
-    /** Where the pieces inside a constant stand. */
-    record Place(int use, boolean here, @Nullable Place outer, List<TextExpression> arguments) {
+    /** The context of an expansion: where the enclosing constant or template is used, and its arguments. */
+    record Context(int use, boolean here, @Nullable Context outer, List<TextExpression> arguments) {
 
-        boolean isTop() {
+        boolean isOutermost() {
             return outer == null;
         }
     }
 
-    private List<Piece> expand(TextExpression expression, Place top, int depth) {
+    private List<Piece> expand(TextExpression expression, Context context, int depth) {
         List<Piece> found = List.of(Piece.NONE);
-        if (depth > DEEP) {
+        if (depth > MAX_DEPTH) {
             complete = false;
-            return List.of(Piece.NONE.thenHole(top.use, Optional.empty()));
+            return List.of(Piece.NONE.thenHole(context.use, Optional.empty()));
         }
         Deque<TextExpression> rest = new ArrayDeque<>();
         rest.push(expression);
@@ -128,73 +128,81 @@ public final class Expansion {
                 rest.push(joined.left());
                 continue;
             }
-            if (isSpent(next, found.size())) {
+            if (exceedsLimits(next, found.size())) {
                 complete = false;
-                return each(found, piece -> piece.thenHole(top.use, Optional.empty()));
+                return each(found, piece -> piece.thenHole(context.use, Optional.empty()));
             }
-            found = append(found, next, top, depth);
+            found = append(found, next, context, depth);
         }
         return found;
     }
 
-    /** Whether no more may be said: text that is put together of itself again and again has no end. */
-    private boolean isSpent(TextExpression next, int alternatives) {
+    /**
+     * Charges for a piece and returns whether a limit is reached. A string built from itself can grow exponentially.
+     */
+    private boolean exceedsLimits(TextExpression next, int alternatives) {
         Budget.spend(alternatives);
-        leaves -= 1 + alternatives / MANY;
+        leaves -= 1 + alternatives / SAMPLE_SIZE;
         if (next instanceof Literal literal) {
             characters -= (long) literal.text().length() * alternatives;
         }
         return (!complete && combinations == MAX_COMBINATIONS) || leaves < 0 || characters < 0;
     }
 
-    private List<Piece> append(List<Piece> found, TextExpression next, Place top, int depth) {
+    private List<Piece> append(List<Piece> found, TextExpression next, Context context, int depth) {
         if (next instanceof Literal literal) {
-            return each(found, piece -> piece.thenText(literal.text(), top));
+            return each(found, piece -> piece.thenText(literal.text(), context));
         }
         if (next instanceof Hole hole) {
-            if (hole.parameter().isPresent() && hole.parameter().get() < top.arguments.size()) {
-                Place outside = new Place(top.use, false, top, List.of());
-                return cross(found, expand(top.arguments.get(hole.parameter().get()), outside, depth + 1), top);
+            if (hole.parameter().isPresent() && hole.parameter().get() < context.arguments.size()) {
+                Context outside = new Context(context.use, false, context, List.of());
+                return cross(
+                        found, expand(context.arguments.get(hole.parameter().get()), outside, depth + 1), context);
             }
-            int source = top.isTop() ? hole.source() : top.use;
+            int source = context.isOutermost() ? hole.source() : context.use;
             return each(found, piece -> piece.thenHole(source, hole.parameter()));
         }
         if (next instanceof Choice choice) {
-            return cross(found, choices(choice, top, depth), top);
+            return cross(found, choices(choice, context, depth), context);
         }
         if (next instanceof TextExpression.Repeated repeated) {
-            List<Piece> once = expand(repeated.part(), top, depth + 1);
+            List<Piece> once = expand(repeated.part(), context, depth + 1);
             complete &= combinations > 1;
             return combinations == 1
-                    ? cross(found, once, top)
+                    ? cross(found, once, context)
                     : cross(
                             found,
-                            distinct(Stream.of(once, cross(once, once, top), List.of(Piece.NONE))
+                            distinct(Stream.of(once, cross(once, once, context), List.of(Piece.NONE))
                                     .flatMap(List::stream)
                                     .toList()),
-                            top);
+                            context);
         }
         complete &= !(next instanceof TextExpression.Incomplete);
         if (next instanceof Constant constant) {
-            // A pattern that a constant holds is filled with what the method is given.
-            Place inside =
-                    new Place(top.isTop() ? constant.use() : top.use, top.here && constant.here(), top, top.arguments);
+            // A constant may hold a format string, whose holes refer to the enclosing arguments.
+            Context inside = new Context(
+                    context.isOutermost() ? constant.use() : context.use,
+                    context.here && constant.here(),
+                    context,
+                    context.arguments);
             List<Piece> named = each(found, piece -> piece.thenConstant(constant.name()));
-            return cross(named, expand(constant.value(), inside, depth + 1), top);
+            return cross(named, expand(constant.value(), inside, depth + 1), context);
         }
         if (next instanceof Applied applied) {
-            Place inside = new Place(applied.use(), false, top, applied.arguments());
-            return cross(found, expand(applied.template(), inside, depth + 1), top);
+            Context inside = new Context(applied.use(), false, context, applied.arguments());
+            return cross(found, expand(applied.template(), inside, depth + 1), context);
         }
         if (next instanceof Shortened shortened) {
-            List<Piece> whole = expand(shortened.text(), top, depth + 1);
-            return cross(found, each(whole, piece -> piece.shortened(shortened.characters())), top);
+            List<Piece> whole = expand(shortened.text(), context, depth + 1);
+            return cross(found, each(whole, piece -> piece.shortened(shortened.characters())), context);
         }
         return found;
     }
 
-    /** The alternatives of a chain of choices, which is deep on either side. */
-    private List<Piece> choices(Choice choice, Place top, int depth) {
+    /**
+     * Returns the alternatives of nested choices, without recursion, because they may be nested deeply on either side.
+     */
+    private List<Piece> choices(Choice choice, Context context, int depth) {
         Set<Piece> found = new LinkedHashSet<>();
         Deque<TextExpression> rest = new ArrayDeque<>();
         Set<TextExpression> seen = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -212,7 +220,7 @@ public final class Expansion {
                 }
                 rest.push(inner.one());
             } else {
-                found.addAll(expand(next, top, depth + 1));
+                found.addAll(expand(next, context, depth + 1));
             }
         }
         return distinct(found);
@@ -220,7 +228,7 @@ public final class Expansion {
 
     /** Different paths often build the same string, which must not count towards the limit twice. */
     private static List<Piece> distinct(Collection<Piece> pieces) {
-        if (pieces.size() <= MANY / 4) {
+        if (pieces.size() <= SAMPLE_SIZE / 4) {
             return List.copyOf(pieces);
         }
         Map<Piece.Plain, Piece> byValue = new LinkedHashMap<>();
@@ -242,20 +250,20 @@ public final class Expansion {
         return all;
     }
 
-    private List<Piece> cross(List<Piece> before, List<Piece> after, Place place) {
+    private List<Piece> cross(List<Piece> before, List<Piece> after, Context context) {
         if (after.size() == 1) {
             Piece one = after.get(0);
             return each(before, piece -> piece.then(one));
         }
         List<Piece> all = new ArrayList<>();
-        boolean few = before.size() == 1 || (long) before.size() * after.size() <= combinations;
-        complete &= few;
-        if (!few && before.size() + after.size() > TOO_MANY) {
-            return each(before, piece -> piece.thenHole(place.use, Optional.empty()));
+        boolean withinLimit = before.size() == 1 || (long) before.size() * after.size() <= combinations;
+        complete &= withinLimit;
+        if (!withinLimit && before.size() + after.size() > MAX_SAMPLE_SIZE) {
+            return each(before, piece -> piece.thenHole(context.use, Optional.empty()));
         }
-        Budget.spend(few ? (long) before.size() * after.size() : before.size() + after.size());
+        Budget.spend(withinLimit ? (long) before.size() * after.size() : before.size() + after.size());
         for (int i = 0; i < after.size(); i++) {
-            for (int j = 0; j < (few || i == 0 ? before.size() : 1); j++) {
+            for (int j = 0; j < (withinLimit || i == 0 ? before.size() : 1); j++) {
                 all.add(before.get(j).then(after.get(i)));
             }
         }

@@ -10,18 +10,18 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What {@code String.format}, {@code MessageFormat.format} and {@code replace} make of a text. */
+/** Evaluates {@code String.format}, {@code MessageFormat.format} and {@code String.replace} on string expressions. */
 public final class Formats {
 
     private static final Pattern PERCENT =
             Pattern.compile("%(?:(\\d+)\\$)?[-#+ 0,(<]*\\d*(?:\\.\\d+)?(?:[tT])?([a-zA-Z%])");
     private static final Pattern BRACES = Pattern.compile("\\{(\\d+)(?:,[^{}]*)?\\}|'(?:[^']*)'");
 
-    private static final Pattern PLACES = Pattern.compile("'[^']*'|\\?|\\{(\\d{1,4})\\}");
+    private static final Pattern PLACEHOLDERS = Pattern.compile("'[^']*'|\\?|\\{(\\d{1,4})\\}");
 
     private Formats() {}
 
-    /** {@code String.format(format, arguments)}; an argument that is not there is a hole. */
+    /** Evaluates {@code String.format(format, arguments)}. A missing argument becomes a hole. */
     public static TextExpression format(TextExpression format, List<TextExpression> arguments, int source) {
 
         return replaceAll(format, PERCENT, source, (match, next) -> switch (match.group(2)) {
@@ -29,7 +29,7 @@ public final class Formats {
             case "n" -> at("\n", source);
             default -> {
                 int index = match.group(1) == null ? next[0]++ : Integer.parseInt(match.group(1)) - 1;
-                // A precision cuts a string, and "<" repeats the previous argument.
+                // A precision truncates a string and "<" repeats the previous argument; neither is modelled.
                 yield argument(arguments, index, source)
                         .then(
                                 match.group().matches(".*(<.*|\\.\\d+[sS])")
@@ -39,7 +39,7 @@ public final class Formats {
         });
     }
 
-    /** {@code MessageFormat.format(pattern, arguments)} */
+    /** Evaluates {@code MessageFormat.format(pattern, arguments)}. */
     public static TextExpression message(TextExpression pattern, List<TextExpression> arguments, int source) {
         return replaceAll(pattern, BRACES, source, (match, next) -> {
             if (match.group(1) != null) {
@@ -50,10 +50,12 @@ public final class Formats {
         });
     }
 
-    /** Text in which {@code ?} and {@code {0}} stand for what is given with it, each in its turn or by its number. */
+    /**
+     * Substitutes arguments into an SQL template: {@code ?} takes the next argument, and {@code {0}} the numbered one.
+     */
     public static TextExpression filled(TextExpression text, List<TextExpression> arguments, int source) {
 
-        return replaceAll(text, PLACES, source, (match, next) -> {
+        return replaceAll(text, PLACEHOLDERS, source, (match, next) -> {
             if (match.group().startsWith("'")) {
                 return at(match.group(), source);
             }
@@ -62,7 +64,7 @@ public final class Formats {
         });
     }
 
-    /** {@code text.replace(target, replacement)} */
+    /** Evaluates {@code text.replace(target, replacement)}. */
     public static TextExpression replace(TextExpression text, String target, TextExpression replacement, int source) {
         return target.isEmpty()
                 ? TextExpression.hole(source)
@@ -78,29 +80,33 @@ public final class Formats {
     }
 
     private interface Replacement {
-        /** {@code next} holds the index of the next unnumbered argument. */
+        /** Returns the replacement for a match. {@code next[0]} is the index of the next unnumbered argument. */
         TextExpression of(Matcher match, int[] next);
     }
 
-    /** Replaces within each piece of a text: what is looked for never begins in one piece and ends in the next. */
-    private static TextExpression replaceAll(TextExpression text, Pattern what, int source, Replacement replacement) {
+    /**
+     * Replaces each match of a pattern. Anything but a literal or constant is expanded first, so matches may span
+     * pieces.
+     */
+    private static TextExpression replaceAll(
+            TextExpression text, Pattern pattern, int source, Replacement replacement) {
         if (text instanceof Literal literal) {
-            return inLiteral(literal.text(), what, replacement);
+            return inLiteral(literal.text(), pattern, replacement);
         }
         if (text instanceof Constant constant) {
-            TextExpression inside = replaceAll(constant.value(), what, source, replacement);
+            TextExpression inside = replaceAll(constant.value(), pattern, source, replacement);
             return new Constant(constant.name(), constant.use(), inside, constant.here());
         }
         Expansion.Values all = Expansion.all(text);
         Optional<TextExpression> replaced = all.alternatives().stream()
-                .map(one -> inLiteral(one.atUse(), what, replacement))
+                .map(one -> inLiteral(one.atUse(), pattern, replacement))
                 .reduce(Choice::new);
         return replaced.orElse(TextExpression.hole(source))
                 .then(all.complete() ? new TextExpression.Nothing() : new TextExpression.Incomplete());
     }
 
-    private static TextExpression inLiteral(SqlText text, Pattern what, Replacement replacement) {
-        Matcher match = what.matcher(text.text());
+    private static TextExpression inLiteral(SqlText text, Pattern pattern, Replacement replacement) {
+        Matcher match = pattern.matcher(text.text());
         TextExpression result = new TextExpression.Nothing();
         int from = 0;
         int[] next = {0};

@@ -10,13 +10,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** What was appended to a text. */
+/** Finds what was appended to a string expression. */
 final class Growth {
 
     private Growth() {}
 
-    /** The part of {@code after} behind {@code before}, which must be the very same text and not one that equals it. */
-    // Comparing by value would walk texts as deep as they are long, and find growth where there is none.
+    /**
+     * Returns what {@code after} appends to {@code before}, which must be its prefix by identity, not only by value.
+     */
+    // Comparing by value would recurse once per piece, and mistake an equal string for a prefix.
     @SuppressWarnings("ReferenceEquality")
     static Optional<TextExpression> between(TextExpression before, TextExpression after) {
         Deque<TextExpression> appended = new ArrayDeque<>();
@@ -36,7 +38,7 @@ final class Growth {
         return Optional.of(delta);
     }
 
-    /** Returns the longest text from which both have grown, in time proportional to what they appended. */
+    /** Returns the longest shared prefix of two expressions, in time proportional to what they append to it. */
     static Optional<TextExpression> commonPrefix(TextExpression one, TextExpression other) {
         Set<TextExpression> seen = Collections.newSetFromMap(new IdentityHashMap<>());
         Deque<TextExpression> pending = new ArrayDeque<>(List.of(one, other));

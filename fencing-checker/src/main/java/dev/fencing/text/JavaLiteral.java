@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A string, text block or character of Java source: what it says, and where each of its characters stands.
+ * A Java string, text block or character literal, with the source position of each character.
  *
- * @param text its value; what an escape stands for is placed at the escape
- * @param end where the literal ends in the source, exclusive
+ * @param text the value; a decoded escape maps to the position of its backslash
+ * @param end the end offset of the literal in the source, exclusive
  */
 public record JavaLiteral(SqlText text, int end) {
 
-    /** Reads the literal whose opening quote stands at {@code start}; empty if there is none or it has no end. */
+    /** Parses the literal whose opening quote is at {@code start}; empty if there is none or it is unterminated. */
     public static Optional<JavaLiteral> at(String source, int start) {
         if (source.startsWith("\"\"\"", start)) {
             return block(source, start);
@@ -31,9 +31,10 @@ public record JavaLiteral(SqlText text, int end) {
     }
 
     /**
-     * The literal at {@code start} with those that are joined to it by {@code +} alone, which javac makes into one.
+     * Parses the literal at {@code start} and those concatenated to it with {@code +}, which javac folds into one.
      *
-     * @param value what javac says that it is; where the source says otherwise, all of it stands at {@code start}
+     * @param value the folded value from javac; if the source does not match it, all its characters map to
+     *     {@code start}
      */
     public static SqlText joined(String source, int start, String value) {
         SqlText.Builder text = SqlText.builder();
@@ -54,7 +55,7 @@ public record JavaLiteral(SqlText text, int end) {
         return same ? found : SqlText.builder().appendAt(value, start).build();
     }
 
-    /** Where the next literal begins, if nothing but {@code +}, white space and comments stand in between. */
+    /** Returns the start of the next literal if only {@code +}, white space and comments precede it, otherwise -1. */
     private static int nextLiteral(String source, int from) {
         int at = from;
         while (at < source.length()) {
@@ -93,7 +94,7 @@ public record JavaLiteral(SqlText text, int end) {
 
     private record Line(int start, int end) {}
 
-    /** A text block, by the Java Language Specification, section 3.10.6. */
+    /** Parses a text block, following the Java Language Specification, section 3.10.6. */
     private static Optional<JavaLiteral> block(String source, int start) {
         int end = closing(source, start + 3, "\"\"\"");
         int content = start + 3;
@@ -115,8 +116,8 @@ public record JavaLiteral(SqlText text, int end) {
             }
             unescape(source, from, to, text);
             boolean last = i == lines.size() - 1;
-            boolean goesOn = to > from && source.charAt(to - 1) == '\\' && oddBackslashes(source, from, to);
-            if (!last && !goesOn) {
+            boolean continues = to > from && source.charAt(to - 1) == '\\' && oddBackslashes(source, from, to);
+            if (!last && !continues) {
                 text.appendAt("\n", line.end);
             }
         }
@@ -141,7 +142,7 @@ public record JavaLiteral(SqlText text, int end) {
         return lines;
     }
 
-    /** The white space that all lines have in front, the one with the closing quotes included. */
+    /** Returns the indentation common to all lines, including the line with the closing quotes. */
     private static int indentation(String source, List<Line> lines) {
         int least = Integer.MAX_VALUE;
         for (int i = 0; i < lines.size(); i++) {
@@ -181,7 +182,7 @@ public record JavaLiteral(SqlText text, int end) {
         text.append(source.substring(Math.min(plain, to), to), plain);
     }
 
-    /** Where the next backslash stands, looked for no further than {@code to}. */
+    /** Returns the position of the next backslash, or {@code to} if there is none before it. */
     private static int backslash(String source, int from, int to) {
         int at = from;
         while (at < to && source.charAt(at) != '\\') {
@@ -190,7 +191,7 @@ public record JavaLiteral(SqlText text, int end) {
         return at;
     }
 
-    /** One escape; gives where the text goes on. */
+    /** Decodes one escape sequence and returns the position after it. */
     private static int escape(String source, int at, int to, SqlText.Builder text) {
         if (at + 1 >= to) {
             return to;
@@ -234,8 +235,8 @@ public record JavaLiteral(SqlText text, int end) {
     private static int octal(String source, int at, int to, SqlText.Builder text) {
         int value = 0;
         int next = at + 1;
-        int most = source.charAt(next) <= '3' ? 3 : 2;
-        while (next < to && next <= at + most && source.charAt(next) >= '0' && source.charAt(next) <= '7') {
+        int maxDigits = source.charAt(next) <= '3' ? 3 : 2;
+        while (next < to && next <= at + maxDigits && source.charAt(next) >= '0' && source.charAt(next) <= '7') {
             value = value * 8 + source.charAt(next) - '0';
             next++;
         }

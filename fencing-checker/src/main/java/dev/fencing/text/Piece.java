@@ -2,7 +2,7 @@ package dev.fencing.text;
 
 import dev.fencing.budget.Budget;
 import dev.fencing.sql.SqlText;
-import dev.fencing.text.Expansion.Place;
+import dev.fencing.text.Expansion.Context;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -23,26 +23,26 @@ final class Piece {
     /** A value without source positions, and the parameters that its holes stand for. */
     record Plain(String text, List<Integer> parameters) {}
 
-    private record Gap(int source, Optional<Integer> parameter) {}
+    private record Hole(int source, Optional<Integer> parameter) {}
 
     private record Cut(int characters, Piece from) {}
 
     private final @Nullable Piece before;
-    private final @Nullable Object what;
-    private final @Nullable Place place;
+    private final @Nullable Object content;
+    private final @Nullable Context context;
 
-    private Piece(@Nullable Piece before, @Nullable Object what, @Nullable Place place) {
+    private Piece(@Nullable Piece before, @Nullable Object content, @Nullable Context context) {
         this.before = before;
-        this.what = what;
-        this.place = place;
+        this.content = content;
+        this.context = context;
     }
 
-    Piece thenText(SqlText text, Place where) {
+    Piece thenText(SqlText text, Context where) {
         return text.length() == 0 ? this : new Piece(this, text, where);
     }
 
     Piece thenHole(int source, Optional<Integer> parameter) {
-        return new Piece(this, new Gap(source, parameter), null);
+        return new Piece(this, new Hole(source, parameter), null);
     }
 
     Piece thenConstant(String name) {
@@ -64,12 +64,12 @@ final class Piece {
         StringBuilder text = new StringBuilder();
         List<Integer> parameters = new ArrayList<>();
         forEach(piece -> {
-            if (piece.what instanceof SqlText literal) {
+            if (piece.content instanceof SqlText literal) {
                 text.append(literal.text());
-            } else if (piece.what instanceof Gap gap) {
+            } else if (piece.content instanceof Hole hole) {
                 text.append(SqlText.HOLE);
-                gap.parameter().ifPresent(parameters::add);
-            } else if (piece.what instanceof Cut cut) {
+                hole.parameter().ifPresent(parameters::add);
+            } else if (piece.content instanceof Cut cut) {
                 Plain whole = cut.from().plain();
                 text.append(whole.text(), 0, Math.max(0, whole.text().length() - cut.characters()));
                 parameters.addAll(whole.parameters());
@@ -86,18 +86,18 @@ final class Piece {
         List<Integer> parameters = new ArrayList<>();
         forEach(piece -> {
             Budget.spend(5);
-            if (piece.what instanceof SqlText text) {
-                Place where = piece.place;
-                SqlText used = where == null || where.isTop() ? text : moved(text, where.use());
+            if (piece.content instanceof SqlText text) {
+                Context where = piece.context;
+                SqlText used = where == null || where.isOutermost() ? text : moved(text, where.use());
                 atUse.append(used);
                 atHome.append(where == null || where.here() ? text : used);
-            } else if (piece.what instanceof Gap gap) {
-                atUse.hole(gap.source());
-                atHome.hole(gap.source());
-                gap.parameter().ifPresent(parameters::add);
-            } else if (piece.what instanceof String constant) {
+            } else if (piece.content instanceof Hole hole) {
+                atUse.hole(hole.source());
+                atHome.hole(hole.source());
+                hole.parameter().ifPresent(parameters::add);
+            } else if (piece.content instanceof String constant) {
                 constants.add(constant);
-            } else if (piece.what instanceof Cut cut) {
+            } else if (piece.content instanceof Cut cut) {
                 Alternative whole = cut.from().join();
                 constants.addAll(whole.constants());
                 parameters.addAll(whole.parameters());
@@ -117,7 +117,7 @@ final class Piece {
         while (!rest.isEmpty()) {
             Budget.spend(1);
             Piece next = rest.pop();
-            if (next.what instanceof Piece nested) {
+            if (next.content instanceof Piece nested) {
                 nested.pushOnto(rest);
             } else {
                 action.accept(next);
@@ -126,7 +126,7 @@ final class Piece {
     }
 
     private void pushOnto(Deque<Piece> rest) {
-        for (Piece at = this; at != null && at.what != null; at = at.before) {
+        for (Piece at = this; at != null && at.content != null; at = at.before) {
             rest.push(at);
         }
     }

@@ -5,45 +5,46 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Text as a program puts it together: known pieces, holes, and choices between them.
+ * A string as a program builds it: literals, holes, concatenations and choices.
  *
- * <p>Long chains are deep on their left side alone; whoever walks them does so in a loop.
+ * <p>Long concatenations nest only on the left, and must be traversed with a loop to avoid a stack overflow.
  */
 public sealed interface TextExpression {
 
-    /** No text at all. */
+    /** The empty string. */
     record Nothing() implements TextExpression {}
 
-    /** Text that stands in the file being read, each character where it is. */
+    /** Known text, with its source positions. */
     record Literal(SqlText text) implements TextExpression {}
 
     /**
      * Text that is only known at run time.
      *
-     * @param source where the expression that gives it begins
-     * @param parameter which parameter of the method it is, from 0
+     * @param source the start offset of the expression that computes it
+     * @param parameter the index, from 0, of the method parameter that it comes from, if any
      */
     record Hole(int source, Optional<Integer> parameter) implements TextExpression {}
 
-    /** One text behind the other. */
+    /** The concatenation of two strings. */
     record Joined(TextExpression left, TextExpression right) implements TextExpression {}
 
-    /** What a loop appends any number of times. It is expanded for zero, one and two iterations. */
+    /** Text that a loop appends any number of times. It is expanded for zero, one and two iterations. */
     record Repeated(TextExpression part) implements TextExpression {}
 
     /** Marks a string that may also have values other than the ones described. */
     record Incomplete() implements TextExpression {}
 
-    /** One of two texts. */
+    /** One of two strings. */
     record Choice(TextExpression one, TextExpression other) implements TextExpression {}
 
     /**
      * The value of a constant field.
      *
-     * @param name the field, qualified
-     * @param use where it is used
-     * @param value its text
-     * @param here whether the field stands in the same file, so that the places in {@code value} are places in it
+     * @param name the qualified name of the field
+     * @param use the offset where it is used
+     * @param value its value
+     * @param here whether the field is declared in the current file, so that the positions in {@code value} are valid
+     *     in it
      */
     record Constant(String name, int use, TextExpression value, boolean here) implements TextExpression {}
 
@@ -51,9 +52,9 @@ public sealed interface TextExpression {
     record Shortened(TextExpression text, int characters) implements TextExpression {}
 
     /**
-     * A text with what its holes for parameters stand for.
+     * A template with arguments for its parameter holes.
      *
-     * @param use where the arguments are passed, which is where all of it is placed
+     * @param use the offset where the arguments are passed, to which all of the result is mapped
      */
     record Applied(TextExpression template, List<TextExpression> arguments, int use) implements TextExpression {
         public Applied {
@@ -77,8 +78,8 @@ public sealed interface TextExpression {
         return next instanceof Nothing ? this : new Joined(this, next);
     }
 
-    /** Either of two texts that may have grown from the same beginning, which is then kept once. */
-    // Comparing by value would walk texts as deep as they are long.
+    /** Returns a choice between two strings, with their shared prefix factored out. */
+    // Comparing by value would recurse once per piece.
     @SuppressWarnings("ReferenceEquality")
     static TextExpression either(TextExpression one, TextExpression other) {
         if (one == other) {
@@ -91,7 +92,7 @@ public sealed interface TextExpression {
                 .orElseGet(() -> new Choice(one, other));
     }
 
-    /** What {@code after} has behind {@code before}, if it began as that. */
+    /** Returns what {@code after} appends to {@code before}; empty if it was not built from {@code before}. */
     static Optional<TextExpression> growth(TextExpression before, TextExpression after) {
         return Growth.between(before, after);
     }

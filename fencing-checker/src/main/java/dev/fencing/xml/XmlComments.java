@@ -3,7 +3,7 @@ package dev.fencing.xml;
 import dev.fencing.sql.SqlText;
 import java.util.List;
 
-/** Turns XML comments into SQL comments, so that an allowance counts in either. */
+/** Converts XML comments to SQL comments, so that an allowance works in both. */
 public final class XmlComments {
 
     private static final String OPENING = "<!--";
@@ -12,7 +12,7 @@ public final class XmlComments {
 
     private XmlComments() {}
 
-    /** The comments directly in front of the child at {@code index}, as SQL. */
+    /** Returns the comments directly before the child at {@code index}, as SQL comments. */
     public static SqlText before(List<XmlNode> children, int index) {
         int first = index;
         while (first > 0 && isCommentOrSpace(children.get(first - 1))) {
@@ -27,7 +27,7 @@ public final class XmlComments {
         return comments.build();
     }
 
-    /** The allowances for the whole file, which stand in front of the first element among the root's children. */
+    /** Returns the file-wide allowances, which must precede the root's first child element. */
     public static SqlText ofFile(List<XmlNode> children) {
         SqlText.Builder comments = SqlText.builder();
         for (XmlNode child : children) {

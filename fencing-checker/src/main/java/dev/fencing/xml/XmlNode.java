@@ -5,16 +5,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A piece of an XML file, with its place. */
+/** A node of an XML file, with its source position. */
 public sealed interface XmlNode {
 
-    /** Where it begins in the file, in UTF-16 units from 0. */
+    /** Returns the start offset in the file, in UTF-16 units from 0. */
     int start();
 
     /**
      * An element.
      *
-     * @param name without its prefix
+     * @param name the name without its namespace prefix
      */
     record Element(String name, Map<String, String> attributes, List<XmlNode> children, int start, int end)
             implements XmlNode {
@@ -35,7 +35,7 @@ public sealed interface XmlNode {
                     .toList();
         }
 
-        /** The text directly in this element. */
+        /** Returns the element's own text, without that of child elements. */
         public SqlText text() {
             SqlText.Builder text = SqlText.builder();
             for (XmlNode child : children) {
@@ -47,9 +47,9 @@ public sealed interface XmlNode {
         }
     }
 
-    /** Character data, references resolved; an entity that nobody declares is a hole. */
+    /** Character data with references resolved. An undeclared entity becomes a hole. */
     record Text(SqlText text, int start) implements XmlNode {}
 
-    /** A comment, without its marks. */
+    /** A comment, without its delimiters. */
     record Comment(String text, int start, int end) implements XmlNode {}
 }

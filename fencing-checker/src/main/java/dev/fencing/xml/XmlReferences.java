@@ -3,10 +3,10 @@ package dev.fencing.xml;
 import dev.fencing.sql.SqlText;
 import java.util.OptionalInt;
 
-/** Resolves the references in a piece of XML's character data, so that each character knows where it stands. */
+/** Resolves entity and character references in XML text, keeping the source position of each character. */
 public final class XmlReferences {
 
-    private static final int LONGEST = 64;
+    private static final int MAX_LENGTH = 64;
 
     private XmlReferences() {}
 
@@ -15,7 +15,7 @@ public final class XmlReferences {
         int from = start;
         for (int at = ampersand(text, start, end); at < end; at = ampersand(text, from, end)) {
             int close = text.indexOf(';', at);
-            if (close < 0 || close >= end || close - at > LONGEST) {
+            if (close < 0 || close >= end || close - at > MAX_LENGTH) {
                 break;
             }
             resolved.append(text.substring(from, at), from);

@@ -7,13 +7,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads XML that stands in other text, as in a string of a program: one element, and no document type.
+ * Parses XML that is embedded in a string: one root element and no document type.
  *
- * <p>Text that a parser would refuse is refused here. Nothing is opened, and each character is looked at once.
+ * <p>Malformed XML is rejected. No external resource is opened, and the time is linear.
  */
 public final class XmlText {
 
-    private static final int DEEPEST = 200;
+    private static final int MAX_DEPTH = 200;
     private static final String NAME = "[\\p{L}_:][\\p{L}\\p{N}_:.-]*+";
     private static final Pattern START = Pattern.compile("<(" + NAME + ")");
     private static final Pattern ATTRIBUTE = Pattern.compile("\\s++(" + NAME + ")\\s*+=\\s*+(\"[^\"<]*+\"|'[^'<]*+')");
@@ -29,18 +29,18 @@ public final class XmlText {
         this.text = text;
     }
 
-    /** The element that a text is; empty if it is broken, or nests deeper than anybody writes. */
+    /** Returns the root element; empty if the XML is malformed or nested too deeply. */
     public static Optional<XmlNode.Element> read(String text) {
-        XmlText reader = new XmlText(text);
-        while (reader.at < text.length()) {
-            if (!reader.next() || reader.tree.depth() > DEEPEST) {
+        XmlText parser = new XmlText(text);
+        while (parser.at < text.length()) {
+            if (!parser.next() || parser.tree.depth() > MAX_DEPTH) {
                 return Optional.empty();
             }
         }
-        return reader.tree.depth() == 0 ? reader.tree.root() : Optional.empty();
+        return parser.tree.depth() == 0 ? parser.tree.root() : Optional.empty();
     }
 
-    /** Reads what comes next; false if it is broken. */
+    /** Parses the next node; returns false if it is malformed. */
     private boolean next() {
         if (text.charAt(at) != '<') {
             return characters();
@@ -57,7 +57,7 @@ public final class XmlText {
     private boolean characters() {
         int next = text.indexOf('<', at);
         int end = next < 0 ? text.length() : next;
-        boolean broken = LOOSE_AMPERSAND
+        boolean malformed = LOOSE_AMPERSAND
                 .matcher(text)
                 .region(at, end)
                 .useTransparentBounds(true)
@@ -68,7 +68,7 @@ public final class XmlText {
             return false;
         }
         at = end;
-        return !broken;
+        return !malformed;
     }
 
     private boolean comment() {
@@ -92,7 +92,7 @@ public final class XmlText {
     }
 
     private boolean end() {
-        Optional<Matcher> end = found(END);
+        Optional<Matcher> end = consume(END);
         if (end.isEmpty() || !local(end.get().group(1)).equals(tree.name())) {
             return false;
         }
@@ -103,18 +103,18 @@ public final class XmlText {
     private boolean start() {
         int start = at;
         boolean second = tree.depth() == 0 && tree.root().isPresent();
-        Optional<Matcher> name = found(START);
+        Optional<Matcher> name = consume(START);
         if (name.isEmpty() || second) {
             return false;
         }
         Map<String, String> attributes = new HashMap<>();
-        for (Optional<Matcher> next = found(ATTRIBUTE); next.isPresent(); next = found(ATTRIBUTE)) {
+        for (Optional<Matcher> next = consume(ATTRIBUTE); next.isPresent(); next = consume(ATTRIBUTE)) {
             String value = XmlReferences.resolved(
                             text, next.get().start(2) + 1, next.get().end(2) - 1)
                     .text();
             attributes.put(local(next.get().group(1)), value);
         }
-        Optional<Matcher> end = found(START_ENDS);
+        Optional<Matcher> end = consume(START_ENDS);
         if (end.isEmpty()) {
             return false;
         }
@@ -129,8 +129,8 @@ public final class XmlText {
         return name.substring(name.indexOf(':') + 1);
     }
 
-    /** What matches here, behind which reading goes on. */
-    private Optional<Matcher> found(Pattern pattern) {
+    /** Matches a pattern at the current position and, if it matches, advances past it. */
+    private Optional<Matcher> consume(Pattern pattern) {
         Matcher matcher = pattern.matcher(text).region(at, text.length());
         if (!matcher.lookingAt()) {
             return Optional.empty();

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Puts elements together, in the order in which a reader comes upon their parts. */
+/** Builds a tree of elements from the events of an XML parser. */
 public final class XmlTree {
 
     private final Deque<Open> open = new ArrayDeque<>();
@@ -17,23 +17,23 @@ public final class XmlTree {
         open.push(new Open("", Map.of(), 0));
     }
 
-    /** An element begins. */
+    /** Starts an element. */
     public void open(String name, Map<String, String> attributes, int start) {
         open.push(new Open(name, attributes, start));
     }
 
-    /** The innermost open element ends. */
+    /** Ends the innermost open element. */
     public void close(int end) {
         Open closed = open.pop();
         add(new XmlNode.Element(closed.name, closed.attributes, closed.children, closed.start, end));
     }
 
-    /** Character data, from {@code start} up to {@code end} of the file. */
+    /** Adds the character data between two offsets of the file. */
     public void text(String file, int start, int end) {
         add(new XmlNode.Text(XmlReferences.resolved(file, start, end), start));
     }
 
-    /** A {@code <![CDATA[…]]>}, from {@code start} up to {@code end} of the file. */
+    /** Adds the CDATA section between two offsets of the file. */
     public void cdata(String file, int start, int end) {
         int from = Math.min(end, start + "<![CDATA[".length());
         int to = Math.max(from, end - "]]>".length());
@@ -49,20 +49,17 @@ public final class XmlTree {
         open.element().children.add(node);
     }
 
-    /** The name of the innermost open element; empty outside of all. */
+    /** Returns the name of the innermost open element; empty if none is open. */
     public String name() {
         return open.element().name;
     }
 
-    /** How many elements are open. */
+    /** Returns the number of open elements. */
     public int depth() {
         return open.size() - 1;
     }
 
-    /**
-     * The first element that stands in no other, once it is closed. Comments in front of it, at the top of the file,
-     * are taken for its first children.
-     */
+    /** Returns the root element, once it is closed. Comments before it become its first children. */
     public Optional<XmlNode.Element> root() {
         List<XmlNode> children = new ArrayList<>();
         for (XmlNode node : open.getLast().children) {
@@ -78,7 +75,7 @@ public final class XmlTree {
         return Optional.empty();
     }
 
-    /** An element whose end has not been read. */
+    /** An element whose end tag has not been reached. */
     private static final class Open {
 
         private final String name;

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What statements do to the schema, in each dialect's words. */
+/** Tests the schema changes that are parsed from each dialect's DDL. */
 final class SchemaChangesTest {
 
     @ParameterizedTest(name = "{0}: {1}")
@@ -77,12 +77,12 @@ final class SchemaChangesTest {
             h2         | DROP TABLE inventory IF EXISTS                                    | drop inventory
             sqlite     | ALTER TABLE inventory RENAME COLUMN e TO version                  | rename inventory.e version
             """)
-    void alterations(String dialect, String sql, String expected) {
+    void parsesAlterStatements(String dialect, String sql, String expected) {
         assertThat(String.join("; ", changes(dialect, sql))).isEqualTo(expected == null ? "" : expected);
     }
 
     @Test
-    void aTableHasTheColumnsKeysAndNotNullConstraintsThatItsDefinitionSpells() {
+    void parsesColumnsForeignKeysAndNotNullConstraints() {
         Schema schema = schema("postgresql", """
                 CREATE TABLE inventory (
                   sku text,
@@ -111,7 +111,7 @@ final class SchemaChangesTest {
     }
 
     @Test
-    void aBlockThatIsRunChangesTheSchemaAndARoutineThatIsDefinedDoesNot() {
+    void ddlCountsInAnAnonymousBlockButNotInARoutineBody() {
         assertThat(changes("postgresql", """
                 DO $$ BEGIN
                   IF NOT EXISTS (SELECT 1) THEN ALTER TABLE inventory ADD COLUMN e bigint NOT NULL; END IF;
@@ -137,7 +137,7 @@ final class SchemaChangesTest {
         "bigint, bigint unsigned, true",
         "text, bigint, true"
     })
-    void aWiderIntegerHoldsANarrowerOne(String before, String after, boolean holds) {
+    void widerIntegerTypeHoldsTheValuesOfANarrowerOne(String before, String after, boolean holds) {
         assertThat(type(after).holds(type(before))).isEqualTo(holds);
     }
 

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class DialectHintsTest {
 
-    /** A tilde stands for a line break. */
+    /** A tilde represents a line break. */
     @ParameterizedTest
     @CsvSource({
         "'SELECT 1~   GO~', sqlserver",
@@ -19,7 +19,7 @@ class DialectHintsTest {
         "'SELECT my_sysdate', auto",
         "'SELECT `a`, GETDATE()', auto"
     })
-    void aHintBeginsAtALineAWordOrASymbol(String text, String dialect) {
+    void hintsMatchOnlyAtTheStartOfALineWordOrSymbol(String text, String dialect) {
         assertThat(DialectHints.in(Chars.of(text.replace('~', '\n')))).isEqualTo(dialect);
     }
 }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class TableIndexTest {
 
     @Test
-    void oneTableStandsOnOneLine() {
+    void writesOneLinePerTable() {
         String text = TableIndex.write(TableOptions.parse("app.inventory:writer_epoch:STRICT:seq", "jobs"));
         assertThat(text.lines())
                 .containsExactly(
@@ -24,7 +24,7 @@ class TableIndexTest {
     }
 
     @Property(tries = 200)
-    void whatIsWrittenIsRead(
+    void declarationsSurviveARoundTrip(
             @ForAll @NotEmpty String table,
             @ForAll @NotEmpty String column,
             @ForAll @Size(min = 1, max = 3) List<@NotEmpty String> statuses) {
@@ -47,7 +47,7 @@ class TableIndexTest {
     }
 
     @Test
-    void aLineThatIsNotUnderstoodIsNeverPassedOver() {
+    void unknownLineIsRejected() {
         assertThatThrownBy(() -> TableIndex.read("fencing-tables 1\nguarded\tapp\tinventory\te\tSTRICT\t\t\n"))
                 .isInstanceOf(DeclarationException.class)
                 .hasMessageContaining("'guarded app inventory e STRICT")
@@ -57,7 +57,7 @@ class TableIndexTest {
     }
 
     @Test
-    void aDeclaredKeySurvivesTheIndexAndADeclarationWithoutOne() {
+    void declaredKeySurvivesARoundTripAndAMerge() {
         String jobs = "jobs:lease_epoch:status:claimed:lease_expires_at";
         Declarations keyed = TableIndex.read(TableIndex.write(TableOptions.parse("", jobs + ":Tenant|job_no")));
         Declarations plain = TableOptions.parse("", jobs);

@@ -14,12 +14,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 class TableOptionsTest {
 
     @Test
-    void nothingIsDeclaredByBlankOptions() {
+    void blankOptionsDeclareNoTables() {
         assertThat(TableOptions.parse("", " \n ").isEmpty()).isTrue();
     }
 
     @Test
-    void aTableAloneTakesTheDefaults() {
+    void omittedFieldsGetTheirDefaults() {
         assertThat(TableOptions.parse("inventory", "jobs"))
                 .isEqualTo(new Declarations(
                         List.of(new FencedTable(
@@ -48,7 +48,7 @@ class TableOptionsTest {
     }
 
     @Test
-    void tablesStandBetweenCommasAndWhiteSpaceIsOfNoAccount() {
+    void entriesAreCommaSeparatedAndWhiteSpaceIsIgnored() {
         assertThat(TableOptions.parse("\n  inventory : writer_epoch : strict ,\n  app.report_line\n", "")
                         .fenced())
                 .extracting(table -> table.name().toString())
@@ -67,7 +67,7 @@ class TableOptionsTest {
     }
 
     @Test
-    void anOptionThatWasGivenNoValueIsNoTable() {
+    void optionWithoutAValueIsRejected() {
         assertThatThrownBy(() -> TableOptions.parse("true", ""))
                 .isInstanceOf(DeclarationException.class)
                 .hasMessage("The option tables has no value: write"
@@ -91,7 +91,7 @@ class TableOptionsTest {
                 "\"inventory; '\"inventory' is not a table name",
                 "inventory:writer epoch; 'writer epoch' is not a column name"
             })
-    void aMistakeIsSaidInOneSentence(String option, String sentence) {
+    void invalidEntryIsReportedInOneSentence(String option, String sentence) {
         assertThatThrownBy(() -> TableOptions.parse(option, ""))
                 .isInstanceOf(DeclarationException.class)
                 .hasMessageContaining(sentence)
@@ -100,7 +100,7 @@ class TableOptionsTest {
     }
 
     @Test
-    void anEmptyStatusIsAMistake() {
+    void emptyStatusIsRejected() {
         assertThatThrownBy(() -> TableOptions.parse("", "jobs:lease_epoch:status:claimed||running"))
                 .isInstanceOf(DeclarationException.class)
                 .hasMessage("The option claimTables is invalid at 'jobs:lease_epoch:status:claimed||running': "
@@ -108,7 +108,7 @@ class TableOptionsTest {
     }
 
     @Test
-    void declarationsFromSeveralPlacesAddUp() {
+    void declarationsFromSeveralSourcesAreMerged() {
         Declarations both = TableOptions.parse("inventory,orders", "jobs")
                 .and(TableOptions.parse("orders:writer_epoch:STRICT:seq,items", "jobs,tasks"));
         assertThat(both.fenced())
@@ -119,7 +119,7 @@ class TableOptionsTest {
     }
 
     @Test
-    void declarationsThatContradictAreRefused() {
+    void conflictingDeclarationsAreRejected() {
         Declarations one = TableOptions.parse("inventory:writer_epoch", "jobs");
         assertThatThrownBy(() -> one.and(TableOptions.parse("inventory:row_epoch", "")))
                 .isInstanceOf(DeclarationException.class)

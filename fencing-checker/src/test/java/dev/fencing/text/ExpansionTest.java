@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** The texts that an expression can give. */
+/** Tests the enumeration of the values of string expressions. */
 final class ExpansionTest {
 
     private static TextExpression at(int source, String text) {
@@ -28,7 +28,7 @@ final class ExpansionTest {
     }
 
     @Test
-    void piecesAreJoinedInOrderAndKeepTheirPlaces() {
+    void concatenationKeepsOrderAndSourcePositions() {
         Alternative only = Expansion.of(at(10, "DELETE ").then(at(30, "FROM ")).then(TextExpression.hole(40)))
                 .get(0);
 
@@ -39,7 +39,7 @@ final class ExpansionTest {
     }
 
     @Test
-    void aChoiceGivesEachOfItsTexts() {
+    void choiceExpandsToEachAlternative() {
         TextExpression verb = at(0, "DELETE FROM ");
 
         assertThat(texts(verb.then(new Choice(at(20, "price"), at(40, "inventory")))))
@@ -47,7 +47,7 @@ final class ExpansionTest {
     }
 
     @Test
-    void textThatGrewOnOneWayKeepsItsBeginningOnce() {
+    void conditionalAppendSharesTheCommonPrefix() {
         TextExpression before = at(0, "SELECT 1");
         TextExpression merged = TextExpression.either(before.then(at(20, " FROM a")), before);
 
@@ -55,7 +55,7 @@ final class ExpansionTest {
     }
 
     @Test
-    void aConstantStandsWhereItIsUsedAndWhereItIsWritten() {
+    void constantMapsToBothItsUseAndItsDeclaration() {
         Alternative only = Expansion.of(new Constant("a.B.CLEAR", 100, at(5, "DELETE FROM inventory"), true))
                 .get(0);
 
@@ -65,7 +65,7 @@ final class ExpansionTest {
     }
 
     @Test
-    void aConstantOfAnotherFileStandsWhereItIsUsedAlone() {
+    void constantFromAnotherFileMapsOnlyToItsUse() {
         Alternative only = Expansion.of(new Constant("a.B.CLEAR", 100, at(5, "DELETE"), false))
                 .get(0);
 
@@ -73,7 +73,7 @@ final class ExpansionTest {
     }
 
     @Test
-    void aParameterIsAHoleUntilSomethingIsPassed() {
+    void parameterIsAHoleUntilAnArgumentIsApplied() {
         TextExpression template = at(0, "DELETE FROM ").then(new Hole(12, Optional.of(0)));
 
         assertThat(Expansion.of(template).get(0).parameters()).containsExactly(0);
@@ -82,14 +82,14 @@ final class ExpansionTest {
     }
 
     @Test
-    void theEndOfATextCanBeCutOff() {
+    void trailingCharactersCanBeRemoved() {
         assertThat(texts(new Shortened(at(0, "a = ?, ").then(at(20, "b = ?, ")), 2).then(at(40, " WHERE"))))
                 .containsExactly("a = ?, b = ? WHERE");
     }
 
-    /** Each piece stands in some text, and there are few of them. */
+    /** The sample stays small, and every piece still occurs in some value. */
     @Test
-    void manyChoicesAreNotMultiplied() {
+    void manyChoicesAreSampledInsteadOfCombined() {
         TextExpression text = at(0, "x");
         for (int i = 0; i < 100; i++) {
             text = text.then(new Choice(at(i, "a" + i + ";"), at(i, "b" + i + ";")));
@@ -112,9 +112,9 @@ final class ExpansionTest {
         assertThat(texts(text)).singleElement().satisfies(one -> assertThat(one).hasSize(20_001));
     }
 
-    /** Each constant is twice the one before: the text would be longer than any memory. */
+    /** Each constant doubles the previous one, so the full string would not fit in memory. */
     @Test
-    void textThatDoublesAgainAndAgainIsGivenUp() {
+    void exponentialGrowthStopsAtTheLimit() {
         TextExpression text = at(0, "DELETE FROM inventory ");
         for (int i = 0; i < 60; i++) {
             text = text.then(text);

@@ -7,7 +7,7 @@ import dev.fencing.text.TextExpression.Literal;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What the formats of the JDK make of a text. */
+/** Tests the evaluation of the JDK's formatting methods. */
 final class FormatsTest {
 
     private static TextExpression literal(String text) {
@@ -21,7 +21,7 @@ final class FormatsTest {
     }
 
     @Test
-    void formatPutsInItsArguments() {
+    void formatSubstitutesItsArguments() {
         TextExpression format = literal("UPDATE %s SET a = %d, b = '%2$s', c = 5%% WHERE x = %5.2f%n");
 
         assertThat(only(Formats.format(format, List.of(literal("inventory"), TextExpression.hole(0)), 0)))
@@ -29,7 +29,7 @@ final class FormatsTest {
     }
 
     @Test
-    void messageFormatPutsInItsArgumentsByNumber() {
+    void messageFormatSubstitutesArgumentsByIndex() {
         TextExpression pattern = literal("DELETE FROM {1} WHERE name = ''{0}'' AND '{2}'");
 
         assertThat(only(Formats.message(pattern, List.of(TextExpression.hole(0), literal("inventory")), 0)))
@@ -37,7 +37,7 @@ final class FormatsTest {
     }
 
     @Test
-    void replacePutsInWhatItIsGiven() {
+    void replaceSubstitutesTheReplacement() {
         TextExpression text = literal("DELETE FROM %T% WHERE 1 = 1 OR %T%.a");
 
         assertThat(only(Formats.replace(text, "%T%", literal("inventory"), 0)))
@@ -45,7 +45,7 @@ final class FormatsTest {
     }
 
     @Test
-    void aPieceAtTheEndIsReplacedToo() {
+    void matchAtTheEndIsReplaced() {
         assertThat(only(Formats.replace(literal("DELETE FROM X"), "X", literal("inventory"), 0)))
                 .isEqualTo("DELETE FROM inventory");
     }

@@ -5,21 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fencing.sql.SqlText;
 import org.junit.jupiter.api.Test;
 
-/** A literal says what javac says that it says, and each of its characters stands where it is written. */
+/** Tests that literals are decoded as javac decodes them, and that characters keep their source positions. */
 final class JavaLiteralTest {
 
     private static JavaLiteral read(String source) {
         return JavaLiteral.at(source, source.indexOf('"')).orElseThrow();
     }
 
-    /** The piece of the source from which the first character of {@code part} comes. */
+    /** Returns the source text at the position of the first character of {@code part}. */
     private static String from(String source, String part) {
         SqlText text = read(source).text();
         return source.substring(text.sourceOffset(text.text().indexOf(part)));
     }
 
     @Test
-    void aPlainStringStandsBehindItsQuote() {
+    void plainStringStartsAfterItsQuote() {
         String source = "x = \"UPDATE inventory\";";
 
         assertThat(read(source).text().text()).isEqualTo("UPDATE inventory");
@@ -28,7 +28,7 @@ final class JavaLiteralTest {
     }
 
     @Test
-    void whatStandsBehindEscapesKeepsItsPlace() {
+    void textAfterAnEscapeKeepsItsSourcePosition() {
         String source = "\"a\\tb \\\"Inventory\\\" \\u0053ET \\101\\n\"";
 
         assertThat(read(source).text().text()).isEqualTo("a\tb \"Inventory\" SET A\n");
@@ -38,7 +38,7 @@ final class JavaLiteralTest {
     }
 
     @Test
-    void aTextBlockLosesTheWhiteSpaceThatAllItsLinesShare() {
+    void textBlockLosesItsCommonIndentation() {
         String source = """
                 x = ""\"
                         UPDATE inventory  \s
@@ -52,7 +52,7 @@ final class JavaLiteralTest {
     }
 
     @Test
-    void theClosingQuotesOfATextBlockSetTheIndentationToo() {
+    void closingQuotesCountTowardsTheIndentation() {
         assertThat(read("\"\"\"\n    DELETE\n      FROM a\n  \"\"\"").text().text())
                 .isEqualTo("  DELETE\n    FROM a\n");
         assertThat(read("\"\"\"\r\n    DELETE\r\n    FROM a\"\"\"").text().text())
@@ -60,7 +60,7 @@ final class JavaLiteralTest {
     }
 
     @Test
-    void literalsThatTheCompilerJoinsKeepTheirPlaces() {
+    void foldedLiteralsKeepTheirSourcePositions() {
         String source = "f(\"DELETE \" /* all */ +\n  \"FROM inventory\")";
         SqlText text = JavaLiteral.joined(source, 2, "DELETE FROM inventory");
 
@@ -69,7 +69,7 @@ final class JavaLiteralTest {
     }
 
     @Test
-    void whereTheSourceSaysOtherwiseAllOfItStandsAtTheBeginning() {
+    void valueThatDiffersFromTheSourceMapsToTheStart() {
         SqlText text = JavaLiteral.joined("generated", 3, "DELETE FROM inventory");
 
         assertThat(text.text()).isEqualTo("DELETE FROM inventory");
@@ -77,14 +77,14 @@ final class JavaLiteralTest {
     }
 
     @Test
-    void aLiteralWithoutAnEndIsNone() {
+    void unterminatedLiteralIsRejected() {
         assertThat(JavaLiteral.at("\"DELETE FROM", 0)).isEmpty();
         assertThat(JavaLiteral.at("\"\"\"\nDELETE FROM", 0)).isEmpty();
         assertThat(JavaLiteral.at("x", 0)).isEmpty();
     }
 
     @Test
-    void aLoneSurrogateIsTextLikeAnyOther() {
+    void loneSurrogateIsKept() {
         assertThat(read("\"\\uD800 DELETE\"").text().text()).isEqualTo("\uD800 DELETE");
     }
 }

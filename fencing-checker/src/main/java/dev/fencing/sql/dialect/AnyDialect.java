@@ -3,7 +3,7 @@ package dev.fencing.sql.dialect;
 import dev.fencing.sql.Dialect;
 import java.util.Optional;
 
-/** Text whose database nobody has named: what any of them would run counts. */
+/** The dialect for an unknown database. It accepts whatever any supported database would run. */
 final class AnyDialect implements Dialect {
 
     @Override

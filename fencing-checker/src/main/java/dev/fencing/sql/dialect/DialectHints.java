@@ -7,16 +7,16 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Guesses the database from what only one of them understands. */
+/** Guesses the dialect from syntax that only one database accepts. */
 public final class DialectHints {
 
-    /** Beyond this a script has shown what it is, or never will. */
-    private static final int ENOUGH = 200_000;
+    /** Only this many characters are searched; a script that has no hint by then is unlikely to have one later. */
+    private static final int MAX_SEARCHED = 200_000;
 
     /** No hint begins inside a word or a run of blanks, so most positions are rejected before any hint is tried. */
     private static final String OUTSIDE_WORDS = "(?:^|(?=\\S))(?!(?<=\\w)\\w)";
 
-    /** Each pattern begins with a fixed text or a line's start, and none can look at one place for long. */
+    /** Each hint starts with a literal or at the start of a line, and has a bounded length, so matching is linear. */
     private static final Pattern HINTS = Pattern.compile(
             OUTSIDE_WORDS
                     + "(?:(?<mysql>^[ \\t]{0,20}DELIMITER[ \\t]|`\\w{1,64}`|ON[ \\t]{1,9}DUPLICATE[ \\t]{1,9}KEY\\b|ENGINE[ ]{0,3}=[ ]{0,3}InnoDB|AUTO_INCREMENT\\b|/\\*!\\d{5}|PREPARE[ ]{1,3}\\w{1,64}[ ]{1,3}FROM\\b)"
@@ -26,8 +26,8 @@ public final class DialectHints {
                     + "|(?<sqlite>AUTOINCREMENT\\b|^PRAGMA[ ]|INSERT[ ]{1,3}OR[ ]{1,3}(?:REPLACE|IGNORE|ABORT)\\b|WITHOUT[ ]ROWID\\b|^\\.(?:import|mode|headers?|read|bail|separator)\\b))",
             Pattern.CASE_INSENSITIVE | Pattern.MULTILINE);
 
-    /** What one database is known for and another takes as well: it counts where nothing else does. */
-    private static final Pattern FAINT = Pattern.compile(
+    /** Syntax that is typical of one database but also accepted by another. Used only if there is no other hint. */
+    private static final Pattern WEAK_HINTS = Pattern.compile(
             OUTSIDE_WORDS + "(?:(?<oracle>FROM[ ]{1,3}DUAL\\b)|(?<postgresql>ON[ ]{1,9}CONFLICT\\b|::[a-z]))",
             Pattern.CASE_INSENSITIVE);
 
@@ -35,12 +35,12 @@ public final class DialectHints {
 
     private DialectHints() {}
 
-    /** The id of the one dialect that the text hints at; {@code auto} if there are none or several. */
+    /** Returns the id of the dialect that the hints suggest; {@code auto} if they suggest none or several. */
     public static String in(Chars text) {
-        String head = text.substring(0, Math.min(text.length(), ENOUGH));
-        Set<String> found = found(HINTS, NAMES, head);
-        Set<String> told = found.isEmpty() ? found(FAINT, List.of("oracle", "postgresql"), head) : found;
-        return told.size() == 1 ? told.iterator().next() : "auto";
+        String prefix = text.substring(0, Math.min(text.length(), MAX_SEARCHED));
+        Set<String> found = found(HINTS, NAMES, prefix);
+        Set<String> best = found.isEmpty() ? found(WEAK_HINTS, List.of("oracle", "postgresql"), prefix) : found;
+        return best.size() == 1 ? best.iterator().next() : "auto";
     }
 
     private static Set<String> found(Pattern pattern, List<String> names, String text) {

@@ -4,7 +4,7 @@ import dev.fencing.sql.Dialect;
 import dev.fencing.sql.SqlText;
 import java.util.List;
 
-/** The dialects that are known, by their names in options. */
+/** Looks up the supported dialects by the names used in options. */
 public final class Dialects {
 
     private static final List<Dialect> ALL = List.of(
@@ -19,16 +19,16 @@ public final class Dialects {
 
     private Dialects() {}
 
-    /** The names of all dialects. */
+    /** Returns the names of all dialects. */
     public static List<String> ids() {
         return ALL.stream().map(Dialect::id).toList();
     }
 
     /**
-     * The dialect with that name; {@code auto} reads what any database would run, and is narrowed by
-     * {@link #detect(SqlText)} where a whole text is at hand.
+     * Returns the dialect with the given name. {@code auto} accepts whatever any database would run;
+     * {@link #detect(SqlText)} narrows it when the whole text is available.
      *
-     * @throws IllegalArgumentException if there is none; the message names those that there are
+     * @throws IllegalArgumentException if the name is unknown; the message lists the valid names
      */
     public static Dialect named(String id) {
         for (Dialect dialect : ALL) {
@@ -40,7 +40,7 @@ public final class Dialects {
         throw new IllegalArgumentException("Unknown dialect '" + id + "': use one of " + known + ".");
     }
 
-    /** The dialect that the text itself betrays; {@code auto} if it betrays none, or several. */
+    /** Guesses the dialect of a text; returns {@code auto} if the text suggests none or several. */
     public static Dialect detect(SqlText text) {
         return named(DialectHints.in(text.chars()));
     }

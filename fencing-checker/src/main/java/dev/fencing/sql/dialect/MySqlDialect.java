@@ -2,7 +2,7 @@ package dev.fencing.sql.dialect;
 
 import dev.fencing.sql.Dialect;
 
-/** MySQL and MariaDB, with their default SQL mode: what tells the two apart makes no difference to finding writes. */
+/** MySQL and MariaDB in their default SQL mode. Their differences do not matter for finding writes. */
 record MySqlDialect(String id) implements Dialect {
 
     @Override

@@ -2,7 +2,7 @@ package dev.fencing.sql.lex;
 
 import dev.fencing.sql.SqlText;
 
-/** Which characters make words and which separate them. */
+/** Classifies characters as white space or parts of words. */
 public final class Characters {
 
     private static final byte BLANK = 1;
@@ -23,7 +23,7 @@ public final class Characters {
         return classes;
     }
 
-    /** White space of any alphabet, control characters and the byte order mark. */
+    /** Returns whether a character is Unicode white space, a control character or the byte order mark. */
     public static boolean isBlank(char c) {
         return c < 128 ? (CLASSES[c] & BLANK) != 0 : isWideBlank(c);
     }
@@ -32,7 +32,7 @@ public final class Characters {
         return c == '\u00A0' || c == '\uFEFF' || c == '\u0085' || Character.isWhitespace(c) || Character.isSpaceChar(c);
     }
 
-    /** Letters of any alphabet and the underscore. Databases differ beyond ASCII, so all that is no space counts. */
+    /** Accepts letters and the underscore. Databases differ beyond ASCII, so there any non-space character counts. */
     static boolean isWordStart(char c) {
         return c < 128 ? (CLASSES[c] & START) != 0 : c != SqlText.HOLE && !isWideBlank(c);
     }

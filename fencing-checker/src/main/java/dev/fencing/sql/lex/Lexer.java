@@ -16,12 +16,12 @@ import java.util.RandomAccess;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Cuts SQL text into tokens. */
+/** Splits SQL text into tokens. */
 public final class Lexer {
 
     private Lexer() {}
 
-    /** All tokens of a text. Between them there are only white space and comments. */
+    /** Returns all tokens of a text. Only white space and comments are left out. */
     public static Tokens tokens(SqlText text, Dialect dialect) {
         return new Tokens(text, list(text.chars(), 0, text.length(), dialect));
     }
@@ -36,7 +36,7 @@ public final class Lexer {
         }
     }
 
-    /** Whether a character occurs outside comments. Uses constant memory. */
+    /** Returns whether a character occurs outside comments. Uses constant memory. */
     public static boolean occursInCode(char wanted, SqlText text, Dialect dialect) {
         Scanner scanner = new Scanner(text.chars(), 0, text.length(), dialect);
         int at = text.chars().indexOf(wanted);
@@ -51,7 +51,7 @@ public final class Lexer {
         return false;
     }
 
-    /** Returns the size limit that tokens would exceed; none if they already exist. */
+    /** Returns the size limit that lexing a lazy token sequence would exceed; empty for any other sequence. */
     public static Optional<Limit> exceeded(Tokens tokens) {
         return tokens.list() instanceof Lazy lazy
                 ? exceeded(tokens.text(), lazy.from, lazy.to, lazy.dialect)
@@ -75,18 +75,18 @@ public final class Lexer {
         return Optional.empty();
     }
 
-    /** The comments between {@code from} and {@code to}, neither of which may stand inside a token. */
+    /** Returns the comments between {@code from} and {@code to}. Neither offset may be inside a token. */
     public static List<Statement.Comment> comments(SqlText text, int from, int to, Dialect dialect) {
         List<Statement.Comment> comments = new ArrayList<>();
         Scanner scanner = new Scanner(text.chars(), from, to, dialect);
         scanner.collectComments(comments);
         while (scanner.next()) {
-            // The comments are collected on the way.
+            // The scanner collects the comments as it skips them.
         }
         return comments;
     }
 
-    /** The tokens between two offsets, read when they are first asked for. */
+    /** Returns the tokens between two offsets, which are lexed on first access. */
     public static Tokens lazily(SqlText text, int from, int to, Dialect dialect) {
         return new Tokens(text, new Lazy(text.chars(), from, to, dialect), from, to);
     }
@@ -113,7 +113,10 @@ public final class Lexer {
         return new Token(at.kind, at.start, at.end, value);
     }
 
-    /** {@code epoch} for {@code :'epoch'}, {@code #{epoch,jdbcType=BIGINT}} and {@code @epoch}. */
+    /**
+     * Strips the markers from a parameter: {@code :'epoch'}, {@code #{epoch,jdbcType=BIGINT}} and {@code @epoch} all
+     * give {@code epoch}.
+     */
     private static String parameterName(Chars text, int start, int end) {
         if (text.charAt(start) == '%') {
             return text.substring(start + 2, end - 2);
@@ -131,7 +134,7 @@ public final class Lexer {
         return (comma < 0 ? name : name.substring(0, comma)).strip();
     }
 
-    /** Reads the tokens of a statement once somebody looks at them: most statements write nothing that matters. */
+    /** Lexes a statement on first access, because most statements write no protected table and are never examined. */
     private static final class Lazy extends AbstractList<Token> implements RandomAccess {
 
         private final Chars text;

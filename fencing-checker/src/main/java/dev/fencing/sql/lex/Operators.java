@@ -2,7 +2,7 @@ package dev.fencing.sql.lex;
 
 import dev.fencing.sql.Chars;
 
-/** Where an operator or punctuation mark ends. */
+/** Finds the end of an operator or punctuation mark. */
 final class Operators {
 
     private static final String CUSTOM = "+-*/<>=~!@#%^&|";
@@ -10,13 +10,15 @@ final class Operators {
     private Operators() {}
 
     /**
-     * The length of the operator that begins at {@code from}: one of those that all databases share, or with
-     * {@code custom} any run of operator characters, as PostgreSQL reads them (manual, "Lexical Structure").
+     * Returns the length of the operator at {@code from}.
+     *
+     * @param custom whether any run of operator characters is an operator, as in PostgreSQL (manual, "Lexical
+     *     Structure"); otherwise only the common operators are recognised
      */
     static int length(Chars text, int from, int limit, boolean custom) {
         char c = text.charAt(from);
         if (c == '?') {
-            // The JSON operators, and the marks by which JDBC escapes them.
+            // The JSON operators ?| and ?&, or ??, which is JDBC's escape for a question mark.
             return 2;
         }
         return custom && CUSTOM.indexOf(c) >= 0 ? customLength(text, from, limit) : commonLength(text, from, limit);
@@ -31,7 +33,7 @@ final class Operators {
             if (end > from && ((c == '-' && next == '-') || (c == '/' && next == '*'))) {
                 break;
             }
-            // "=@epoch" and "<%PREFIX%" are an operator and a placeholder.
+            // In "=@epoch" and "<%PREFIX%", the operator ends where the placeholder starts.
             if (end > from
                     && (c == '@' || c == '%' || c == '#')
                     && Characters.isWordStart(next)

@@ -5,16 +5,17 @@ import dev.fencing.sql.Dialect;
 import dev.fencing.sql.TokenKind;
 
 /**
- * Recognises bind parameters and the placeholders that clients and libraries replace before the text is sent.
+ * Recognises bind parameters, and the placeholders that clients and libraries replace before sending the SQL.
  *
- * <p>Some styles bind a value, some put text in place; which one {@code ${x}} does, the place it stands in decides.
+ * <p>Some styles bind a value and others substitute text. For {@code ${x}}, that depends on its position in the
+ * statement.
  */
 final class Placeholders {
 
     private static final int NONE = -1;
 
-    /** Longer than any name of a placeholder; keeps the search for the end short. */
-    private static final int LONGEST = 512;
+    /** An upper bound on the length of a placeholder, which keeps the search for its end short. */
+    private static final int MAX_LENGTH = 512;
 
     private final Chars text;
     private final int limit;
@@ -26,7 +27,7 @@ final class Placeholders {
         this.dialect = dialect;
     }
 
-    /** Where the placeholder that begins at {@code from} ends; negative if none does. */
+    /** Returns the end of the placeholder that starts at {@code from}; negative if there is none. */
     int end(int from) {
         return switch (text.charAt(from)) {
             case '?' -> question(from);
@@ -41,10 +42,10 @@ final class Placeholders {
         };
     }
 
-    /** What the placeholder at {@code from} is, once {@link #end} has found one. */
+    /** Returns the token kind of a placeholder that {@link #end} has found. */
     TokenKind kind(int from) {
         char c = text.charAt(from);
-        if (c == '{' || (c == '%' && charAt(from + 1) != '(') || isFiltered(from)) {
+        if (c == '{' || (c == '%' && charAt(from + 1) != '(') || isResourceFilter(from)) {
             return TokenKind.HOLE;
         }
         boolean serverVariable = c == '@' && charAt(from + 1) == '@';
@@ -66,7 +67,7 @@ final class Placeholders {
         }
         if (next == '\'' || next == '"') {
             int close = text.indexOf(next, from + 2);
-            return close > from + 2 && close < limit && close - from < LONGEST ? close + 1 : NONE;
+            return close > from + 2 && close < limit && close - from < MAX_LENGTH ? close + 1 : NONE;
         }
         if (next == '#' && charAt(from + 2) == '{') {
             return braces(from + 2);
@@ -74,7 +75,7 @@ final class Placeholders {
         if (next == '{' && charAt(from + 2) == '?') {
             return braces(from + 1);
         }
-        // A label ("fetch_loop:LOOP") and a slice ("a[i:j]") are no parameters.
+        // The colon of a label ("fetch_loop:LOOP") or an array slice ("a[i:j]") does not start a parameter.
         if (Characters.isWordPart(before)) {
             return NONE;
         }
@@ -102,22 +103,22 @@ final class Placeholders {
         char first = charAt(name);
         if (name == from + 1 && first == '`') {
             int close = text.indexOf('`', name + 1);
-            return close > 0 && close < limit && close - from < LONGEST ? close + 1 : NONE;
+            return close > 0 && close < limit && close - from < MAX_LENGTH ? close + 1 : NONE;
         }
         if (!Characters.isWordPart(first)) {
             return NONE;
         }
-        return isFiltered(from) ? dottedWord(name) + 1 : word(name);
+        return isResourceFilter(from) ? dottedWord(name) + 1 : word(name);
     }
 
-    /** {@code @stock.table@}, as build tools write what they fill in. */
-    private boolean isFiltered(int from) {
+    /** Matches a resource-filtering placeholder of a build tool, such as {@code @stock.table@}. */
+    private boolean isResourceFilter(int from) {
         return text.charAt(from) == '@'
                 && Characters.isWordStart(charAt(from + 1))
                 && charAt(dottedWord(from + 1)) == '@';
     }
 
-    /** {@code #quantity#}, as the first iBATIS wrote it; not a remark, and not a temporary table. */
+    /** Matches an iBATIS 2 parameter such as {@code #quantity#}, but not a comment or a temporary table. */
     private int hash(int from) {
         if (dialect.hashBeginsComment() || !Characters.isWordStart(charAt(from + 1))) {
             return NONE;
@@ -141,11 +142,11 @@ final class Placeholders {
         return Characters.isWordStart(next) ? word(from + 1) : NONE;
     }
 
-    /** The end of {@code {…}}, which may hold further braces. */
+    /** Returns the end of {@code {…}}, which may contain nested braces. */
     private int braces(int from) {
         int depth = 0;
         // Every unclosed brace adds a level, so bounding the depth keeps repeated searches linear.
-        for (int i = from; i < limit && depth < LONGEST / 2; i++) {
+        for (int i = from; i < limit && depth < MAX_LENGTH / 2; i++) {
             char c = text.charAt(i);
             if (c == '{') {
                 depth++;
@@ -159,20 +160,20 @@ final class Placeholders {
     }
 
     /**
-     * {@code {0}}, {@code {name}} and {@code {table-name}}; JDBC's {@code {fn now()}} and {@code {ts '…'}} have a space
-     * in them.
+     * Matches {@code {0}}, {@code {name}} and {@code {table-name}}. JDBC escapes such as {@code {fn now()}} and
+     * {@code {ts '…'}} contain a space, so they do not match.
      */
     private int messageFormat(int from) {
         int close = from + 1;
         while (close < limit
-                && close - from < LONGEST
+                && close - from < MAX_LENGTH
                 && (Characters.isWordPart(text.charAt(close)) || ".-".indexOf(text.charAt(close)) >= 0)) {
             close++;
         }
         return close > from + 1 && charAt(close) == '}' ? close + 1 : NONE;
     }
 
-    /** {@code %PREFIX%}; not the operator, and not PL/SQL's {@code cursor%FOUND}. */
+    /** Matches {@code %PREFIX%}, but not the modulo operator or PL/SQL's {@code cursor%FOUND}. */
     private int percent(int from) {
         char before = from > 0 ? text.charAt(from - 1) : ' ';
         if (Characters.isWordPart(before)
@@ -182,12 +183,12 @@ final class Placeholders {
             return NONE;
         }
         int close = word(from + 1);
-        // The first half of "%s%s" is a name in itself.
+        // "%s%s" is two format specifiers, not the placeholder "%s%".
         boolean format = close == from + 2 && (charAt(from + 1) == 's' || charAt(from + 1) == 'S');
         return charAt(close) == '%' && !format ? close + 1 : NONE;
     }
 
-    /** {@code %(epoch)s}, the named parameter of Python's database drivers. */
+    /** Matches {@code %(epoch)s}, the named parameter of Python's database drivers. */
     private int pyformat(int from) {
         int close = word(from + 2);
         return close > from + 2
@@ -207,7 +208,7 @@ final class Placeholders {
             return NONE;
         }
         int close = word(name);
-        // A full stop ends the variable; a second one is the SQL's own.
+        // In SQL*Plus, one full stop ends the variable name; a second one belongs to the SQL.
         return charAt(close) == '.' ? close + 1 : close;
     }
 

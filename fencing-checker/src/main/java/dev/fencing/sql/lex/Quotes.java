@@ -3,13 +3,13 @@ package dev.fencing.sql.lex;
 import dev.fencing.sql.Chars;
 import dev.fencing.sql.Dialect;
 
-/** Where strings, quoted names and comments end. */
+/** Finds the ends of strings, quoted names and comments. */
 final class Quotes {
 
-    /** The text ends before the quote does. */
-    static final int NEVER = -1;
+    /** The result for a quote that is never closed. */
+    static final int UNCLOSED = -1;
 
-    /** No quote begins here. */
+    /** The result if no quote starts at the given position. */
     static final int NO_QUOTE = -2;
 
     private final Chars text;
@@ -38,14 +38,14 @@ final class Quotes {
         return endOf(']', from + 1, false);
     }
 
-    /** The end of a quote that is closed by {@code mark}, where a doubled mark stands for itself. */
+    /** Returns the end of a quote that {@code mark} closes. A doubled mark is an escaped one. */
     private int endOf(char mark, int from, boolean backslash) {
         int i = from;
         if (!backslash) {
             while (true) {
                 int close = find(mark, i);
                 if (close < 0) {
-                    return NEVER;
+                    return UNCLOSED;
                 }
                 if (close + 1 >= limit || text.charAt(close + 1) != mark) {
                     return close + 1;
@@ -65,12 +65,12 @@ final class Quotes {
                 return i + 1;
             }
         }
-        return NEVER;
+        return UNCLOSED;
     }
 
     /**
-     * The end of {@code N'…'}, {@code E'…'}, {@code q'[…]'}, {@code U&'…'} and the like; {@link #NO_QUOTE} if it is
-     * none.
+     * Returns the end of a prefixed string such as {@code N'…'}, {@code E'…'}, {@code q'[…]'} or {@code U&'…'}, or
+     * {@link #NO_QUOTE}.
      */
     int endOfPrefixed(int from, int afterWord) {
         char first = Character.toLowerCase(text.charAt(from));
@@ -80,7 +80,7 @@ final class Quotes {
             char quote = text.charAt(afterWord + 1);
             if (quote == '\'' || quote == '"') {
                 int close = endOf(quote, afterWord + 2, false);
-                return close == NEVER ? NEVER : afterUescape(close);
+                return close == UNCLOSED ? UNCLOSED : afterUescape(close);
             }
             return NO_QUOTE;
         }
@@ -101,16 +101,18 @@ final class Quotes {
         };
     }
 
-    /** {@code q'[…]'}: the character behind the quote, or its partner, closes it. */
+    /** Returns the end of {@code q'[…]'}. The character after the quote, or its matching bracket, closes it. */
     private int endOfAlternative(int from) {
         if (from >= limit) {
-            return NEVER;
+            return UNCLOSED;
         }
         int close = find(closing(text.charAt(from)) + "'", from + 1);
-        return close < 0 ? NEVER : close + 2;
+        return close < 0 ? UNCLOSED : close + 2;
     }
 
-    /** Where the mark stands next; -1 if not before the limit, beyond which nobody looks: it may be far away. */
+    /**
+     * Returns the next position of the mark, or -1. The search stops at the limit, since the text may be far longer.
+     */
     private int find(String mark, int from) {
         int at = find(mark.charAt(0), from);
         while (at >= 0 && !(at + mark.length() <= limit && text.startsWith(mark, at))) {
@@ -140,7 +142,7 @@ final class Quotes {
         };
     }
 
-    /** The end of {@code UESCAPE '!'}, if it follows. */
+    /** Skips a trailing {@code UESCAPE '!'} clause, if there is one. */
     private int afterUescape(int close) {
         int word = skipBlanks(close);
         if (!text.regionMatches(true, word, "UESCAPE", 0, 7)) {
@@ -159,17 +161,17 @@ final class Quotes {
         return i;
     }
 
-    /** The end of {@code $$…$$} or {@code $tag$…$tag$}; {@link #NO_QUOTE} if it is none. */
+    /** Returns the end of {@code $$…$$} or {@code $tag$…$tag$}, or {@link #NO_QUOTE}. */
     int endOfDollarQuoted(int from) {
         int tag = endOfDollarTag(from);
         if (tag < 0) {
             return NO_QUOTE;
         }
         int close = find(text.substring(from, tag), tag);
-        return close < 0 ? NEVER : close + (tag - from);
+        return close < 0 ? UNCLOSED : close + (tag - from);
     }
 
-    /** Where the opening mark of a dollar quote ends; {@link #NO_QUOTE} if it is none. */
+    /** Returns the end of the opening tag of a dollar quote, or {@link #NO_QUOTE}. */
     int endOfDollarTag(int from) {
         if (dialect.dollarQuotes() == Dialect.DollarQuotes.NONE) {
             return NO_QUOTE;
@@ -185,11 +187,11 @@ final class Quotes {
         return i < limit && text.charAt(i) == '$' ? i + 1 : NO_QUOTE;
     }
 
-    /** The end of the block comment that begins at {@code from}; {@link #NEVER} if it has none. */
+    /** Returns the end of the block comment that starts at {@code from}, or {@link #UNCLOSED}. */
     int endOfComment(int from) {
         if (!dialect.nestsComments()) {
             int close = find("*/", from + 2);
-            return close < 0 ? NEVER : close + 2;
+            return close < 0 ? UNCLOSED : close + 2;
         }
         int depth = 1;
         int i = from + 2;
@@ -209,6 +211,6 @@ final class Quotes {
                 i++;
             }
         }
-        return NEVER;
+        return UNCLOSED;
     }
 }

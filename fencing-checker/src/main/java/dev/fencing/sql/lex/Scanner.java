@@ -9,15 +9,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes over SQL text token by token, without making an object for any of them.
+ * Scans SQL text token by token, without allocating an object per token.
  *
- * <p>Every character belongs to a token, to white space or to a comment; no text is looked at more than a constant
- * number of times.
+ * <p>Every character belongs to a token, to white space or to a comment. Each is examined a constant number of times.
  */
 public final class Scanner {
 
-    /** To know that a quote is not closed, all of the text behind it is searched. */
-    private static final int MOST_UNCLOSED = 50;
+    /** Limits the unclosed dollar quotes that are tolerated, because detecting one searches the rest of the text. */
+    private static final int MAX_UNCLOSED = 50;
 
     private final Chars text;
     private final int limit;
@@ -55,27 +54,27 @@ public final class Scanner {
         this.hashInNames = dialect.hashInNames();
     }
 
-    /** Gives the comments that are passed over to {@code into} from now on. */
+    /** From now on, adds each skipped comment to {@code into}. */
     void collectComments(List<Statement.Comment> into) {
         comments = into;
     }
 
-    /** Goes on from {@code offset}, as if what stands before had been passed over. */
+    /** Continues scanning at {@code offset}. */
     public void moveTo(int offset) {
         position = offset;
     }
 
-    /** Makes {@code delimiter} a token of its own wherever it stands outside strings and comments; empty for none. */
+    /** Sets a custom statement delimiter, which is a token anywhere outside strings and comments; empty for none. */
     public void delimitBy(String newDelimiter) {
         delimiter = newDelimiter;
     }
 
-    /** Whether the token is the delimiter that {@link #delimitBy} has set. */
+    /** Returns whether the current token is the delimiter set by {@link #delimitBy}. */
     public boolean isDelimiter() {
         return !delimiter.isEmpty() && end - start == delimiter.length() && text.startsWith(delimiter, start);
     }
 
-    /** Whether the token is the unquoted word, ignoring case. */
+    /** Returns whether the current token is the given unquoted word, ignoring case. */
     public boolean isWord(String word) {
         return kind == TokenKind.WORD
                 && end - start == word.length()
@@ -90,7 +89,7 @@ public final class Scanner {
         return text.charAt(start);
     }
 
-    /** Goes to the next token; false at the end of the text. */
+    /** Advances to the next token; returns false at the end of the text. */
     public boolean next() {
         skipBlanks();
         start = position;
@@ -129,7 +128,7 @@ public final class Scanner {
                     return;
                 }
             } else if (c == '*' && runsExecutableComments && at(1) == '/') {
-                // The statement that is read may have begun inside the comment.
+                // Skip the end of an executable comment even if scanning started inside it.
                 inExecutableComment = false;
                 position += 2;
             } else {
@@ -139,13 +138,14 @@ public final class Scanner {
     }
 
     /**
-     * Signs of a remark before a statement are no part of one: whoever wrote them meant one, and its tools take it so.
+     * Returns whether a statement may start here. No statement starts with {@code #} or {@code --}, so in this position
+     * they start a comment in every dialect, as migration tools also assume.
      */
     private boolean beginsStatement() {
         return end == 0 || text.charAt(end - 1) == ';';
     }
 
-    /** Passes over a block comment; false if it never ends, so that the rest of the text is one token. */
+    /** Skips a block comment. Returns false if it is never closed; the rest of the text then becomes one token. */
     private boolean blockComment() {
         if (runsExecutableComments && !inExecutableComment) {
             int code = at(2) == '!' ? 3 : at(2) == 'M' && at(3) == '!' ? 4 : 0;
@@ -202,7 +202,9 @@ public final class Scanner {
         }
     }
 
-    /** A word of one or two letters that may belong to the quote behind it: {@code N'…'}, {@code U&"…"}. */
+    /**
+     * Extends a word of one or two letters to a quoted token if it is a prefix, as in {@code N'…'} and {@code U&"…"}.
+     */
     private void prefixed(char first) {
         int close = quotes.endOfPrefixed(position, end);
         if (close == Quotes.NO_QUOTE) {
@@ -271,7 +273,7 @@ public final class Scanner {
             }
             case '/' -> {
                 if (at(1) == '*') {
-                    finish(Quotes.NEVER, TokenKind.UNTERMINATED);
+                    finish(Quotes.UNCLOSED, TokenKind.UNTERMINATED);
                 } else {
                     symbol();
                 }
@@ -289,7 +291,10 @@ public final class Scanner {
         }
     }
 
-    /** A quoted string, a parameter, or {@code $table$}, which a template replaces: that looks as a quote begins. */
+    /**
+     * Scans a dollar-quoted string, a parameter, or a template placeholder such as {@code $table$}, which looks like
+     * the start of a dollar quote.
+     */
     private void dollar() {
         int tag = quotes.endOfDollarTag(position);
         boolean named = tag > position + 2;
@@ -300,7 +305,7 @@ public final class Scanner {
         int close = quotes.endOfDollarQuoted(position);
         if (close == Quotes.NO_QUOTE) {
             placeholder();
-        } else if (close == Quotes.NEVER && named && !follows("AS", "DO") && unclosed < MOST_UNCLOSED) {
+        } else if (close == Quotes.UNCLOSED && named && !follows("AS", "DO") && unclosed < MAX_UNCLOSED) {
             unclosed++;
             finish(tag, TokenKind.HOLE);
         } else {
@@ -308,7 +313,7 @@ public final class Scanner {
         }
     }
 
-    /** Whether the token before this one is one of these words. */
+    /** Returns whether the previous token is one of the given words. */
     private boolean follows(String... words) {
         for (String word : words) {
             int from = end - word.length();
@@ -340,7 +345,7 @@ public final class Scanner {
             case NAME -> true;
             case SUBSCRIPT -> false;
             case EITHER -> {
-                // A subscript stands close behind a value; a name begins like one.
+                // A subscript directly follows a value; a bracketed name starts with a letter.
                 char before = position > 0 ? text.charAt(position - 1) : ' ';
                 boolean subscript = Characters.isWordPart(before) || before == ']' || before == ')' || before == '"';
                 yield !subscript && Characters.isWordStart(at(1));
@@ -371,7 +376,7 @@ public final class Scanner {
     }
 
     private void finish(int close, TokenKind whole) {
-        if (close == Quotes.NEVER) {
+        if (close == Quotes.UNCLOSED) {
             end = limit;
             kind = TokenKind.UNTERMINATED;
         } else {

@@ -5,7 +5,7 @@ import dev.fencing.sql.Dialect;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.Token;
 
-/** What strings and quoted names say once their marks and escapes are resolved, and where each part of it stands. */
+/** Decodes strings and quoted names: removes the quotes and resolves escapes, keeping track of source positions. */
 public final class StringContents {
 
     private final Chars text;
@@ -18,17 +18,17 @@ public final class StringContents {
         this.sink = sink;
     }
 
-    /** Takes the parts of the content in order. */
+    /** Receives the parts of the decoded content in order. */
     private interface Sink {
 
-        /** Characters that stand in the text as they are. */
+        /** Receives a range of characters that need no decoding. */
         void plain(int from, int to);
 
-        /** What an escape at {@code at} stands for. */
-        void resolved(String what, int at);
+        /** Receives the decoded value of the escape sequence at offset {@code at}. */
+        void resolved(String decoded, int at);
     }
 
-    /** The content of a string token as SQL text of its own, each character placed where it stands in the source. */
+    /** Returns the content of a string token as SQL text, with each character mapped to its source position. */
     public static SqlText of(SqlText text, Token string, Dialect dialect) {
         SqlText.Builder content = SqlText.builder();
         new StringContents(text.chars(), dialect, new Sink() {
@@ -38,15 +38,15 @@ public final class StringContents {
                     }
 
                     @Override
-                    public void resolved(String what, int at) {
-                        content.appendAt(what, text.sourceOffset(at));
+                    public void resolved(String decoded, int at) {
+                        content.appendAt(decoded, text.sourceOffset(at));
                     }
                 })
-                .read(string.start(), string.end());
+                .decode(string.start(), string.end());
         return content.build();
     }
 
-    /** The content of the string or quoted name between {@code start} and {@code end}. */
+    /** Returns the content of the string or quoted name between {@code start} and {@code end}. */
     static String value(Chars text, int start, int end, Dialect dialect) {
         StringBuilder content = new StringBuilder();
         new StringContents(text, dialect, new Sink() {
@@ -56,15 +56,15 @@ public final class StringContents {
                     }
 
                     @Override
-                    public void resolved(String what, int at) {
-                        content.append(what);
+                    public void resolved(String decoded, int at) {
+                        content.append(decoded);
                     }
                 })
-                .read(start, end);
+                .decode(start, end);
         return content.toString();
     }
 
-    private void read(int start, int end) {
+    private void decode(int start, int end) {
         char first = text.charAt(start);
         switch (first) {
             case '\'' -> quoted(start + 1, end - 1, '\'', dialect.backslashEscapes());
@@ -126,7 +126,7 @@ public final class StringContents {
         };
     }
 
-    /** {@code U&'d\0061t'} and {@code U&"d!0061t" UESCAPE '!'}. */
+    /** Decodes a Unicode string or name, such as {@code U&'d\0061t'} or {@code U&"d!0061t" UESCAPE '!'}. */
     private void unicode(int from, int end) {
         char mark = text.charAt(from - 1);
         char escape = '\\';
@@ -145,7 +145,7 @@ public final class StringContents {
             char c = text.charAt(i);
             int digits = c == escape ? escapeLength(i + 1, to) : 0;
             if (c == mark || digits < 0) {
-                // Doubled: the mark or the escape itself.
+                // A doubled quote or escape character represents itself.
                 sink.plain(plain, i + 1);
                 i += 2;
                 plain = i;
@@ -163,7 +163,9 @@ public final class StringContents {
         sink.plain(plain, Math.max(plain, to));
     }
 
-    /** How many characters behind the escape belong to it; 0 if it is none, negative if it is doubled. */
+    /**
+     * Returns the length of the code after an escape character: 0 if it is invalid, negative if the escape is doubled.
+     */
     private int escapeLength(int from, int to) {
         if (from < to && text.charAt(from) == text.charAt(from - 1)) {
             return -1;

@@ -16,15 +16,17 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The expressions that code assigns to its variables ({@code SET @sql = …}), and which of them reach a place. */
+/**
+ * The assignments to variables in procedural SQL ({@code SET @sql = …}), and which of them can reach a given position.
+ */
 public final class AssignedValues {
 
-    private static final int MOST = Limit.DYNAMIC_ALTERNATIVES.value();
+    private static final int MAX_ALTERNATIVES = Limit.DYNAMIC_ALTERNATIVES.value();
 
-    /** More pieces than anybody adds to a text under conditions. */
-    private static final int MOST_OPTIONS = 64;
+    /** The most assignments to one variable for which conditional appends are followed; real code has far fewer. */
+    private static final int MAX_CONDITIONAL_ASSIGNMENTS = 64;
 
-    private static final int MOST_PARTS = Limit.DYNAMIC_APPENDS.value();
+    private static final int MAX_APPENDS = Limit.DYNAMIC_APPENDS.value();
 
     private final Map<String, NavigableMap<Integer, Value>> byName;
     private final Branches branches;
@@ -39,9 +41,9 @@ public final class AssignedValues {
         this.byName = Map.copyOf(sorted);
         this.branches = branches;
         this.expressions = expressionsOf(values.stream());
-        sorted.forEach((name, own) -> {
-            assigned.put(name, expressionsOf(own.values().stream()));
-            appended.put(name, expressionsOf(own.values().stream().filter(Value::adds)));
+        sorted.forEach((name, assignments) -> {
+            assigned.put(name, expressionsOf(assignments.values().stream()));
+            appended.put(name, expressionsOf(assignments.values().stream().filter(Value::adds)));
         });
     }
 
@@ -57,16 +59,16 @@ public final class AssignedValues {
     /**
      * One assignment.
      *
-     * @param name the variable's, as {@link Tokens#nameOf} has it
-     * @param at where the variable's name stands
-     * @param expression what it is given; empty if that is no expression of the text, such as a row of a query
-     * @param adds whether it is added to what the variable held before ({@code +=}, {@code x := x || …}); then it may
-     *     be several expressions, separated by commas
-     * @param certain whether the statement surely assigns it: a query may find no row
+     * @param name the variable's name, as {@link Tokens#nameOf} returns it
+     * @param at the offset of the variable's name
+     * @param expression the assigned expression; empty if the value comes from elsewhere, such as a query result
+     * @param adds whether it appends to the previous value ({@code +=}, {@code x := x || …}); the expression may then
+     *     be a comma-separated list
+     * @param certain whether the statement always assigns; a query that finds no row does not
      */
     public record Value(String name, int at, Optional<Tokens> expression, boolean adds, boolean certain) {
 
-        /** Whether the variable itself stands in the expression. */
+        /** Returns whether the expression refers to the assigned variable. */
         boolean mentionsItself() {
             return expression.filter(this::mentionsItself).isPresent();
         }
@@ -78,16 +80,16 @@ public final class AssignedValues {
         }
     }
 
-    /** Whether anything is assigned to the variable. */
+    /** Returns whether the code assigns the variable. */
     public boolean has(String name) {
         return byName.containsKey(name);
     }
 
     /**
-     * A text that a variable may hold.
+     * A string value that a variable may hold.
      *
-     * @param parts the values that it is put together from, in the order of the text
-     * @param mayGoOn whether the code may add more behind them
+     * @param parts the assignments whose values are concatenated, in source order
+     * @param mayGoOn whether the code may append more
      */
     public record Text(List<Value> parts, boolean mayGoOn) {
 
@@ -97,66 +99,67 @@ public final class AssignedValues {
     }
 
     /**
-     * The texts one of which the variable holds at a place; none if that is not known.
+     * Returns the values that the variable may hold at an offset; empty if they are unknown.
      *
-     * <p>Where the code runs straight from the variable's first assignment to the place, and what is assigned behind
-     * the place cannot come round to it, it is the last one before it. Otherwise any of the batch may have run last.
+     * <p>If there is no branch between the variable's first assignment and the offset, and no later assignment can loop
+     * back to it, the last assignment before the offset applies. Otherwise any assignment in the batch may.
      */
-    public List<Text> reaching(String name, int place, BiConsumer<Limit, List<Tokens>> skipped) {
-        return reporting(name, reaching(name, place), skipped);
+    public List<Text> reaching(String name, int offset, BiConsumer<Limit, List<Tokens>> skipped) {
+        return reportSkipped(name, reaching(name, offset), skipped);
     }
 
-    private List<Text> reaching(String name, int place) {
+    private List<Text> reaching(String name, int offset) {
         NavigableMap<Integer, Value> values = values(name);
-        Map.Entry<Integer, Value> last = values.lowerEntry(place);
-        boolean comesRound = last != null && branches.mayComeRoundTo(place) && values.higherKey(last.getKey()) != null;
-        if (last == null || comesRound) {
+        Map.Entry<Integer, Value> last = values.lowerEntry(offset);
+        boolean loopsBack = last != null && branches.mayLoopBackTo(offset) && values.higherKey(last.getKey()) != null;
+        if (last == null || loopsBack) {
             return anywhere(name);
         }
-        if (branches.areNoneBetween(values.firstKey(), place)) {
-            return straight(values.headMap(place, false));
+        if (branches.areNoneBetween(values.firstKey(), offset)) {
+            return inStraightLine(values.headMap(offset, false));
         }
-        return values.size() <= MOST_OPTIONS && branches.areOnlyOptionsBetween(values.firstKey(), place)
-                ? optional(values.headMap(place, false)).orElseGet(() -> anywhere(name))
+        return values.size() <= MAX_CONDITIONAL_ASSIGNMENTS
+                        && branches.areOnlyIfBlocksBetween(values.firstKey(), offset)
+                ? withConditionalAppends(values.headMap(offset, false)).orElseGet(() -> anywhere(name))
                 : anywhere(name);
     }
 
     /**
-     * A value to which others are added, some of them only under a condition: the text without those, with all of them,
-     * and with each alone. Empty if another value may have taken its place.
+     * Handles an initial value followed by appends, some of them conditional. Returns the string with none of the
+     * conditional appends, with all of them, and with each one alone. Empty if the value may have been overwritten.
      */
-    private Optional<List<Text>> optional(NavigableMap<Integer, Value> values) {
+    private Optional<List<Text>> withConditionalAppends(NavigableMap<Integer, Value> values) {
         Value first = values.firstEntry().getValue();
         List<Value> added = values.tailMap(first.at(), false).values().stream().toList();
-        List<Value> options = added.stream()
-                .filter(value -> branches.isOptional(value.at(), first.at()))
+        List<Value> conditional = added.stream()
+                .filter(value -> branches.isConditional(value.at(), first.at()))
                 .toList();
         if (first.adds()
                 || first.mentionsItself()
                 || !first.certain()
-                || options.size() > MOST - 2
+                || conditional.size() > MAX_ALTERNATIVES - 2
                 || !added.stream().allMatch(value -> value.adds() && value.certain())) {
             return Optional.empty();
         }
         List<Text> texts = new ArrayList<>();
-        texts.add(text(first, added, value -> !options.contains(value)));
+        texts.add(text(first, added, value -> !conditional.contains(value)));
         texts.add(text(first, added, value -> true));
-        options.forEach(option ->
-                texts.add(text(first, added, value -> value.at() == option.at() || !options.contains(value))));
+        conditional.forEach(append ->
+                texts.add(text(first, added, value -> value.at() == append.at() || !conditional.contains(value))));
         return Optional.of(texts.stream().distinct().toList());
     }
 
-    private static Text text(Value first, List<Value> added, Predicate<Value> run) {
+    private static Text text(Value first, List<Value> added, Predicate<Value> included) {
         return new Text(
-                Stream.concat(Stream.of(first), added.stream().filter(run)).toList(), false);
+                Stream.concat(Stream.of(first), added.stream().filter(included)).toList(), false);
     }
 
-    /** The last of some values that run one after the other, and the ones before it if it may not be assigned. */
-    private static List<Text> straight(NavigableMap<Integer, Value> values) {
+    /** For straight-line code, returns the last value, and also earlier ones if its assignment may not happen. */
+    private static List<Text> inStraightLine(NavigableMap<Integer, Value> values) {
         List<Text> texts = new ArrayList<>();
         for (Value value : values.descendingMap().values()) {
             List<Value> parts = partsOf(value, values);
-            if (parts.isEmpty() || texts.size() == MOST) {
+            if (parts.isEmpty() || texts.size() == MAX_ALTERNATIVES) {
                 return List.of();
             }
             texts.add(new Text(parts, false));
@@ -167,13 +170,13 @@ public final class AssignedValues {
         return texts;
     }
 
-    /** The value, behind the value that it is added to, behind the one that that was added to, and so on. */
+    /** Returns the chain of appends that ends with {@code value}, starting from the initial assignment. */
     private static List<Value> partsOf(Value value, NavigableMap<Integer, Value> values) {
         List<Value> parts = new ArrayList<>(List.of(value));
         Value first = value;
         while (first.adds()) {
             Map.Entry<Integer, Value> earlier = values.lowerEntry(first.at());
-            if (earlier == null || !earlier.getValue().certain() || parts.size() == MOST_PARTS) {
+            if (earlier == null || !earlier.getValue().certain() || parts.size() == MAX_APPENDS) {
                 return List.of();
             }
             first = earlier.getValue();
@@ -183,32 +186,32 @@ public final class AssignedValues {
         return first.mentionsItself() ? List.of() : parts;
     }
 
-    /** All that the variable may hold, wherever it is used; none if that is not known. */
+    /** Returns every value that the variable may hold anywhere in the code; empty if they are unknown. */
     public List<Text> anywhere(String name, BiConsumer<Limit, List<Tokens>> skipped) {
-        return reporting(name, anywhere(name), skipped);
+        return reportSkipped(name, anywhere(name), skipped);
     }
 
     private List<Text> anywhere(String name) {
         Collection<Value> values = values(name).values();
-        List<Value> whole = values.stream().filter(value -> !value.adds()).toList();
-        if (whole.size() > MOST || whole.stream().anyMatch(Value::mentionsItself)) {
+        List<Value> initial = values.stream().filter(value -> !value.adds()).toList();
+        if (initial.size() > MAX_ALTERNATIVES || initial.stream().anyMatch(Value::mentionsItself)) {
             return List.of();
         }
-        boolean added = whole.size() < values.size();
-        return whole.stream().map(value -> new Text(List.of(value), added)).toList();
+        boolean added = initial.size() < values.size();
+        return initial.stream().map(value -> new Text(List.of(value), added)).toList();
     }
 
     private NavigableMap<Integer, Value> values(String name) {
         return byName.getOrDefault(name, Collections.emptyNavigableMap());
     }
 
-    /** Returns the texts, after reporting the assignments that they leave out because there are too many. */
-    private List<Text> reporting(String name, List<Text> texts, BiConsumer<Limit, List<Tokens>> skipped) {
+    /** Returns the values, after reporting any assignments that were left out because there are too many. */
+    private List<Text> reportSkipped(String name, List<Text> texts, BiConsumer<Limit, List<Tokens>> skipped) {
         List<Tokens> appends = appended.getOrDefault(name, List.of());
-        Limit limit = appends.size() >= MOST_PARTS ? Limit.DYNAMIC_APPENDS : Limit.DYNAMIC_ALTERNATIVES;
-        if (texts.isEmpty() && values(name).size() > MOST) {
+        Limit limit = appends.size() >= MAX_APPENDS ? Limit.DYNAMIC_APPENDS : Limit.DYNAMIC_ALTERNATIVES;
+        if (texts.isEmpty() && values(name).size() > MAX_ALTERNATIVES) {
             skipped.accept(limit, assigned.getOrDefault(name, List.of()));
-        } else if (appends.size() > MOST - 2 && texts.stream().anyMatch(Text::mayGoOn)) {
+        } else if (appends.size() > MAX_ALTERNATIVES - 2 && texts.stream().anyMatch(Text::mayGoOn)) {
             skipped.accept(limit, appends);
         }
         return texts;

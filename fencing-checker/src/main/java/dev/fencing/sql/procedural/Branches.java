@@ -12,10 +12,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Where code that is read once branches, loops or begins a routine, so that it does not run as it stands. */
+/** Records where procedural code branches, loops or starts a routine, and so does not run from top to bottom. */
 public final class Branches {
 
-    /** Words behind which a statement may run or not, or at another time than those before it. */
+    /** Keywords after which a statement may be skipped, or may run at a different time from the preceding ones. */
     public static final Set<String> BRANCHES = Set.of(
             "ELSE",
             "ELSEIF",
@@ -44,83 +44,83 @@ public final class Branches {
             "TRIGGER",
             "EVENT");
 
-    /** Those behind which a statement may run again: a routine is called again, too. */
+    /** Keywords after which a statement may run repeatedly. They include routines, which can be called again. */
     private static final Set<String> LOOPS =
             Set.of("WHILE", "LOOP", "REPEAT", "FOR", "GOTO", "PROCEDURE", "PROC", "FUNCTION", "TRIGGER", "EVENT");
 
     private final Tokens code;
-    private final NavigableSet<Integer> places = new TreeSet<>();
+    private final NavigableSet<Integer> offsets = new TreeSet<>();
     private int firstLoop = Integer.MAX_VALUE;
-    /** Where a block {@code IF … END IF} begins, and where it ends. */
-    private final NavigableMap<Integer, Integer> options = new TreeMap<>();
-    /** The places that are no part of such a block's frame, and the blocks that have not ended. */
-    private final NavigableSet<Integer> others = new TreeSet<>();
+    /** Maps the start offset of each {@code IF … END IF} block to its end offset. */
+    private final NavigableMap<Integer, Integer> ifBlocks = new TreeMap<>();
+    /** The offsets of all branch keywords other than {@code IF} and {@code END IF}. */
+    private final NavigableSet<Integer> otherBranches = new TreeSet<>();
 
-    private final Deque<Integer> open = new ArrayDeque<>();
-    /** How many CASE expressions are open; their branches assign nothing. */
-    private int cases;
+    private final Deque<Integer> openIfBlocks = new ArrayDeque<>();
+    /** The number of open CASE expressions. They are ignored, because their branches assign nothing. */
+    private int openCases;
 
     Branches(Tokens code) {
         this.code = code;
     }
 
-    /** Notes the token at {@code i}, which comes next. */
-    void see(int i) {
+    /** Processes the token at index {@code i}. Must be called for each token in order. */
+    void accept(int i) {
         Token token = code.get(i);
         if (token.is(";")) {
-            cases = 0;
+            openCases = 0;
         }
         if (token.kind() != TokenKind.WORD) {
             return;
         }
-        if (token.is("CASE") && (cases > 0 || isValue(i))) {
-            cases++;
-        } else if (cases > 0 && token.is("END")) {
-            cases--;
-        } else if (cases == 0 && isBranch(i)) {
+        if (token.is("CASE") && (openCases > 0 || isValue(i))) {
+            openCases++;
+        } else if (openCases > 0 && token.is("END")) {
+            openCases--;
+        } else if (openCases == 0 && isBranch(i)) {
             add(token);
-            option(i);
+            trackIfBlock(i);
         }
     }
 
-    private void option(int i) {
+    private void trackIfBlock(int i) {
         int start = code.get(i).start();
         if (!code.is(i, "IF")) {
-            others.add(start);
+            otherBranches.add(start);
         } else if (!code.is(i - 1, "END")) {
-            open.push(start);
-        } else if (!open.isEmpty()) {
-            options.put(open.pop(), start);
+            openIfBlocks.push(start);
+        } else if (!openIfBlocks.isEmpty()) {
+            ifBlocks.put(openIfBlocks.pop(), start);
         }
     }
 
-    /** Whether nothing but blocks {@code IF … END IF}, which run or do not, stands between the places. */
-    boolean areOnlyOptionsBetween(int from, int to) {
-        Integer other = others.higher(from);
-        boolean unclosed = open.stream().anyMatch(start -> start > from && start < to);
-        boolean within = options.subMap(from, to).values().stream().anyMatch(end -> end > to);
+    /** Returns whether the only branches between two offsets are complete {@code IF … END IF} blocks. */
+    boolean areOnlyIfBlocksBetween(int from, int to) {
+        Integer other = otherBranches.higher(from);
+        boolean unclosed = openIfBlocks.stream().anyMatch(start -> start > from && start < to);
+        boolean within = ifBlocks.subMap(from, to).values().stream().anyMatch(end -> end > to);
         return (other == null || other >= to) && !unclosed && !within;
     }
 
-    /** Whether what stands at a place, between two others, may not run. */
-    boolean isOptional(int place, int from) {
-        return options.subMap(from, place).values().stream().anyMatch(end -> end > place);
+    /** Returns whether {@code offset} is inside an {@code IF} block that starts at or after {@code from}. */
+    boolean isConditional(int offset, int from) {
+        return ifBlocks.subMap(from, offset).values().stream().anyMatch(end -> end > offset);
     }
 
-    /** Whether the code runs from one place to the other as it stands. */
+    /** Returns whether there is no branch between two offsets. */
     boolean areNoneBetween(int from, int to) {
-        Integer next = places.higher(from);
+        Integer next = offsets.higher(from);
         return next == null || next >= to;
     }
 
-    /** Whether what stands behind a place may run before it. */
-    boolean mayComeRoundTo(int place) {
-        return firstLoop < place;
+    /** Returns whether code after the offset may run before it, because of a loop or jump. */
+    boolean mayLoopBackTo(int offset) {
+        return firstLoop < offset;
     }
 
-    /** A jump may go anywhere, so that anything may run again. */
+    /** Records a branch. A GOTO may jump anywhere, so with one, any statement may run again. */
     private void add(Token token) {
-        places.add(token.start());
+        offsets.add(token.start());
         boolean loops = LOOPS.contains(token.value().toUpperCase(Locale.ROOT));
         if (token.is("GOTO")) {
             firstLoop = 0;
@@ -129,7 +129,7 @@ public final class Branches {
         }
     }
 
-    /** Whether it depends on something there what runs next, or whether what follows runs at all. */
+    /** Returns whether the token at {@code i} is a control-flow keyword, and not a function of the same name. */
     private boolean isBranch(int i) {
         Token token = code.get(i);
         boolean function = code.is(i + 1, "(") && (token.is("REPEAT") || isValue(i));
@@ -138,7 +138,10 @@ public final class Branches {
                         || (token.is("IF") && !isExistenceClause(i)));
     }
 
-    /** Whether a value is wanted at {@code i}: {@code SET @x = IF(…)}, {@code SELECT CASE …}. */
+    /**
+     * Returns whether the token at {@code i} is in an expression, as in {@code SET @x = IF(…)} or {@code SELECT CASE
+     * …}.
+     */
     private boolean isValue(int i) {
         return i > 0
                 && (code.is(i - 1, "SELECT")
@@ -149,7 +152,7 @@ public final class Branches {
                                 && !code.is(i - 1, ":")));
     }
 
-    /** {@code DROP TABLE IF EXISTS name}, {@code CREATE TABLE IF NOT EXISTS name}. */
+    /** Matches the IF of {@code DROP TABLE IF EXISTS name} or {@code CREATE TABLE IF NOT EXISTS name}. */
     private boolean isExistenceClause(int at) {
         int exists = code.is(at + 1, "NOT") ? at + 2 : at + 1;
         return code.is(exists, "EXISTS") && !code.is(exists + 1, "(");

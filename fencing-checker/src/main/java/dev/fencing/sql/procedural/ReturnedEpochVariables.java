@@ -10,21 +10,21 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds the variables that take the new value of a counter from the statement that has just moved it: {@code UPDATE
- * jobs SET epoch = epoch + 1 … RETURNING epoch INTO v_epoch}, {@code @epoch = epoch = epoch + 1}, {@code SET v_epoch =
- * LAST_INSERT_ID()}. Where the statement is a claim, that is the epoch of whoever runs the code.
+ * Finds the variables that receive a counter's new value from the statement that increments it, as in {@code UPDATE
+ * jobs SET epoch = epoch + 1 … RETURNING epoch INTO v_epoch}, {@code @epoch = epoch = epoch + 1} or {@code SET v_epoch
+ * = LAST_INSERT_ID()}. If that statement is a claim, the variable holds the caller's epoch.
  */
 final class ReturnedEpochVariables {
 
     private final Tokens code;
-    /** By the names of variables, the names of the tables whose counter they hold. */
+    /** Maps each variable to the table whose counter it holds. */
     private final Map<String, String> tables = new HashMap<>();
 
-    /** The counter that the statement moves which is read. */
-    private Optional<Counter> moved = Optional.empty();
+    /** The counter that the current statement increments. */
+    private Optional<Counter> incremented = Optional.empty();
 
-    /** The counter whose new value MySQL keeps for the connection. */
-    private Optional<Counter> kept = Optional.empty();
+    /** The counter whose new value MySQL's {@code LAST_INSERT_ID()} would return. */
+    private Optional<Counter> lastInsertId = Optional.empty();
 
     private int returning = -1;
 
@@ -32,42 +32,42 @@ final class ReturnedEpochVariables {
         this.code = code;
     }
 
-    private record Counter(String table, String column, boolean isKept) {}
+    private record Counter(String table, String column, boolean setsLastInsertId) {}
 
     /**
-     * The variables of the code, each with the name of the table, without its schema. One that holds a whole row stands
-     * there with the column behind it: {@code job.epoch}.
+     * Maps each such variable to the unqualified name of its table. A row variable is listed with its column, as in
+     * {@code job.epoch}.
      */
     static Map<String, String> in(Tokens code) {
         ReturnedEpochVariables counters = new ReturnedEpochVariables(code);
         for (int i = 0; i < code.size(); i++) {
-            counters.see(i);
+            counters.accept(i);
         }
         return counters.tables;
     }
 
-    private void see(int i) {
+    private void accept(int i) {
         if (code.is(i, "UPDATE") && !code.is(i - 1, "FOR") && !code.is(i - 1, "KEY") && !code.is(i - 1, "DUPLICATE")) {
-            moved = counter(i);
-            kept = moved.filter(Counter::isKept).or(() -> kept);
+            incremented = counter(i);
+            lastInsertId = incremented.filter(Counter::setsLastInsertId).or(() -> lastInsertId);
             returning = -1;
         } else if (code.is(i, ";")) {
-            moved = Optional.empty();
+            incremented = Optional.empty();
             returning = -1;
         } else if (code.is(i, "INSERT") && !code.is(i + 1, "(")) {
-            // It may give the connection another number to keep.
-            kept = Optional.empty();
+            // An INSERT may change the value of LAST_INSERT_ID().
+            lastInsertId = Optional.empty();
         } else if (code.is(i, "RETURNING")) {
             returning = i;
         } else if (code.is(i, "INTO") && returning > 0) {
-            moved.ifPresent(counter -> taken(counter, i));
+            incremented.ifPresent(counter -> recordTargets(counter, i));
         } else if (code.is(i, "LAST_INSERT_ID") && code.is(i + 1, "(") && code.is(i + 2, ")") && i > 1) {
             boolean assigns = code.is(i - 1, "=") || code.is(i - 1, ":=");
-            kept.filter(counter -> assigns).ifPresent(counter -> tables.put(name(i - 2), counter.table()));
+            lastInsertId.filter(counter -> assigns).ifPresent(counter -> tables.put(name(i - 2), counter.table()));
         }
     }
 
-    /** The counter that the UPDATE at {@code verb} moves, if it moves one. */
+    /** Returns the counter that the UPDATE at index {@code verb} increments, if any. */
     private Optional<Counter> counter(int verb) {
         int set = verb + 1;
         Optional<String> table = Optional.empty();
@@ -84,7 +84,7 @@ final class ReturnedEpochVariables {
                 break;
             }
             depth += code.is(i, "(") ? 1 : code.is(i, ")") ? -1 : 0;
-            if (code.get(i).isName() && code.is(i + 1, "=") && moves(i)) {
+            if (code.get(i).isName() && code.is(i + 1, "=") && isIncremented(i)) {
                 if (code.is(i - 1, "=") && code.get(i - 2).kind() == TokenKind.PARAMETER) {
                     tables.put(name(i - 2), table.get());
                 }
@@ -94,13 +94,13 @@ final class ReturnedEpochVariables {
         return Optional.empty();
     }
 
-    /** Whether the statement surely ends here. Each token is looked at for one UPDATE alone. */
+    /** Returns whether the statement certainly ends at {@code i}. Stopping at the next UPDATE keeps the scan linear. */
     private boolean ends(int i) {
         return code.is(i, ";") || code.is(i, "UPDATE");
     }
 
-    /** Whether the column at {@code i} is set to one more than it was. */
-    private boolean moves(int i) {
+    /** Returns whether the column at {@code i} is set to its old value plus one. */
+    private boolean isIncremented(int i) {
         int value = code.is(i + 2, "LAST_INSERT_ID") && code.is(i + 3, "(") ? i + 4 : i + 2;
         int old = code.is(value + 1, ".") ? value + 2 : value;
         return old + 2 < code.size()
@@ -109,8 +109,11 @@ final class ReturnedEpochVariables {
                 && code.get(old + 2).value().equals("1");
     }
 
-    /** {@code RETURNING id, epoch INTO v_id, v_epoch}; {@code RETURNING * INTO job}. */
-    private void taken(Counter counter, int into) {
+    /**
+     * Records the variable that receives the counter in {@code RETURNING id, epoch INTO v_id, v_epoch} or
+     * {@code RETURNING * INTO job}.
+     */
+    private void recordTargets(Counter counter, int into) {
         List<String> items = new ArrayList<>();
         for (int i = returning + 1; i < into; i++) {
             boolean last = i + 1 == into || code.is(i + 1, ",");
@@ -124,11 +127,11 @@ final class ReturnedEpochVariables {
             targets.add(name(target));
             target += code.is(target + 1, ",") ? 2 : code.size();
         }
-        int place = items.indexOf(counter.column());
+        int position = items.indexOf(counter.column());
         if (targets.size() == 1 && (items.size() > 1 || items.contains("*"))) {
             tables.put(targets.get(0) + "." + counter.column(), counter.table());
-        } else if (place >= 0 && place < targets.size()) {
-            tables.put(targets.get(place), counter.table());
+        } else if (position >= 0 && position < targets.size()) {
+            tables.put(targets.get(position), counter.table());
         }
         returning = -1;
     }

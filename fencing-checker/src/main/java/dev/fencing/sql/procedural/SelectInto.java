@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What the SELECT in front of an {@code INTO} hands to the variables behind it, in code that is read once. */
+/** Finds the values that {@code SELECT … INTO} assigns to its variables, in one pass over procedural code. */
 final class SelectInto {
 
     private final Tokens code;
-    /** By the depth of parentheses, where the select list begins that an INTO there may belong to. */
+    /** For each depth of parentheses, the start of the select list that an INTO at that depth would belong to. */
     private final Map<Integer, Integer> lists = new HashMap<>();
 
     private int depth;
@@ -22,11 +22,11 @@ final class SelectInto {
     }
 
     /**
-     * A row of values.
+     * The selected expressions.
      *
-     * @param isThere whether the query surely finds it
+     * @param isCertain whether the query always returns a row
      */
-    record Row(List<Tokens> values, boolean isThere) {
+    record Row(List<Tokens> values, boolean isCertain) {
 
         static final Row UNKNOWN = new Row(List.of(), true);
 
@@ -39,8 +39,8 @@ final class SelectInto {
         }
     }
 
-    /** Notes the token at {@code i}, which comes next. */
-    void see(int i) {
+    /** Processes the token at index {@code i}. Must be called for each token in order. */
+    void accept(int i) {
         Token token = code.get(i);
         if (token.is("(")) {
             depth++;
@@ -61,14 +61,16 @@ final class SelectInto {
         return depth > 0;
     }
 
-    /** The row of the SELECT that the INTO at {@code into}, seen last, belongs to. */
-    Row behind(int into) {
+    /**
+     * Returns the select list that belongs to the INTO at index {@code into}, which must be the last token processed.
+     */
+    Row rowAt(int into) {
         Integer from = lists.remove(depth);
         if (from == null) {
             return Row.UNKNOWN;
         }
         List<Tokens> values = new ArrayList<>();
-        boolean rows = code.is(behindTargets(into), "FROM");
+        boolean rows = code.is(afterTargets(into), "FROM");
         boolean aggregate = false;
         int start = from;
         int inner = 0;
@@ -89,7 +91,7 @@ final class SelectInto {
         return new Row(values, aggregate || !rows);
     }
 
-    private int behindTargets(int into) {
+    private int afterTargets(int into) {
         int i = into + 1;
         while (code.is(i + 1, ",")) {
             i += 2;
@@ -97,7 +99,7 @@ final class SelectInto {
         return i + 1;
     }
 
-    /** An aggregate gives its row also where nothing is found. */
+    /** An aggregate returns a row even if no rows match. */
     private boolean isAggregate(int i) {
         boolean named = code.is(i, "COUNT")
                 || code.is(i, "MAX")

@@ -13,14 +13,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Goes through procedural code once and notes each assignment to a variable. */
+/** Finds the assignments to variables in one pass over procedural code. */
 final class VariableParser {
 
-    /** Words behind which a statement of a body begins. */
-    private static final Set<String> OPENING =
+    /** Keywords that are followed by a statement in a routine body. */
+    private static final Set<String> BEFORE_STATEMENT =
             Set.of("BEGIN", "DECLARE", "THEN", "ELSE", "LOOP", "REPEAT", "DO", "IS", "AS", "EXCEPTION", "ATOMIC");
 
-    /** Words that begin statements, so that an equals sign behind them assigns no variable. */
+    /** Keywords that start a statement in which an equals sign does not assign a variable. */
     private static final Set<String> VERBS = Set.of(
             "SELECT",
             "UPDATE",
@@ -64,39 +64,39 @@ final class VariableParser {
     private final List<Token> code;
     private final Chars text;
     private final Set<String> parameters;
-    private final boolean words;
+    private final boolean bareNames;
     private final Set<String> declared = new HashSet<>();
     private final Map<String, Integer> assigned = new HashMap<>();
-    private final Set<String> fromToken = new HashSet<>();
+    private final Set<String> fromEpoch = new HashSet<>();
     private final List<AssignedValues.Value> values = new ArrayList<>();
     private boolean sets;
     private boolean updates;
     private final SelectInto selected;
     private final Branches branches;
 
-    private VariableParser(Tokens code, Set<String> parameters, boolean words) {
+    private VariableParser(Tokens code, Set<String> parameters, boolean bareNames) {
         this.tokens = code;
         this.code = code.list();
         this.text = code.text().chars();
         this.parameters = parameters;
-        this.words = words;
+        this.bareNames = bareNames;
         this.selected = new SelectInto(code);
         this.branches = new Branches(code);
     }
 
     /**
-     * Reads the code.
+     * Parses the code.
      *
-     * @param parameters the names that hold parameters to begin with
-     * @param words whether names without marks are variables too
+     * @param parameters the names of the routine's parameters
+     * @param bareNames whether names without an {@code @} prefix can be variables
      */
-    static VariableParser read(Tokens code, Set<String> parameters, boolean words) {
-        VariableParser reader = new VariableParser(code, parameters, words);
-        reader.read();
-        return reader;
+    static VariableParser parse(Tokens code, Set<String> parameters, boolean bareNames) {
+        VariableParser parser = new VariableParser(code, parameters, bareNames);
+        parser.parse();
+        return parser;
     }
 
-    /** The values that are assigned. */
+    /** Returns the assigned values. */
     AssignedValues values() {
         return new AssignedValues(values, branches);
     }
@@ -112,14 +112,14 @@ final class VariableParser {
         return counts.keySet();
     }
 
-    /** What the variables hold. */
+    /** Classifies the variables by whether they hold the caller's epoch. */
     Variables variables() {
         Set<String> tokens = new HashSet<>(parameters);
         tokens.removeAll(assigned.keySet());
         Set<String> others = new HashSet<>(declared);
         others.addAll(assigned.keySet());
         for (String name : assigned.keySet()) {
-            if (holdsToken(name) && !parameters.contains(name)) {
+            if (holdsEpoch(name) && !parameters.contains(name)) {
                 tokens.add(name);
             }
         }
@@ -131,7 +131,7 @@ final class VariableParser {
         return new Variables(tokens, others, overwritten, Map.of(), only(others), counters);
     }
 
-    /** The values of variables that are given one only. */
+    /** Returns the values of those variables that are assigned exactly once. */
     private Map<String, Tokens> only(Set<String> names) {
         Map<String, Tokens> only = new HashMap<>();
         for (AssignedValues.Value value : values) {
@@ -143,23 +143,23 @@ final class VariableParser {
         return only;
     }
 
-    private void read() {
+    private void parse() {
         int statement = 0;
         boolean declaration = false;
         for (int i = 0; i < code.size(); i++) {
             Token token = code.get(i);
-            selected.see(i);
-            branches.see(i);
+            selected.accept(i);
+            branches.accept(i);
             if (isVariable(token)) {
                 variable(i, declaration);
             } else if (token.is("INTO") && !isInsert(i)) {
                 targets(i + 1);
-            } else if (words
+            } else if (bareNames
                     && token.is("FOR")
                     && is(i + 2, "IN")
                     && code.get(i + 1).isName()) {
                 assign(code.get(i + 1), -1, -1);
-            } else if (words && token.is("FOREACH") && i + 1 < code.size()) {
+            } else if (bareNames && token.is("FOREACH") && i + 1 < code.size()) {
                 int in = is(i + 2, "SLICE") ? i + 4 : i + 2;
                 if (is(in, "IN") && is(in + 1, "ARRAY")) {
                     elements(code.get(i + 1), in + 2);
@@ -176,16 +176,16 @@ final class VariableParser {
                 sets = false;
                 updates = token.is("UPDATE");
             }
-            if (i == statement && words) {
+            if (i == statement && bareNames) {
                 statement(i);
             }
-            if (token.is(";") || (token.kind() == TokenKind.WORD && OPENING.contains(upper(token)))) {
+            if (token.is(";") || (token.kind() == TokenKind.WORD && BEFORE_STATEMENT.contains(upper(token)))) {
                 statement = i + 1;
             }
         }
     }
 
-    /** An assignment to a name without marks stands at the start of a statement. */
+    /** Parses an assignment to a name without an {@code @} prefix, which can only be at the start of a statement. */
     private void statement(int from) {
         int i = is(from, "SET") || is(from, "GET") ? from + 1 : from;
         boolean set = i > from;
@@ -208,15 +208,15 @@ final class VariableParser {
             } else if (depth == 0 && set && token.is(",")) {
                 name = j + 1 < code.size() ? j + 1 : -1;
             } else if (token.kind() == TokenKind.WORD
-                    && (OPENING.contains(upper(token)) || (j == name + 2 && VERBS.contains(upper(token))))) {
-                // SET NOCOUNT ON, and the next statement.
+                    && (BEFORE_STATEMENT.contains(upper(token)) || (j == name + 2 && VERBS.contains(upper(token))))) {
+                // The next statement starts here, as it may after SET NOCOUNT ON without a semicolon.
                 return;
             }
         }
     }
 
-    private static boolean isAssignment(Token token, boolean behindName) {
-        return token.is(":=") || token.is("DEFAULT") || (behindName && token.is("="));
+    private static boolean isAssignment(Token token, boolean afterName) {
+        return token.is(":=") || token.is("DEFAULT") || (afterName && token.is("="));
     }
 
     private void variable(int i, boolean declaration) {
@@ -233,31 +233,33 @@ final class VariableParser {
             assign(token, i + 2, endOfValue(i + 2));
         } else if (i + 1 < code.size() && isCompound(code.get(i + 1))) {
             assigned.merge(name(token), 1, Integer::sum);
-            note(token, value(is(i + 1, "+=") ? i + 2 : -1, endOfValue(i + 2)), true, sets);
+            addValue(token, value(is(i + 1, "+=") ? i + 2 : -1, endOfValue(i + 2)), true, sets);
         } else if ((is(i + 1, "OUTPUT") && !isOutputClause(i + 1)) || is(i + 1, "OUT")) {
             assign(token, -1, -1);
         }
     }
 
-    /** {@code OUTPUT deleted.quantity} behind a value gives rows; behind an argument the word stands alone. */
+    /** Distinguishes the clause {@code OUTPUT deleted.quantity} from the bare OUTPUT that marks an output argument. */
     private boolean isOutputClause(int output) {
         return output + 1 < code.size() && code.get(output + 1).isName() && is(output + 2, ".");
     }
 
-    /** {@code FOREACH x IN ARRAY ARRAY[a, b] LOOP}: the variable holds one of the elements, if they are listed. */
+    /**
+     * Parses {@code FOREACH x IN ARRAY ARRAY[a, b] LOOP}. If the elements are listed, the variable holds one of them.
+     */
     private void elements(Token variable, int from) {
         if (!is(from, "ARRAY") || !is(from + 1, "[")) {
             int to = from;
             while (to < code.size() && !is(to, "LOOP") && !is(to, ";") && !is(to, "FOREACH")) {
                 to++;
             }
-            if (isToken(from, to)) {
-                fromToken.add(name(variable));
+            if (isEpoch(from, to)) {
+                fromEpoch.add(name(variable));
             }
             assign(variable, -1, -1);
             return;
         }
-        // It is assigned again each time.
+        // Count it twice, because every iteration assigns the variable.
         assigned.merge(name(variable), 2, Integer::sum);
         int depth = 0;
         int start = from + 2;
@@ -285,7 +287,9 @@ final class VariableParser {
         return afterTop || is(i - 1, "SET") || is(i - 1, "SELECT") || is(i - 1, ",") || is(i - 1, "=");
     }
 
-    /** {@code @x bigint = value}: where the value begins; 0 if the declaration has none. */
+    /**
+     * Returns the index of the initial value in a declaration such as {@code @x bigint = value}; 0 if there is none.
+     */
     private int declaredValue(int from) {
         for (int i = from; i < code.size() && i < from + 8; i++) {
             Token token = code.get(i);
@@ -319,7 +323,10 @@ final class VariableParser {
         return code.size();
     }
 
-    /** Whether another statement or clause begins at {@code i}; {@code REPLACE(…)} may be a part of the value. */
+    /**
+     * Returns whether another statement or clause starts at {@code i}. A call such as {@code REPLACE(…)} may be part of
+     * the value.
+     */
     private boolean endsValue(int from, int i) {
         Token token = code.get(i);
         if (i == from || token.kind() != TokenKind.WORD || (is(i + 1, "(") && isOperand(i))) {
@@ -335,7 +342,7 @@ final class VariableParser {
                 || word.equals("BEGIN");
     }
 
-    /** Whether an operator stands before {@code i}. */
+    /** Returns whether the token at {@code i} follows an operator. */
     private boolean isOperand(int i) {
         return i > 0 && code.get(i - 1).kind() == TokenKind.SYMBOL && !is(i - 1, ")");
     }
@@ -344,23 +351,23 @@ final class VariableParser {
         return is(into - 1, "INSERT") || is(into - 1, "MERGE") || is(into - 1, "REPLACE") || is(into - 1, "IGNORE");
     }
 
-    /** {@code INTO a, b}: what a query hands out is no parameter, but may be a text that is known. */
+    /** Parses the targets of {@code INTO a, b}. A query result is not a parameter, but it may be a known string. */
     private void targets(int from) {
         int i = is(from, "STRICT") ? from + 1 : from;
-        SelectInto.Row row = selected.behind(from - 1);
+        SelectInto.Row row = selected.rowAt(from - 1);
         for (int target = 0; i < code.size() && (code.get(i).isName() || isVariable(code.get(i))); target++) {
             Token variable = code.get(i);
-            if (words || isVariable(variable)) {
+            if (bareNames || isVariable(variable)) {
                 assigned.merge(name(variable), 1, Integer::sum);
                 Optional<Tokens> value = row.value(target);
                 if (value.isPresent()
                         && Variables.tokenIn(value.get().list(), 0, value.get().size())
-                                .filter(this::isToken)
+                                .filter(this::isEpoch)
                                 .isPresent()) {
-                    fromToken.add(name(variable));
+                    fromEpoch.add(name(variable));
                 }
-                // Without a row, a variable of MySQL's session keeps what it held.
-                note(variable, row.value(target), false, row.isThere() || !isVariable(variable));
+                // If the query finds no row, a MySQL user variable keeps its old value.
+                addValue(variable, row.value(target), false, row.isCertain() || !isVariable(variable));
             }
             if (!is(i + 1, ",")) {
                 return;
@@ -376,19 +383,19 @@ final class VariableParser {
     private void assign(Token variable, int from, int to, boolean certain) {
         String name = name(variable);
         assigned.merge(name, 1, Integer::sum);
-        if (from >= 0 && from < to && isToken(from, to)) {
-            fromToken.add(name);
+        if (from >= 0 && from < to && isEpoch(from, to)) {
+            fromEpoch.add(name);
         }
-        int rest = behindItself(name, from, to);
+        int rest = startOfAppended(name, from, to);
         boolean call = rest > from && is(from, "CONCAT");
-        note(variable, value(rest, call ? to - 1 : to), rest > from, certain);
+        addValue(variable, value(rest, call ? to - 1 : to), rest > from, certain);
     }
 
     /**
      * {@code x || …}, {@code CONCAT(x, …)}: where what is added begins, if the value is the variable's own and
      * something behind it; otherwise where the value begins.
      */
-    private int behindItself(String name, int from, int to) {
+    private int startOfAppended(String name, int from, int to) {
         if (from < 0 || to - from < 3) {
             return from;
         }
@@ -402,28 +409,28 @@ final class VariableParser {
         return from >= 0 && from < to ? Optional.of(tokens.part(from, to)) : Optional.empty();
     }
 
-    private void note(Token variable, Optional<Tokens> value, boolean adds, boolean certain) {
+    private void addValue(Token variable, Optional<Tokens> value, boolean adds, boolean certain) {
         values.add(new AssignedValues.Value(name(variable), variable.start(), value, adds, certain));
     }
 
-    private boolean isToken(int from, int to) {
-        return Variables.tokenIn(code, from, to).filter(this::isToken).isPresent();
+    private boolean isEpoch(int from, int to) {
+        return Variables.tokenIn(code, from, to).filter(this::isEpoch).isPresent();
     }
 
-    private boolean isToken(Token only) {
+    private boolean isEpoch(Token only) {
         String name = name(only);
         if (only.kind() == TokenKind.STRING) {
             return true;
         }
         if (only.kind() == TokenKind.PARAMETER) {
             boolean known = declared.contains(name) || assigned.containsKey(name);
-            return !isVariable(only) || !known || holdsToken(name);
+            return !isVariable(only) || !known || holdsEpoch(name);
         }
-        return only.isName() && ((parameters.contains(name) && !assigned.containsKey(name)) || holdsToken(name));
+        return only.isName() && ((parameters.contains(name) && !assigned.containsKey(name)) || holdsEpoch(name));
     }
 
-    private boolean holdsToken(String name) {
-        return fromToken.contains(name) && assigned.getOrDefault(name, 0) == 1;
+    private boolean holdsEpoch(String name) {
+        return fromEpoch.contains(name) && assigned.getOrDefault(name, 0) == 1;
     }
 
     private boolean isVariable(Token token) {

@@ -11,15 +11,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Which names in a piece of procedural code stand for a parameter's value.
+ * Classifies the names in procedural code by whether they hold the value of a parameter, and so may be the caller's
+ * epoch. Names are spelled as {@link Tokens#nameOf} returns them.
  *
  * @param tokens parameters that the code never assigns, and variables that it assigns once, from a parameter or
- *     placeholder; as {@link Tokens#nameOf} has them
+ *     placeholder
  * @param others variables and parameters that hold something else
- * @param overwritten the parameters among them: what they hold may be the caller's, or what the code assigns
- * @param bound for parameters of a text that other code runs, the token there that is bound to them
- * @param values the expression whose value a variable holds, if the code assigns it no other
- * @param counters the variables that hold the new value of a table's counter, each with the name of the table
+ * @param overwritten the parameters that the code assigns; they may hold the caller's value or the assigned one
+ * @param bound for the parameters of dynamic SQL, the name of the epoch that the executing code binds to each
+ * @param values the expression assigned to each variable that is assigned only once
+ * @param counters maps each variable that holds the new value of a table's counter to the name of the table
  */
 public record Variables(
         Set<String> tokens,
@@ -40,51 +41,51 @@ public record Variables(
         counters = Map.copyOf(counters);
     }
 
-    /** The names in code that is bound by nobody else. */
+    /** Creates the variables of code that has no bound parameters. */
     public Variables(Set<String> tokens, Set<String> others, Set<String> overwritten) {
         this(tokens, others, overwritten, Map.of(), Map.of(), Map.of());
     }
 
     /**
-     * The parameters of a text that other code runs.
+     * Returns the variables for the parameters of dynamic SQL.
      *
-     * @param bound the token there that each of them holds
-     * @param others those that hold none
+     * @param bound maps each parameter that holds an epoch to that epoch's name in the executing code
+     * @param others the parameters that hold no epoch
      */
     public static Variables bound(Map<String, String> bound, Set<String> others) {
         return new Variables(Set.of(), others, Set.of(), bound, Map.of(), Map.of());
     }
 
-    /** What the code says of its variables; {@code parameters} are the names that hold parameters to begin with. */
+    /** Classifies the variables of a routine or block that has the given parameters. */
     public static Variables in(Tokens code, Set<String> parameters) {
-        return VariableParser.read(code, parameters, true).variables();
+        return VariableParser.parse(code, parameters, true).variables();
     }
 
     /** Returns the variables that only one statement of the code gives a value other than NULL. */
     public static Set<String> assignedOnce(Tokens code) {
-        return VariableParser.read(code, Set.of(), true).assignedOnce();
+        return VariableParser.parse(code, Set.of(), true).assignedOnce();
     }
 
-    /** What a batch says of its variables, which all have marks ({@code @name}). */
+    /** Classifies the variables of a batch, where every variable has the form {@code @name}. */
     public static Variables inBatch(Tokens batch) {
-        return VariableParser.read(batch, Set.of(), false).variables();
+        return VariableParser.parse(batch, Set.of(), false).variables();
     }
 
-    /** What a batch assigns to its variables, which all have marks. */
+    /** Returns the assignments of a batch, where every variable has the form {@code @name}. */
     public static AssignedValues valuesInBatch(Tokens batch) {
         return valuesIn(batch, false);
     }
 
-    /** What the code assigns to its variables. */
+    /** Returns the assignments of a routine or block. */
     public static AssignedValues valuesIn(Tokens code) {
         return valuesIn(code, true);
     }
 
-    private static AssignedValues valuesIn(Tokens code, boolean words) {
-        return VariableParser.read(code, Set.of(), words).values();
+    private static AssignedValues valuesIn(Tokens code, boolean bareNames) {
+        return VariableParser.parse(code, Set.of(), bareNames).values();
     }
 
-    /** Both; a name that either knows to hold something else does. */
+    /** Merges in the variables of an inner scope, which take precedence over these. */
     public Variables and(Variables inner) {
         Set<String> allOthers = new HashSet<>(others);
         allOthers.removeAll(inner.tokens);
@@ -107,7 +108,7 @@ public record Variables(
         return new Variables(allTokens, allOthers, allOverwritten, allBound, allValues, allCounters);
     }
 
-    /** The same, where the counters of these tables are the epochs of claims. */
+    /** Returns a copy in which the counters of the given claim tables count as epochs. */
     public Variables claiming(Set<String> tables) {
         Set<String> claimed = new HashSet<>();
         counters.forEach((name, table) -> {
@@ -125,17 +126,22 @@ public record Variables(
         return new Variables(allTokens, allOthers, overwritten, bound, values, counters);
     }
 
-    /** The expression whose value the name stands for, if that is known. */
+    /** Returns the expression that the variable holds, if it is known. */
     public Optional<Tokens> value(String name) {
         return Optional.ofNullable(values.get(name));
     }
 
-    /** Whether the expression is a parameter, a placeholder or a variable that holds one, bare or cast. */
+    /**
+     * Returns whether the expression is a parameter, a placeholder or a variable that holds one, with or without a
+     * cast.
+     */
     public boolean holdToken(Tokens expression) {
         return token(expression).isPresent();
     }
 
-    /** The name of the parameter, placeholder or variable that the expression is, if it holds a token. */
+    /**
+     * Returns the name of the parameter, placeholder or variable that the expression consists of, if it holds an epoch.
+     */
     public Optional<String> token(Tokens expression) {
         return tokenIn(expression.list(), 0, expression.size())
                 .filter(only -> {
@@ -148,8 +154,8 @@ public record Variables(
     }
 
     /**
-     * The one token that the expression consists of, bare, in parentheses or cast; the string in
-     * {@code current_setting('fencing.epoch')}.
+     * Returns the single token that remains after removing parentheses and casts from an expression. For
+     * {@code current_setting('fencing.epoch')}, returns the string.
      */
     public static Optional<Token> tokenIn(List<Token> code, int start, int end) {
         int from = start;
@@ -159,7 +165,7 @@ public record Variables(
             if (cast > from) {
                 to = cast;
             } else if (is(code, from + 1, "[") && closing(code, from + 1, to) == to - 1) {
-                // An element of an array.
+                // An array element counts as the array variable.
                 to = from + 1;
             } else if (is(code, from, "(") && is(code, to - 1, ")")) {
                 from++;
@@ -168,7 +174,7 @@ public record Variables(
                 from += 2;
                 to = find(code, from, to, "AS");
             } else if (is(code, from, "NULLIF") && is(code, from + 1, "(") && is(code, to - 1, ")")) {
-                // The value itself, or NULL, which no row's epoch is less than.
+                // NULLIF returns its first argument or NULL, and a comparison with NULL matches no row.
                 from += 2;
                 to = find(code, from, to, ",");
             } else {

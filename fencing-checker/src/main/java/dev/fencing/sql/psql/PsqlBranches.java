@@ -8,38 +8,38 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The values of psql's variables where a script branches: any branch of an {@code \if} may be the one that runs.
+ * Tracks psql variables through {@code \if} blocks, where any branch may run.
  *
- * <p>Behind it a variable holds what it holds at the end of each branch, or nobody knows what. Each change is looked at
- * once, however many branches stand side by side.
+ * <p>After the block, a variable is known only if every branch leaves the same value in it. Each assignment is
+ * processed once, however many branches there are.
  */
 final class PsqlBranches {
 
     private final Map<String, Value> values = new HashMap<>();
-    private final Deque<Branching> open = new ArrayDeque<>();
+    private final Deque<IfBlock> open = new ArrayDeque<>();
 
-    /** An {@code \if} that is open. */
-    private static final class Branching {
+    /** An {@code \if} block that has not ended yet. */
+    private static final class IfBlock {
 
-        /** What the variables held before the branch that is being read changed them. */
+        /** The values that variables had before the current branch changed them. */
         private final Map<String, Optional<Value>> before = new HashMap<>();
 
-        private final Map<String, Ends> ends = new HashMap<>();
+        private final Map<String, BranchResults> results = new HashMap<>();
         private int branches;
         private boolean hasElse;
     }
 
     /**
-     * What the branches that change a variable leave in it.
+     * The value of a variable at the end of the branches that change it.
      *
-     * @param branches how many change it
-     * @param value the same in all of them; empty if it is nothing, or not the same
-     * @param same whether it is
+     * @param branches the number of branches that change it
+     * @param value the value in the first of them; empty if the variable is unset there
+     * @param same whether the value is the same in all of them
      */
-    private record Ends(int branches, Optional<Value> value, boolean same) {
+    private record BranchResults(int branches, Optional<Value> value, boolean same) {
 
-        Ends and(Optional<Value> other) {
-            return new Ends(branches + 1, value, same && value.equals(other));
+        BranchResults and(Optional<Value> other) {
+            return new BranchResults(branches + 1, value, same && value.equals(other));
         }
     }
 
@@ -57,10 +57,14 @@ final class PsqlBranches {
     }
 
     void begin() {
-        open.push(new Branching());
+        open.push(new IfBlock());
     }
 
-    /** @param last whether what follows runs if no branch before it does */
+    /**
+     * Starts the next branch.
+     *
+     * @param last whether it is the {@code \else} branch
+     */
     void next(boolean last) {
         if (!open.isEmpty()) {
             endBranch();
@@ -71,30 +75,30 @@ final class PsqlBranches {
     void end() {
         if (!open.isEmpty()) {
             endBranch();
-            Branching ended = open.pop();
-            ended.ends.forEach((name, ends) -> set(name, behind(ended, name, ends)));
+            IfBlock ended = open.pop();
+            ended.results.forEach((name, results) -> set(name, valueAfter(ended, name, results)));
         }
     }
 
-    private Optional<Value> behind(Branching ended, String name, Ends ends) {
-        boolean always = ended.hasElse && ends.branches == ended.branches;
-        boolean same = ends.same && (always || ends.value.equals(get(name)));
-        return same ? ends.value : Optional.of(PsqlValues.UNKNOWN);
+    private Optional<Value> valueAfter(IfBlock ended, String name, BranchResults results) {
+        boolean always = ended.hasElse && results.branches == ended.branches;
+        boolean same = results.same && (always || results.value.equals(get(name)));
+        return same ? results.value : Optional.of(PsqlValues.UNKNOWN);
     }
 
-    /** The next branch begins with what there was before the first. */
+    /** Records the values at the end of a branch, and restores those from before the block for the next one. */
     private void endBranch() {
-        Branching branching = open.element();
-        branching.branches++;
-        branching.before.forEach((name, before) -> {
+        IfBlock block = open.element();
+        block.branches++;
+        block.before.forEach((name, before) -> {
             Optional<Value> end = get(name);
-            branching.ends.merge(name, new Ends(1, end, true), (known, one) -> known.and(end));
+            block.results.merge(name, new BranchResults(1, end, true), (known, one) -> known.and(end));
             if (before.isPresent()) {
                 values.put(name, before.get());
             } else {
                 values.remove(name);
             }
         });
-        branching.before.clear();
+        block.before.clear();
     }
 }

@@ -4,10 +4,10 @@ import dev.fencing.sql.Chars;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads the commands to psql that stand between two statements of a script. */
+/** Parses the psql meta-commands between two statements of a script. */
 final class PsqlCommands {
 
-    /** The name of what may be any command. */
+    /** The name that represents an unknown command. */
     static final String ANY = "?";
 
     private final Chars text;
@@ -22,17 +22,17 @@ final class PsqlCommands {
     /**
      * One command.
      *
-     * @param name without its backslash
-     * @param arguments as they are written
+     * @param name the name without its backslash
+     * @param arguments the unparsed arguments
      */
     record Command(String name, String arguments) {
 
-        /** The first word of its arguments; empty if there is none. */
+        /** Returns the first argument; empty if there is none. */
         String firstWord() {
             return arguments.substring(0, endOfFirstWord());
         }
 
-        /** What stands behind that. */
+        /** Returns the arguments after the first. */
         String rest() {
             return arguments.substring(endOfFirstWord()).strip();
         }
@@ -46,7 +46,7 @@ final class PsqlCommands {
         }
     }
 
-    /** Whether a line of the text begins with a command, or a statement ends with one that keeps its row. */
+    /** Returns whether any line starts with a meta-command, or any statement ends with {@code \gset}. */
     static boolean areIn(Chars text) {
         for (int at = text.indexOf('\\'); at >= 0; at = text.indexOf('\\', at + 1)) {
             boolean letter = at + 1 < text.length() && Character.isLetter(text.charAt(at + 1));
@@ -65,14 +65,14 @@ final class PsqlCommands {
         return before < 0 || text.charAt(before) == '\n' || text.charAt(before) == '\r';
     }
 
-    /** The commands from {@code from} up to {@code to}, in order; none of them stands in a comment. */
+    /** Returns the commands between two offsets in order, ignoring those in comments. */
     static List<Command> between(Chars text, int from, int to) {
-        PsqlCommands reader = new PsqlCommands(text, to);
-        reader.read(from);
-        return reader.commands;
+        PsqlCommands parser = new PsqlCommands(text, to);
+        parser.parse(from);
+        return parser.commands;
     }
 
-    private void read(int from) {
+    private void parse(int from) {
         int i = from;
         while (i < limit) {
             if (text.charAt(i) == '\\') {
@@ -80,30 +80,29 @@ final class PsqlCommands {
             } else if (text.startsWith("--", i)) {
                 i = endOfLine(i);
             } else if (text.startsWith("/*", i)) {
-                i = behindComment(i);
+                i = afterComment(i);
             } else {
                 i++;
             }
         }
     }
 
-    /** Arguments end with the line, and where the next command begins. */
+    /** Parses one command. Its arguments end at the end of the line or at the next command. */
     private int command(int name) {
-        int behindName = name;
-        while (behindName < limit && Character.isLetter(text.charAt(behindName))) {
-            behindName++;
+        int afterName = name;
+        while (afterName < limit && Character.isLetter(text.charAt(afterName))) {
+            afterName++;
         }
-        int end = behindName;
+        int end = afterName;
         boolean quoted = false;
         while (end < limit && !isLineBreak(end) && (quoted || text.charAt(end) != '\\')) {
             quoted ^= text.charAt(end) == '\'';
-            // In quotes a backslash takes away what the next character means.
+            // Inside quotes, a backslash escapes the next character.
             end += quoted && text.charAt(end) == '\\' ? 2 : 1;
         }
         end = Math.min(end, limit);
         commands.add(new Command(
-                text.substring(name, behindName),
-                text.substring(behindName, end).strip()));
+                text.substring(name, afterName), text.substring(afterName, end).strip()));
         return end;
     }
 
@@ -119,8 +118,8 @@ final class PsqlCommands {
         return text.charAt(i) == '\n' || text.charAt(i) == '\r';
     }
 
-    /** Comments may hold comments; if one never ends here, it is no comment, and nobody knows what it hides. */
-    private int behindComment(int from) {
+    /** Skips a comment, which may be nested. An unclosed one may hide anything, so it counts as an unknown command. */
+    private int afterComment(int from) {
         int depth = 1;
         int i = from + 2;
         while (i < limit && depth > 0) {

@@ -11,13 +11,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The columns of a statement's row that psql's {@code \gset} makes variables of, and which of them hold a token. */
+/** The result columns that psql's {@code \gset} stores in variables, and which of them hold an epoch. */
 final class PsqlRow {
 
     private final Tokens statement;
     private final Map<String, Boolean> columns = new HashMap<>();
-    /** The columns that the statement sets to one more than they were. */
-    private final Set<String> advanced = new HashSet<>();
+    /** The columns that the statement increments by one. */
+    private final Set<String> incremented = new HashSet<>();
 
     private boolean unlisted;
 
@@ -26,10 +26,10 @@ final class PsqlRow {
     }
 
     /**
-     * The row of a statement.
+     * Finds the result columns of a statement.
      *
-     * <p>A column holds a token if a claim gives it (an UPDATE that moves the counter on by one and returns it), or if
-     * it is a parameter, bare or cast. What else a query reads is what the rows hold then.
+     * <p>A column holds an epoch if it comes from a claim (an UPDATE that increments the counter and returns it), or if
+     * it is a parameter, with or without a cast. Any other column is only the row's current value.
      */
     static PsqlRow of(Tokens statement) {
         PsqlRow row = new PsqlRow(statement);
@@ -37,12 +37,12 @@ final class PsqlRow {
         return row;
     }
 
-    /** By the column's name, whether it holds a token. */
+    /** Maps each column name to whether the column holds an epoch. */
     Map<String, Boolean> columns() {
         return Map.copyOf(columns);
     }
 
-    /** Whether there are columns that are not listed: {@code *}. */
+    /** Returns whether the select list contains {@code *}. */
     boolean hasUnlisted() {
         return unlisted;
     }
@@ -54,7 +54,7 @@ final class PsqlRow {
         for (int i = 0; i < statement.size(); i++) {
             depth += statement.is(i, "(") ? 1 : statement.is(i, ")") ? -1 : 0;
             if (statement.is(i, "+")) {
-                advance(i);
+                recordIncrement(i);
             }
             if (depth != 0) {
                 continue;
@@ -104,12 +104,12 @@ final class PsqlRow {
         boolean aliased = as > from && statement.is(as, "AS");
         boolean bare = !aliased && as >= from && statement.get(to - 1).isName() && isEndOfValue(as);
         int end = aliased ? as : bare ? to - 1 : to;
-        boolean token = isAdvanced(from, end)
+        boolean token = isIncremented(from, end)
                 || Variables.tokenIn(statement.list(), from, end)
                         .filter(only -> only.kind() == TokenKind.PARAMETER)
                         .isPresent();
         Optional<String> name =
-                aliased || bare ? Optional.of(statement.nameOf(statement.get(to - 1))) : ownName(from, end);
+                aliased || bare ? Optional.of(statement.nameOf(statement.get(to - 1))) : defaultName(from, end);
         name.ifPresent(column -> columns.put(column, token));
     }
 
@@ -118,8 +118,8 @@ final class PsqlRow {
         return before.is(")") || before.kind() != TokenKind.SYMBOL;
     }
 
-    /** Without an alias a column is called by its own name, and a call by the function's. */
-    private Optional<String> ownName(int from, int to) {
+    /** Returns the default name of a result column: the name of the selected column or of the called function. */
+    private Optional<String> defaultName(int from, int to) {
         int end = from;
         while (end < to && !statement.is(end, "::")) {
             end++;
@@ -131,21 +131,21 @@ final class PsqlRow {
                 : Optional.of(tokens.get(from)).filter(Token::isName).map(statement::nameOf);
     }
 
-    /** Whether the value is a column that the statement itself sets to one more than it was. */
-    private boolean isAdvanced(int from, int to) {
+    /** Returns whether the value is a column that this statement increments. */
+    private boolean isIncremented(int from, int to) {
         return to > from
                 && statement.get(to - 1).isName()
-                && advanced.contains(statement.nameOf(statement.get(to - 1)));
+                && incremented.contains(statement.nameOf(statement.get(to - 1)));
     }
 
-    /** Notes the column whose old value stands before the {@code + 1} at {@code plus}, if the statement sets it so. */
-    private void advance(int plus) {
+    /** Records the column before the {@code + 1} at index {@code plus}, if the sum is assigned to that same column. */
+    private void recordIncrement(int plus) {
         boolean one =
                 plus + 1 < statement.size() && statement.get(plus + 1).value().equals("1");
         if (plus > 0 && one && statement.get(plus - 1).isName()) {
             String column = statement.nameOf(statement.get(plus - 1));
             if (isAssigned(plus - 1, column)) {
-                advanced.add(column);
+                incremented.add(column);
             }
         }
     }

@@ -9,39 +9,44 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What psql's variables hold as a script goes on. */
+/** Tracks the values of psql variables through a script. */
 final class PsqlValues {
 
     static final Value UNKNOWN = new Value.Unknown();
 
-    /** More of a script's queries than anybody keeps the rows of; beyond them any variable may be set. */
-    private static final int MOST_TOKENS = 100_000;
+    /**
+     * The most tokens of {@code \gset} queries that are parsed per script. Past this limit, any variable may be set.
+     */
+    private static final int MAX_TOKENS = 100_000;
 
-    /** More beginnings of names than any script gives to columns that it does not list. */
-    private static final int MOST_PREFIXES = 16;
+    /**
+     * The most {@code \gset} prefixes that are tracked for {@code SELECT *} queries. Past this limit, any variable may
+     * be set.
+     */
+    private static final int MAX_PREFIXES = 16;
 
-    /** The value of another variable, or of one of the environment. */
+    /** Matches a reference to another psql variable or to an environment variable. */
     private static final Pattern COPY = Pattern.compile(":(?<name>\\w{1,64})|`echo[ ]{1,3}\"?\\$\\{?\\w{1,64}\\}?\"?`");
 
     private final PsqlBranches values = new PsqlBranches();
-    /** Beginnings of the names of variables that a query sets without listing its columns. */
+    /** The prefixes of variables that {@code \gset} sets from a {@code SELECT *} query. */
     private final Set<String> unlisted = new HashSet<>();
 
     private int tokens;
     private int commands;
-    private int forgotten;
+    private int invalidatedAt;
 
-    /** What is known of a variable; of one that the script leaves alone, nothing is. */
+    /** The value of a variable that the script sets. */
     sealed interface Value {
 
         /**
-         * The script says the text.
+         * A literal value.
          *
-         * @param since the number of the command that says it
+         * @param since the sequence number of the command that set it
          */
         record Known(String text, int since) implements Value {
 
-            /** The same text is the same value, wherever it is set. */
+            /** Compares only the text, regardless of which command set it. */
             @Override
             public boolean equals(Object other) {
                 return other instanceof Known known && text.equals(known.text);
@@ -53,29 +58,29 @@ final class PsqlValues {
             }
         }
 
-        /** The script gives it a text that is not known: one of several, or what a query says. */
+        /** A value that depends on a branch or on a query result. */
         record Unknown() implements Value {}
     }
 
-    /** The value of a variable; empty if only the one who runs the script gives it one. */
+    /** Returns the value of a variable; empty if it is a parameter, which the script's caller supplies. */
     Optional<Value> of(String name) {
         Optional<Value> value = values.get(name);
         if (value.isEmpty()) {
             return unlisted.stream().anyMatch(name::startsWith) ? Optional.of(UNKNOWN) : value;
         }
-        return value.map(v -> v instanceof Value.Known known && known.since < forgotten ? UNKNOWN : v);
+        return value.map(v -> v instanceof Value.Known known && known.since < invalidatedAt ? UNKNOWN : v);
     }
 
-    /** Notes a command that stands behind the statement {@code before}. */
+    /** Evaluates a command that follows the statement {@code before}. */
     void run(Command command, Tokens before) {
         commands++;
         switch (command.name()) {
             case "set" -> set(command);
-            case "gset" -> keepRow(lower(command.firstWord()), before);
-            // The one who runs the script gives them a value, if anybody does.
+            case "gset" -> storeRow(lower(command.firstWord()), before);
+            // After these commands, any value comes from the script's caller.
             case "unset", "getenv" -> values.set(lower(command.firstWord()), Optional.empty());
             case "prompt" -> values.set(lower(lastWord(command.arguments())), Optional.empty());
-            case "i", "ir", "include", "include_relative", PsqlCommands.ANY -> forgotten = commands;
+            case "i", "ir", "include", "include_relative", PsqlCommands.ANY -> invalidatedAt = commands;
             case "if" -> values.begin();
             case "elif" -> values.next(false);
             case "else" -> values.next(true);
@@ -84,18 +89,18 @@ final class PsqlValues {
         }
     }
 
-    private void keepRow(String prefix, Tokens query) {
+    private void storeRow(String prefix, Tokens query) {
         PsqlRow row = PsqlRow.of(query);
         tokens += query.size();
-        if (row.hasUnlisted() || tokens > MOST_TOKENS) {
-            forgotten = commands;
-            boolean few = unlisted.size() < MOST_PREFIXES && tokens <= MOST_TOKENS;
-            unlisted.add(few ? prefix : "");
+        if (row.hasUnlisted() || tokens > MAX_TOKENS) {
+            invalidatedAt = commands;
+            boolean withinLimits = unlisted.size() < MAX_PREFIXES && tokens <= MAX_TOKENS;
+            unlisted.add(withinLimits ? prefix : "");
         }
-        if (tokens <= MOST_TOKENS) {
+        if (tokens <= MAX_TOKENS) {
             row.columns()
-                    .forEach((name, token) ->
-                            values.set(prefix + name, token ? Optional.empty() : Optional.of(UNKNOWN)));
+                    .forEach((name, isEpoch) ->
+                            values.set(prefix + name, isEpoch ? Optional.empty() : Optional.of(UNKNOWN)));
         }
     }
 
@@ -103,7 +108,7 @@ final class PsqlValues {
         String name = lower(command.firstWord());
         Matcher copied = COPY.matcher(command.rest());
         if (copied.matches()) {
-            // What the environment says, the one who runs the script says.
+            // A value from the environment counts as a parameter.
             Optional<String> other = Optional.ofNullable(copied.group("name"));
             values.set(name, other.flatMap(o -> of(lower(o))));
         } else {
@@ -123,14 +128,14 @@ final class PsqlValues {
         return name.toLowerCase(Locale.ROOT);
     }
 
-    /** The words of a command put together, as {@code \set} does; empty if they are more than words. */
+    /** Concatenates the arguments as {@code \set} does; empty if they contain escapes or substitutions. */
     private static Optional<String> text(String words) {
         StringBuilder value = new StringBuilder();
         boolean quoted = false;
         for (int i = 0; i < words.length(); i++) {
             char c = words.charAt(i);
-            boolean twice = c == '\'' && quoted && i + 1 < words.length() && words.charAt(i + 1) == '\'';
-            if (twice) {
+            boolean doubled = c == '\'' && quoted && i + 1 < words.length() && words.charAt(i + 1) == '\'';
+            if (doubled) {
                 value.append(c);
                 i++;
             } else if (c == '\'') {

@@ -24,22 +24,22 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * The text that psql sends for a script: what {@code \set name text} says stands in the place of {@code :name},
- * {@code :"name"} and {@code :'name'} behind it (manual of psql, "SQL Interpolation").
+ * Substitutes psql variables as psql does: after {@code \set name text}, the text replaces {@code :name},
+ * {@code :"name"} and {@code :'name'} (psql manual, "SQL Interpolation").
  *
- * <p>A variable that the script gives a value nobody knows is filled in as a query where a value is wanted, since it is
- * no token; one that stands where a condition is wanted is a hole, since its text may be any condition. Others stay as
- * they are.
+ * <p>A variable that the script sets to an unknown value is not the caller's epoch, so in the position of a value it is
+ * replaced by a subquery. A variable in the position of a condition becomes a hole, because it may expand to any
+ * condition. Other variables are left unchanged.
  */
 public final class PsqlVariables {
 
     private static final Set<String> BEFORE_CONDITIONS = Set.of("WHERE", "AND", "OR", "NOT", "ON", "WHEN");
 
-    private static final Set<String> BEHIND_VALUES = Set.of("IS", "IN", "LIKE", "ILIKE", "BETWEEN", "COLLATE", "NOT");
+    private static final Set<String> AFTER_VALUES = Set.of("IS", "IN", "LIKE", "ILIKE", "BETWEEN", "COLLATE", "NOT");
 
     private final SqlText script;
     private final Chars text;
-    private final SqlText.Builder sent = SqlText.builder();
+    private final SqlText.Builder substituted = SqlText.builder();
     private final PsqlValues values = new PsqlValues();
     private final NavigableMap<Integer, String> unfilled = new TreeMap<>();
     private final Map<String, String> distinct = new HashMap<>();
@@ -54,11 +54,12 @@ public final class PsqlVariables {
     /**
      * A script after substitution.
      *
-     * @param unfilled by their position in {@code text}, the values left out past {@link Limit#PSQL_SUBSTITUTION}
+     * @param unfilled the values that were not substituted because of {@link Limit#PSQL_SUBSTITUTION}, by their offset
+     *     in {@code text}
      */
     public record Filled(SqlText text, NavigableMap<Integer, String> unfilled) {}
 
-    /** The script with its variables filled in; the script itself if it says nothing to psql. */
+    /** Substitutes the variables of a script. A script without psql commands is returned unchanged. */
     public static Filled fillIn(SqlText script, Dialect dialect) {
         boolean psql = dialect.clientCommands() == Dialect.ClientCommands.PSQL
                 || dialect.clientCommands() == Dialect.ClientCommands.ANY;
@@ -77,12 +78,14 @@ public final class PsqlVariables {
                 fillStatement(statement, dialect);
             }
             before = Lexer.exceeded(next).isEmpty() ? next : Tokens.none(script);
-            from = statement.copyData() ? behindData(next.end()) : next.end();
+            from = statement.copyData() ? afterCopyData(next.end()) : next.end();
         }
         return new Filled(
                 filled == 0
                         ? script
-                        : sent.append(script.slice(copied, text.length())).build(),
+                        : substituted
+                                .append(script.slice(copied, text.length()))
+                                .build(),
                 unfilled);
     }
 
@@ -110,7 +113,7 @@ public final class PsqlVariables {
         }
     }
 
-    private int behindData(int from) {
+    private int afterCopyData(int from) {
         int end = text.indexOf("\n\\.", from);
         return end < 0 ? from : end + 3;
     }
@@ -138,27 +141,27 @@ public final class PsqlVariables {
     private void fill(Token token, String value) {
         int length = value.length();
         if (filled + length > Limit.PSQL_SUBSTITUTION.value()) {
-            unfilled.put(sent.length() + token.start() - copied, value);
+            unfilled.put(substituted.length() + token.start() - copied, value);
             return;
         }
-        sent.append(script.slice(copied, token.start()));
-        sent.appendWithHoles(value, script.sourceOffset(token.start()));
+        substituted.append(script.slice(copied, token.start()));
+        substituted.appendWithHoles(value, script.sourceOffset(token.start()));
         copied = token.end();
         filled += length + 1;
     }
 
-    /** Whether the parameter at {@code i} is all of a condition, or goes on with one. */
+    /** Returns whether the parameter at {@code i} is a whole condition or the continuation of one. */
     private static boolean isCondition(Tokens statement, int i) {
         if (i == 0) {
             return false;
         }
         Token before = statement.get(i - 1);
-        boolean goesOn = before.kind() != TokenKind.SYMBOL && before.kind() != TokenKind.WORD;
+        boolean continues = before.kind() != TokenKind.SYMBOL && before.kind() != TokenKind.WORD;
         boolean begins = before.kind() == TokenKind.WORD
                 && BEFORE_CONDITIONS.contains(before.value().toUpperCase(Locale.ROOT))
                 && !endsBetween(statement, i - 1)
                 && !isOperand(statement, i + 1);
-        return goesOn || begins;
+        return continues || begins;
     }
 
     private static boolean endsBetween(Tokens statement, int and) {
@@ -170,7 +173,7 @@ public final class PsqlVariables {
         return false;
     }
 
-    /** Whether what stands at {@code i} makes a value of what stands before it. */
+    /** Returns whether the token at {@code i} is an operator, so that the preceding token is its operand. */
     private static boolean isOperand(Tokens statement, int i) {
         if (i >= statement.size()) {
             return false;
@@ -179,10 +182,10 @@ public final class PsqlVariables {
         return token.kind() == TokenKind.SYMBOL
                 ? !token.is(")") && !token.is(";")
                 : token.kind() == TokenKind.WORD
-                        && BEHIND_VALUES.contains(token.value().toUpperCase(Locale.ROOT));
+                        && AFTER_VALUES.contains(token.value().toUpperCase(Locale.ROOT));
     }
 
-    /** Whether a value is wanted at {@code i}, and not a name or a statement. */
+    /** Returns whether the token at {@code i} is in the position of a value, and not of a name or a statement. */
     private static boolean isValue(Tokens statement, int i) {
         if (i == 0) {
             return false;

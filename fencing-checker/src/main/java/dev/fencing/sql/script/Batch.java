@@ -13,17 +13,17 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** Statements that share their variables: what stands between two {@code GO}, or all that one connection runs. */
+/** Statements that share their variables: those between two {@code GO} commands, or all that one connection runs. */
 public final class Batch {
 
     /** Characters of dynamic SQL that any script may execute, however short it is. */
-    private static final long SHORT = 1_000_000;
+    private static final long BASE_BUDGET = 1_000_000;
 
     private static final String INSERT = "INSERT";
 
     private final SqlText text;
     private final List<Statement> statements;
-    private final AtomicLong readings = new AtomicLong();
+    private final AtomicLong parsedLength = new AtomicLong();
     private volatile @Nullable Variables variables;
     private volatile @Nullable AssignedValues values;
 
@@ -32,27 +32,27 @@ public final class Batch {
         this.statements = statements;
     }
 
-    /** For code that shares nothing with other statements. */
+    /** Returns the batch for code that shares no variables with other statements. */
     public static Batch alone(SqlText text) {
         return new Batch(text, List.of());
     }
 
     /**
-     * Notes that a text of that length which the batch runs is read.
+     * Charges dynamic SQL to the batch's budget, which bounds the time if many statements execute one long string.
      *
-     * @param length counted in characters; 0 to ask only
-     * @return whether more may be read: many places that run one long text would take long
+     * @param length the number of characters; 0 only checks the budget
+     * @return whether more dynamic SQL may be parsed
      */
     public boolean mayReadMore(int length) {
-        return readings.addAndGet(length) < SHORT + (long) Limit.DYNAMIC_VOLUME.value() * text.length();
+        return parsedLength.addAndGet(length) < BASE_BUDGET + (long) Limit.DYNAMIC_VOLUME.value() * text.length();
     }
 
     /** Resets the count of {@link #mayReadMore} for another pass over the statements. */
     public void startPass() {
-        readings.set(0);
+        parsedLength.set(0);
     }
 
-    /** What is known of its variables; read once, when first asked for. */
+    /** Returns the batch's variables, which are parsed on first use. */
     public Variables variables() {
         Variables known = variables;
         if (known == null) {
@@ -62,7 +62,7 @@ public final class Batch {
         return known;
     }
 
-    /** What it assigns to its variables; read once, when first asked for. */
+    /** Returns the batch's assignments, which are parsed on first use. */
     public AssignedValues values() {
         AssignedValues known = values;
         if (known == null) {
@@ -72,7 +72,7 @@ public final class Batch {
         return known;
     }
 
-    /** The statements that can affect a variable, each ended by a semicolon. */
+    /** Returns the statements that can affect a variable, each followed by a semicolon. */
     private Tokens tokens() {
         List<Token> all = new ArrayList<>();
         boolean inserted = false;
@@ -83,7 +83,7 @@ public final class Batch {
                 all.addAll(statement.list());
                 inserted = false;
             } else if (!inserted && text.chars().regionMatches(true, start, INSERT, 0, INSERT.length())) {
-                // An INSERT replaces LAST_INSERT_ID(); one keyword represents any number of them.
+                // An INSERT changes LAST_INSERT_ID(). One keyword is enough to represent a run of them.
                 all.add(new Token(TokenKind.WORD, start, start + INSERT.length(), INSERT));
                 inserted = true;
             } else {

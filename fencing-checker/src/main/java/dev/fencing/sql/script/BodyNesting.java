@@ -6,15 +6,15 @@ import dev.fencing.sql.lex.Scanner;
 import java.util.BitSet;
 
 /**
- * Tells the semicolons inside the body of a routine or block from the one that ends the statement.
+ * Distinguishes the semicolons inside a routine or block from the one that ends the statement.
  *
- * <p>Follows the words that open and close blocks in MySQL's compound statements, in PL/SQL and in {@code BEGIN
+ * <p>Tracks the keywords that open and close blocks in MySQL's compound statements, in PL/SQL and in {@code BEGIN
  * ATOMIC}.
  */
 final class BodyNesting {
 
-    /** How many words may stand before the one that says what is created ({@code CREATE DEFINER = … PROCEDURE}). */
-    private static final int LONGEST_HEAD = 24;
+    /** The most words allowed before the object type, as in {@code CREATE DEFINER = … PROCEDURE}. */
+    private static final int MAX_HEADER_WORDS = 24;
 
     private final Dialect.Bodies bodies;
     private final boolean anonymousBlocks;
@@ -25,7 +25,7 @@ final class BodyNesting {
     private Previous previous = Previous.STATEMENT_END;
     private boolean header;
 
-    /** Open blocks; those whose bit in {@link #declaring} is set have not come to their BEGIN yet. */
+    /** The number of open blocks. A block whose bit is set in {@link #declaring} has not reached its BEGIN yet. */
     private int depth;
 
     private final BitSet declaring = new BitSet();
@@ -36,11 +36,11 @@ final class BodyNesting {
         this.anonymousBlocks = dialect.anonymousBlocks();
     }
 
-    /** What the statement creates, as far as its body matters. */
+    /** The kind of statement, which determines how its body ends. */
     private enum Unit {
         UNDECIDED,
         CREATES,
-        /** No body. */
+        /** A statement without a body. */
         PLAIN,
         ROUTINE,
         TRIGGER,
@@ -49,7 +49,7 @@ final class BodyNesting {
         RULE
     }
 
-    /** What stood before, as far as that decides what a word means. */
+    /** The kind of the previous token, where it affects the meaning of the next word. */
     private enum Previous {
         STATEMENT_END,
         BEGIN,
@@ -71,7 +71,7 @@ final class BodyNesting {
         packages.clear();
     }
 
-    /** Whether a semicolon that stands here ends the statement. Called only at a semicolon. */
+    /** Returns whether the semicolon at the current position ends the statement. */
     boolean semicolonEnds() {
         boolean ends = switch (unit) {
             case UNDECIDED, CREATES, PLAIN -> true;
@@ -88,50 +88,50 @@ final class BodyNesting {
 
     private boolean closed() {
         if (previous == Previous.BEGIN && depth == 1 && unit == Unit.BLOCK) {
-            // "BEGIN;" begins a transaction.
+            // "BEGIN;" starts a transaction, not a block.
             depth = 0;
         }
         return depth == 0;
     }
 
-    /** Takes the next token of the statement. */
-    void see(Scanner at) {
+    /** Processes the next token of the statement. */
+    void accept(Scanner scanner) {
         if (unit == Unit.PLAIN) {
             return;
         }
-        if (at.kind != TokenKind.WORD) {
-            mark(at);
+        if (scanner.kind != TokenKind.WORD) {
+            acceptNonWord(scanner);
             return;
         }
         words++;
         if (unit == Unit.UNDECIDED) {
-            first(at);
+            acceptFirstWord(scanner);
         } else if (unit == Unit.CREATES) {
-            created(at);
+            acceptHeaderWord(scanner);
         } else if (unit != Unit.RULE) {
-            inside(at);
+            acceptBodyWord(scanner);
         }
     }
 
-    private void mark(Scanner at) {
-        if (unit == Unit.UNDECIDED && at.kind != TokenKind.SYMBOL) {
+    private void acceptNonWord(Scanner scanner) {
+        if (unit == Unit.UNDECIDED && scanner.kind != TokenKind.SYMBOL) {
             unit = Unit.PLAIN;
         }
-        if (at.isSymbol('(')) {
+        if (scanner.isSymbol('(')) {
             parentheses++;
-        } else if (at.isSymbol(')')) {
+        } else if (scanner.isSymbol(')')) {
             parentheses = Math.max(0, parentheses - 1);
-        } else if (at.isSymbol(';')
-                || at.isSymbol(':')
-                || (at.kind == TokenKind.SYMBOL && at.end - at.start == 2 && !at.isSymbol('='))) {
-            // Behind a label (">>", ":") a statement begins.
-            previous = at.isSymbol(';') || at.isSymbol(':') ? Previous.STATEMENT_END : Previous.OTHER;
+        } else if (scanner.isSymbol(';')
+                || scanner.isSymbol(':')
+                || (scanner.kind == TokenKind.SYMBOL && scanner.end - scanner.start == 2 && !scanner.isSymbol('='))) {
+            // A statement may start after a semicolon or after the colon of a label.
+            previous = scanner.isSymbol(';') || scanner.isSymbol(':') ? Previous.STATEMENT_END : Previous.OTHER;
             return;
         }
-        previous = previous == Previous.DECLARE && at.kind == TokenKind.PARAMETER ? undeclare() : Previous.OTHER;
+        previous = previous == Previous.DECLARE && scanner.kind == TokenKind.PARAMETER ? undeclare() : Previous.OTHER;
     }
 
-    /** {@code DECLARE @x} declares a variable of a batch and begins no block. */
+    /** Undoes the block opened by DECLARE, for declarations such as {@code DECLARE @x} that have no block. */
     private Previous undeclare() {
         if (depth > 0 && declaring.get(depth)) {
             pop();
@@ -142,130 +142,136 @@ final class BodyNesting {
         return Previous.OTHER;
     }
 
-    private void first(Scanner at) {
-        if (at.isWord("CREATE") || at.isWord("ALTER")) {
-            unit = bodies == Dialect.Bodies.TRIGGERS && at.isWord("ALTER") ? Unit.PLAIN : Unit.CREATES;
-        } else if (at.isWord("BEGIN")) {
+    private void acceptFirstWord(Scanner scanner) {
+        if (scanner.isWord("CREATE") || scanner.isWord("ALTER")) {
+            unit = bodies == Dialect.Bodies.TRIGGERS && scanner.isWord("ALTER") ? Unit.PLAIN : Unit.CREATES;
+        } else if (scanner.isWord("BEGIN")) {
             boolean block = anonymousBlocks || bodies == Dialect.Bodies.COMPOUND;
             unit = block ? Unit.BLOCK : Unit.PLAIN;
             if (block) {
-                inside(at);
+                acceptBodyWord(scanner);
             }
-        } else if (at.isWord("DECLARE") && anonymousBlocks) {
+        } else if (scanner.isWord("DECLARE") && anonymousBlocks) {
             unit = Unit.BLOCK;
-            inside(at);
+            acceptBodyWord(scanner);
         } else {
             unit = Unit.PLAIN;
         }
     }
 
-    private void created(Scanner at) {
-        if (at.isWord("TRIGGER")) {
+    private void acceptHeaderWord(Scanner scanner) {
+        if (scanner.isWord("TRIGGER")) {
             unit = Unit.TRIGGER;
         } else if (bodies == Dialect.Bodies.TRIGGERS) {
-            unit = words > LONGEST_HEAD || at.isWord("TABLE") || at.isWord("VIEW") || at.isWord("INDEX")
+            unit = words > MAX_HEADER_WORDS
+                            || scanner.isWord("TABLE")
+                            || scanner.isWord("VIEW")
+                            || scanner.isWord("INDEX")
                     ? Unit.PLAIN
                     : unit;
-        } else if (at.isWord("FUNCTION") || at.isWord("PROCEDURE") || at.isWord("PROC")) {
+        } else if (scanner.isWord("FUNCTION") || scanner.isWord("PROCEDURE") || scanner.isWord("PROC")) {
             unit = Unit.ROUTINE;
             header = true;
-        } else if (at.isWord("EVENT")) {
+        } else if (scanner.isWord("EVENT")) {
             unit = Unit.ROUTINE;
-        } else if (at.isWord("PACKAGE") || at.isWord("BODY")) {
+        } else if (scanner.isWord("PACKAGE") || scanner.isWord("BODY")) {
             unit = Unit.PACKAGE;
             header = true;
-        } else if (at.isWord("RULE")) {
+        } else if (scanner.isWord("RULE")) {
             unit = Unit.RULE;
-        } else if (endsHead(at)) {
+        } else if (endsHeader(scanner)) {
             unit = Unit.PLAIN;
         }
     }
 
-    private boolean endsHead(Scanner at) {
-        return words > LONGEST_HEAD
-                || at.isWord("TABLE")
-                || at.isWord("VIEW")
-                || at.isWord("INDEX")
-                || at.isWord("SEQUENCE")
-                || at.isWord("USER")
-                || at.isWord("SCHEMA");
+    private boolean endsHeader(Scanner scanner) {
+        return words > MAX_HEADER_WORDS
+                || scanner.isWord("TABLE")
+                || scanner.isWord("VIEW")
+                || scanner.isWord("INDEX")
+                || scanner.isWord("SEQUENCE")
+                || scanner.isWord("USER")
+                || scanner.isWord("SCHEMA");
     }
 
-    private void inside(Scanner at) {
+    private void acceptBodyWord(Scanner scanner) {
         Previous before = previous;
         previous = Previous.OTHER;
-        if (before == Previous.AS && !at.isWord("BEGIN") && !at.isWord("LANGUAGE") && !at.isWord("EXTERNAL")) {
-            // First of all, since the word may begin a subprogram with a head of its own.
+        if (before == Previous.AS
+                && !scanner.isWord("BEGIN")
+                && !scanner.isWord("LANGUAGE")
+                && !scanner.isWord("EXTERNAL")) {
+            // Open the declaration section first, because this word may start a nested subprogram with its own header.
             declarations();
         }
-        switch (Character.toUpperCase(at.firstCharacter())) {
+        switch (Character.toUpperCase(scanner.firstCharacter())) {
             case 'B' -> {
-                if (at.isWord("BEGIN")) {
+                if (scanner.isWord("BEGIN")) {
                     begin(before == Previous.AS);
                     previous = Previous.BEGIN;
                 }
             }
             case 'E' -> {
-                if (at.isWord("END")) {
+                if (scanner.isWord("END")) {
                     end();
                     previous = Previous.END;
-                } else if (at.isWord("ELSE") || at.isWord("EXCEPTION")) {
+                } else if (scanner.isWord("ELSE") || scanner.isWord("EXCEPTION")) {
                     previous = Previous.STATEMENT_END;
                 }
             }
             case 'T' -> {
-                if (at.isWord("THEN")) {
+                if (scanner.isWord("THEN")) {
                     previous = Previous.STATEMENT_END;
-                } else if (at.isWord("TRIGGER") && unit == Unit.TRIGGER) {
-                    // Oracle's COMPOUND TRIGGER is built like a package.
+                } else if (scanner.isWord("TRIGGER") && unit == Unit.TRIGGER) {
+                    // Oracle's COMPOUND TRIGGER has the same structure as a package.
                     push(false, true);
-                } else if (before == Previous.BEGIN && (at.isWord("TRANSACTION") || at.isWord("TRAN"))) {
+                } else if (before == Previous.BEGIN && (scanner.isWord("TRANSACTION") || scanner.isWord("TRAN"))) {
                     notABlock();
                 }
             }
-            case 'W', 'I', 'R', 'D', 'C', 'L' -> opener(at, before);
+            case 'W', 'I', 'R', 'D', 'C', 'L' -> opener(scanner, before);
             case 'A' -> {
-                if (at.isWord("AS") && opensDeclarations()) {
+                if (scanner.isWord("AS") && opensDeclarations()) {
                     previous = Previous.AS;
                 }
             }
             case 'F', 'P' -> {
-                boolean subprogram = at.isWord("FUNCTION") || at.isWord("PROCEDURE");
+                boolean subprogram = scanner.isWord("FUNCTION") || scanner.isWord("PROCEDURE");
                 header |= subprogram && (depth == 0 || declaring.get(depth) || packages.get(depth));
             }
-            case 'S' -> header |= at.isWord("STATEMENT") && packages.get(depth);
+            case 'S' -> header |= scanner.isWord("STATEMENT") && packages.get(depth);
             default -> {}
         }
-        if (before == Previous.AS && at.isWord("BEGIN") && unit == Unit.PACKAGE) {
+        if (before == Previous.AS && scanner.isWord("BEGIN") && unit == Unit.PACKAGE) {
             previous = Previous.BEGIN;
         }
         if (before == Previous.BEGIN) {
-            transaction(at);
+            transaction(scanner);
         }
         if (before == Previous.DECLARE) {
             previous = Previous.DECLARED_NAME;
-        } else if (before == Previous.DECLARED_NAME && unit == Unit.BLOCK && depth == 1 && isCursor(at)) {
-            // PostgreSQL's DECLARE name CURSOR FOR.
+        } else if (before == Previous.DECLARED_NAME && unit == Unit.BLOCK && depth == 1 && isCursor(scanner)) {
+            // PostgreSQL's DECLARE name CURSOR FOR opens no block.
             undeclare();
         }
     }
 
-    private static boolean isCursor(Scanner at) {
-        return at.isWord("CURSOR")
-                || at.isWord("BINARY")
-                || at.isWord("INSENSITIVE")
-                || at.isWord("SCROLL")
-                || at.isWord("NO");
+    private static boolean isCursor(Scanner scanner) {
+        return scanner.isWord("CURSOR")
+                || scanner.isWord("BINARY")
+                || scanner.isWord("INSENSITIVE")
+                || scanner.isWord("SCROLL")
+                || scanner.isWord("NO");
     }
 
-    private void transaction(Scanner at) {
-        if (at.isWord("WORK")
-                || at.isWord("ISOLATION")
-                || at.isWord("READ")
-                || at.isWord("DEFERRED")
-                || at.isWord("IMMEDIATE")
-                || at.isWord("EXCLUSIVE")
-                || at.isWord("CONCURRENT")) {
+    private void transaction(Scanner scanner) {
+        if (scanner.isWord("WORK")
+                || scanner.isWord("ISOLATION")
+                || scanner.isWord("READ")
+                || scanner.isWord("DEFERRED")
+                || scanner.isWord("IMMEDIATE")
+                || scanner.isWord("EXCLUSIVE")
+                || scanner.isWord("CONCURRENT")) {
             notABlock();
         }
     }
@@ -277,46 +283,46 @@ final class BodyNesting {
         }
     }
 
-    private void opener(Scanner at, Previous before) {
+    private void opener(Scanner scanner, Previous before) {
         if (before == Previous.END) {
-            // END IF, END LOOP: closed already.
+            // In END IF and END LOOP, the END has already closed the block.
             return;
         }
         boolean statementStart = before == Previous.STATEMENT_END || before == Previous.BEGIN;
-        if (at.isWord("IS") && opensDeclarations()) {
+        if (scanner.isWord("IS") && opensDeclarations()) {
             previous = Previous.AS;
-        } else if (depth == 0 && unit != Unit.TRIGGER && !at.isWord("DECLARE")) {
+        } else if (depth == 0 && unit != Unit.TRIGGER && !scanner.isWord("DECLARE")) {
             return;
-        } else if (at.isWord("IF")) {
+        } else if (scanner.isWord("IF")) {
             if (statementStart && depth > 0) {
                 push(false, false);
             }
-        } else if (at.isWord("CASE")) {
+        } else if (scanner.isWord("CASE")) {
             if (depth > 0) {
                 push(false, false);
             }
-        } else if (at.isWord("LOOP") || (at.isWord("REPEAT") && statementStart)) {
+        } else if (scanner.isWord("LOOP") || (scanner.isWord("REPEAT") && statementStart)) {
             if (depth > 0) {
                 push(false, false);
                 previous = Previous.STATEMENT_END;
             }
-        } else if (at.isWord("DO")) {
+        } else if (scanner.isWord("DO")) {
             if (!statementStart && depth > 0) {
                 push(false, false);
             }
             previous = Previous.STATEMENT_END;
-        } else if (at.isWord("DECLARE")) {
+        } else if (scanner.isWord("DECLARE")) {
             if (bodies == Dialect.Bodies.PLSQL || bodies == Dialect.Bodies.ANY) {
                 push(true, false);
                 previous = Previous.DECLARE;
             }
-        } else if (at.isWord("ROW") && unit == Unit.TRIGGER) {
+        } else if (scanner.isWord("ROW") && unit == Unit.TRIGGER) {
             header |= packages.get(depth);
             previous = Previous.STATEMENT_END;
         }
     }
 
-    /** Whether AS or IS here ends the head of a PL/SQL unit. */
+    /** Returns whether an AS or IS at this position ends the header of a PL/SQL unit. */
     private boolean opensDeclarations() {
         boolean plsql = bodies == Dialect.Bodies.PLSQL || bodies == Dialect.Bodies.ANY;
         return plsql && header && parentheses == 0;
@@ -329,9 +335,9 @@ final class BodyNesting {
     }
 
     /**
-     * A block begins.
+     * Handles BEGIN.
      *
-     * @param whole whether nothing is declared before it, so that it is all of a unit's body
+     * @param whole whether it directly follows the header, with no declaration section
      */
     private void begin(boolean whole) {
         if (whole) {

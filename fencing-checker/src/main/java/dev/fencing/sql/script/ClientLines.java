@@ -8,10 +8,10 @@ import dev.fencing.sql.lex.Scanner;
 import java.util.Locale;
 import java.util.Set;
 
-/** Recognises the lines of a script that are meant for the client program and not for the database. */
+/** Recognises the lines of a script that the command-line client handles instead of sending them to the database. */
 final class ClientLines {
 
-    /** SQL*Plus commands that end with their line (User's Guide, "Command Reference"). */
+    /** SQL*Plus commands that end at the end of the line (User's Guide, "Command Reference"). */
     private static final Set<String> SQLPLUS = Set.of(
             "PROMPT",
             "PRO",
@@ -47,11 +47,11 @@ final class ClientLines {
             "TIMING",
             "STORE");
 
-    /** What follows SET where it is SQL and not a setting of SQL*Plus. */
+    /** The words that make SET an SQL statement instead of a SQL*Plus setting. */
     private static final Set<String> SQL_SETTINGS =
             Set.of("TRANSACTION", "ROLE", "CONSTRAINT", "CONSTRAINTS", "SCHEMA");
 
-    /** psql commands that send what has been typed so far (manual of psql, "Meta-Commands"). */
+    /** psql commands that end the current statement (psql manual, "Meta-Commands"). */
     private static final Set<String> PSQL_SENDS =
             Set.of("g", "gx", "gset", "gexec", "gdesc", "watch", "crosstabview", "p", "r", "c", "connect");
 
@@ -64,31 +64,31 @@ final class ClientLines {
         this.kind = dialect.clientCommands();
     }
 
-    /** A command and what it does to the statement before it. */
+    /** A client command: its effect on splitting, and its end offset. */
     record Command(Effect effect, int end) {
 
         static final Command NONE = new Command(Effect.NONE, 0);
     }
 
     enum Effect {
-        /** It is no command. */
+        /** There is no command at this position. */
         NONE,
-        /** It stands between statements, or in one, and has nothing to do with it. */
+        /** The command is skipped and does not affect the statement around it. */
         SKIPS,
         ENDS_STATEMENT,
-        /** It ends the statement, and runs what the statement's rows say. */
+        /** The command ends the statement and executes its result rows as SQL. */
         RUNS_ROWS,
         ENDS_BATCH,
-        /** It may write. */
+        /** The command may write, so it is checked as a statement. */
         IS_STATEMENT
     }
 
-    /** What ends statements instead of the semicolon; empty if nothing does. */
+    /** Returns the custom statement delimiter; empty if it is the semicolon. */
     String delimiter() {
         return delimiter;
     }
 
-    /** The command at the scanner's token. */
+    /** Returns the command that starts at the scanner's current token. */
     Command at(Scanner scanner, boolean betweenStatements) {
         if (kind == Dialect.ClientCommands.NONE) {
             return Command.NONE;
@@ -99,11 +99,11 @@ final class ClientLines {
         }
         return switch (text.charAt(start)) {
             case '\\' ->
-                knows(Dialect.ClientCommands.PSQL) || knows(Dialect.ClientCommands.MYSQL)
+                supports(Dialect.ClientCommands.PSQL) || supports(Dialect.ClientCommands.MYSQL)
                         ? backslash(start)
                         : Command.NONE;
             case '/' ->
-                knows(Dialect.ClientCommands.SQLPLUS) && isAlone(start, scanner.end)
+                supports(Dialect.ClientCommands.SQLPLUS) && isAlone(start, scanner.end)
                         ? new Command(Effect.ENDS_STATEMENT, scanner.end)
                         : Command.NONE;
             case ':' ->
@@ -117,7 +117,7 @@ final class ClientLines {
                         ? shell(start)
                         : Command.NONE;
             case '.' ->
-                knows(Dialect.ClientCommands.SQLITE) && betweenStatements && beginsLine(start)
+                supports(Dialect.ClientCommands.SQLITE) && betweenStatements && beginsLine(start)
                         ? dot(start)
                         : Command.NONE;
             case '@' ->
@@ -128,7 +128,7 @@ final class ClientLines {
         };
     }
 
-    /** A line for a shell, which may start another client: it is given its SQL in quotes. */
+    /** Handles a shell command. One with quotes is checked, because it may pass SQL to another client. */
     private Command shell(int start) {
         int line = endOfLine(start);
         boolean quotes = text.substring(start, line).indexOf('"') >= 0
@@ -136,7 +136,7 @@ final class ClientLines {
         return new Command(quotes ? Effect.IS_STATEMENT : Effect.SKIPS, line);
     }
 
-    private boolean knows(Dialect.ClientCommands commands) {
+    private boolean supports(Dialect.ClientCommands commands) {
         return kind == commands || kind == Dialect.ClientCommands.ANY;
     }
 
@@ -144,7 +144,7 @@ final class ClientLines {
         int start = scanner.start;
         char first = Character.toLowerCase(text.charAt(start));
         if (first == 'g'
-                && knows(Dialect.ClientCommands.SQLCMD)
+                && supports(Dialect.ClientCommands.SQLCMD)
                 && scanner.isWord("GO")
                 && isGoLine(start, scanner.end)) {
             return new Command(Effect.ENDS_BATCH, endOfLine(start));
@@ -152,7 +152,7 @@ final class ClientLines {
         if (!betweenStatements) {
             return Command.NONE;
         }
-        if (knows(Dialect.ClientCommands.MYSQL)) {
+        if (supports(Dialect.ClientCommands.MYSQL)) {
             if (first == 'd' && scanner.isWord("DELIMITER")) {
                 return delimiter(scanner.end);
             }
@@ -164,7 +164,7 @@ final class ClientLines {
             }
         }
         if (first == 'u'
-                && (knows(Dialect.ClientCommands.MYSQL) || kind == Dialect.ClientCommands.SQLCMD)
+                && (supports(Dialect.ClientCommands.MYSQL) || kind == Dialect.ClientCommands.SQLCMD)
                 && scanner.isWord("USE")) {
             return new Command(Effect.SKIPS, endOfWord(skipSpaces(scanner.end)));
         }
@@ -234,13 +234,13 @@ final class ClientLines {
         return new Command(Effect.SKIPS, command.equals("bind") ? endOfBind(end, line) : line);
     }
 
-    /** {@code \gexec}, and {@code \g |psql}, which hands the rows to another client. */
+    /** Matches {@code \gexec}, and {@code \g |psql}, which pipes the result rows to another client. */
     private static boolean runsRows(String command, String arguments) {
         int pipe = command.equals("g") ? arguments.indexOf('|') : -1;
         return command.equals("gexec") || (pipe >= 0 && arguments.indexOf("psql", pipe) > 0);
     }
 
-    /** The values of {@code \bind} end where the next command begins. */
+    /** Returns the end of the arguments of {@code \bind}, which another command may follow on the same line. */
     private int endOfBind(int from, int line) {
         int next = text.indexOf('\\', from);
         return next >= 0 && next < line ? next : line;
@@ -257,7 +257,7 @@ final class ClientLines {
         return new Command(effect, endOfLine(start));
     }
 
-    /** Whether the client command between the offsets takes its data from the lines behind it. */
+    /** Returns whether the client command between the offsets reads its data from the following lines. */
     boolean copiesFromStdin(int from, int to) {
         String line = text.substring(from, to).toLowerCase(Locale.ROOT);
         int at = line.lastIndexOf(" from ");
@@ -266,7 +266,9 @@ final class ClientLines {
                 && line.substring(at + 6).stripLeading().startsWith("stdin");
     }
 
-    /** Where the data that begin in the line behind {@code from} end; negative if they do not. */
+    /**
+     * Returns the end of the COPY data that starts on the line after {@code from}; negative if it has no end marker.
+     */
     int endOfData(int from) {
         int at = endOfLine(from);
         while (true) {

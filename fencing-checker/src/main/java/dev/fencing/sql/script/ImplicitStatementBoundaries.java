@@ -5,10 +5,10 @@ import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.lex.Scanner;
 
 /**
- * Finds the beginnings of writes that follow another statement without a semicolon, as SQL Server allows.
+ * Finds writes that follow another statement without a semicolon, as SQL Server allows.
  *
- * <p>Only writes are told apart here, so that a comment before one of them is a comment before that one; what stands
- * between two writes stays with the first.
+ * <p>The script is split only before writes, so that a comment before a write is attached to that write. Other
+ * statements stay with the preceding one.
  */
 final class ImplicitStatementBoundaries {
 
@@ -37,7 +37,7 @@ final class ImplicitStatementBoundaries {
         afterOn = false;
     }
 
-    /** Whether a statement of its own begins at the scanner's token. */
+    /** Returns whether a new statement starts at the scanner's current token. */
     boolean begins(Scanner at) {
         if (!allowed || routine || permissions || parentheses > 0 || awaitsMainVerb || !mayFollow) {
             return false;
@@ -57,7 +57,7 @@ final class ImplicitStatementBoundaries {
                 || at.isWord("BULK");
     }
 
-    void see(Scanner at) {
+    void accept(Scanner at) {
         if (!allowed) {
             return;
         }

@@ -9,12 +9,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Recognises, while a script is split, the statements that dumps consist of. They cannot affect the analysis of other
- * statements, so they are parsed once, when they are checked, and never retained.
+ * Recognises plain INSERT, UPDATE and similar statements, which make up dumps, while a script is split. They cannot
+ * affect the analysis of other statements, so they are parsed once, when they are checked, and never retained.
  */
 final class PlainDmlDetector {
 
-    /** By length, the words with which a statement may branch, change the schema, or move a counter. */
+    /** Keywords with which a statement may branch, change the schema or increment a counter, grouped by length. */
     private static final Map<Integer, List<String>> EFFECTS = Stream.concat(
                     Branches.BRANCHES.stream(),
                     Stream.of(
@@ -24,7 +24,7 @@ final class PlainDmlDetector {
     private boolean possible;
     private boolean variable;
 
-    /** Starts a statement at the scanner's token. */
+    /** Starts a statement at the scanner's current token. */
     void begin(Scanner at) {
         possible = at.isWord("INSERT")
                 || at.isWord("REPLACE")
@@ -35,7 +35,7 @@ final class PlainDmlDetector {
         variable = false;
     }
 
-    void see(Scanner at) {
+    void accept(Scanner at) {
         variable |= at.kind == TokenKind.PARAMETER && at.firstCharacter() == '@';
         if (possible && at.kind == TokenKind.WORD) {
             for (String word : EFFECTS.getOrDefault(at.end - at.start, List.of())) {
@@ -44,7 +44,7 @@ final class PlainDmlDetector {
         }
     }
 
-    boolean holds() {
+    boolean isPlain() {
         return possible && !variable;
     }
 

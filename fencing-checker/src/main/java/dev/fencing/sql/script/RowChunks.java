@@ -45,7 +45,7 @@ public final class RowChunks {
         }
     }
 
-    /** Head and tail are repeated in every chunk, so time is linear only if they are short. */
+    /** The head and tail are repeated in every chunk, so the time is linear only if they are short. */
     private static boolean areBounded(Tokens whole, List<Integer> cuts, Dialect dialect) {
         int repeated = cuts.get(0) - whole.start() + whole.end() - cuts.get(cuts.size() - 1);
         return repeated <= CHUNK_LENGTH

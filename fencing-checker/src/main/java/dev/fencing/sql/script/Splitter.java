@@ -6,17 +6,17 @@ import dev.fencing.sql.SqlText;
 import dev.fencing.sql.lex.Scanner;
 import java.util.List;
 
-/** Goes through a script once and notes where each statement begins and ends. */
+/** Finds the start and end of each statement in one pass over a script. */
 final class Splitter {
 
     private final Dialect dialect;
     private final Scanner scanner;
     private final ClientLines client;
     private final BodyNesting body;
-    private final ImplicitStatementBoundaries sideBySide;
+    private final ImplicitStatementBoundaries implicitBoundaries;
 
     private final StatementIndex statements;
-    private final PlainDmlDetector dataOnly = new PlainDmlDetector();
+    private final PlainDmlDetector plainDml = new PlainDmlDetector();
 
     private boolean batchHasVariables;
     private int first = -1;
@@ -31,7 +31,7 @@ final class Splitter {
         this.scanner = new Scanner(text, 0, text.length(), dialect);
         this.client = new ClientLines(text, dialect);
         this.body = new BodyNesting(dialect);
-        this.sideBySide = new ImplicitStatementBoundaries(dialect);
+        this.implicitBoundaries = new ImplicitStatementBoundaries(dialect);
         this.statements = new StatementIndex(source, dialect);
     }
 
@@ -56,16 +56,16 @@ final class Splitter {
             }
             return;
         }
-        if (first >= 0 && sideBySide.begins(scanner)) {
+        if (first >= 0 && implicitBoundaries.begins(scanner)) {
             finish();
         }
         if (first < 0) {
             begin();
         }
         last = scanner.end;
-        body.see(scanner);
-        dataOnly.see(scanner);
-        sideBySide.see(scanner);
+        body.accept(scanner);
+        plainDml.accept(scanner);
+        implicitBoundaries.accept(scanner);
         if (copies) {
             fromStdin |= previousIsFrom && scanner.isWord("STDIN");
             previousIsFrom = scanner.isWord("FROM");
@@ -75,10 +75,10 @@ final class Splitter {
     private void begin() {
         first = scanner.start;
         copies = scanner.isWord("COPY");
-        dataOnly.begin(scanner);
+        plainDml.begin(scanner);
     }
 
-    /** Passes over a command of the client program; false if none stands here. */
+    /** Handles the client command at the current token; returns false if there is none. */
     private boolean clientCommand() {
         ClientLines.Command command = client.at(scanner, first < 0);
         switch (command.effect()) {
@@ -131,15 +131,15 @@ final class Splitter {
 
     private void add(boolean copyData) {
         if (first >= 0) {
-            statements.append(first, last, dataOnly.holds(), copyData);
-            batchHasVariables |= dataOnly.usesVariable();
+            statements.append(first, last, plainDml.isPlain(), copyData);
+            batchHasVariables |= plainDml.usesVariable();
         }
         first = -1;
         copies = false;
         fromStdin = false;
         previousIsFrom = false;
         body.reset();
-        sideBySide.reset();
+        implicitBoundaries.reset();
     }
 
     private void finishBatch() {

@@ -22,7 +22,7 @@ final class StatementIndex extends AbstractList<Statement> implements RandomAcce
     private final Dialect dialect;
     private final Batch withoutVariables;
 
-    /** The batch of the statements from each index on. */
+    /** Maps the index of the first statement of each batch to that batch. */
     private final NavigableMap<Integer, Batch> batches = new TreeMap<>();
 
     private final BitSet dataOnly = new BitSet();
@@ -49,7 +49,7 @@ final class StatementIndex extends AbstractList<Statement> implements RandomAcce
         size++;
     }
 
-    /** Records that the client executes the rows of the last statement. */
+    /** Records that the client executes the result rows of the last statement. */
     void runRows() {
         if (size > batchStart) {
             rowsRun.set(size - 1);

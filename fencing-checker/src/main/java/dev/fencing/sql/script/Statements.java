@@ -4,16 +4,16 @@ import dev.fencing.sql.Dialect;
 import dev.fencing.sql.SqlText;
 import java.util.List;
 
-/** Cuts a script into its statements. */
+/** Splits a script into statements. */
 public final class Statements {
 
     private Statements() {}
 
     /**
-     * The statements of a script, in order, without the commands of client programs between them, except for those that
-     * write ({@code \copy}, {@code .import}).
+     * Returns the statements of a script in order. Client commands are left out, except those that write
+     * ({@code \copy}, {@code .import}).
      *
-     * <p>A body of a routine belongs to the statement that creates it. What cannot be told apart stays in one
+     * <p>A routine body belongs to the statement that creates it. If a boundary is ambiguous, the text stays in one
      * statement.
      */
     public static List<Statement> split(SqlText text, Dialect dialect) {
