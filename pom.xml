@@ -97,6 +97,7 @@
         <mybatis-dynamic-sql.version>1.5.2</mybatis-dynamic-sql.version>
         <spring-retry.version>2.0.13</spring-retry.version>
         <hikaricp.version>7.1.0</hikaricp.version>
+        <activemq.version>6.1.8</activemq.version>
         <db-scheduler.version>16.12.0</db-scheduler.version>
         <shedlock.version>6.10.0</shedlock.version>
         <quartz.version>2.5.2</quartz.version>
@@ -429,7 +430,17 @@
                 <version>${liquibase.version}</version>
             </dependency>
 
-            <!-- Spring Boot, metrics and schedulers -->
+            <!-- Spring Boot, metrics, schedulers and a broker -->
+            <dependency>
+                <groupId>org.apache.activemq</groupId>
+                <artifactId>activemq-broker</artifactId>
+                <version>${activemq.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.springframework.boot</groupId>
+                <artifactId>spring-boot-test</artifactId>
+                <version>${spring-boot.version}</version>
+            </dependency>
             <dependency>
                 <groupId>org.springframework.boot</groupId>
                 <artifactId>spring-boot-autoconfigure</artifactId>

@@ -11,8 +11,12 @@ import java.lang.annotation.Target;
  * transaction, and commits only if the lease is still held. The method may write tables that are declared with
  * {@link Fence#TRANSACTION}.
  *
- * <p>The method must be called through the bean's proxy, outside any transaction. Durations are written as in
- * {@code 30s}, {@code 5m} or {@code PT1H}, and may be {@code ${property}} placeholders.
+ * <p>The method must be called through the bean's proxy, outside any transaction. It should read its inputs itself,
+ * because values that were read before the lease was taken may be stale. Every exception rolls back and reaches the
+ * caller unchanged, unless the lease was lost. {@code @Transactional} on the method or its class sets the isolation
+ * level and the timeout; its {@code readOnly} and rollback rules are ignored.
+ *
+ * <p>Durations are written as in {@code 30s}, {@code 5m} or {@code PT1H}, and may be {@code ${property}} placeholders.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
@@ -25,21 +29,36 @@ public @interface FencedJob {
      */
     String value();
 
-    /** How long after the start of a run the name stays taken, even if the run ends sooner. By default, not at all. */
+    /**
+     * How long after the start of a successful run the name stays taken, by the database's clock. By default, it is
+     * free when the run ends. A run that fails can be repeated at once.
+     */
     String minInterval() default "";
 
     /** When to stop renewing the lease of a run that hangs. The default is {@code fencing.runtime.max-run-time}. */
     String maxRunTime() default "";
+
+    /** How long the name stays taken without a renewal. The default is {@code fencing.runtime.lease}. */
+    String lease() default "";
 
     /** What a call does if the name is taken. */
     IfTaken ifTaken() default IfTaken.SKIP;
 
     /** What a call does if the name of its job is taken. */
     enum IfTaken {
-        /** Returns without running the method. This suits periodic jobs, which another instance is running. */
+        /**
+         * Returns without running the method. This suits periodic jobs, which another instance is running. The method
+         * must be void, or return a boolean or an {@code Optional}, which is then false or empty.
+         */
         SKIP,
 
-        /** Throws, so that the scheduler or broker tries again later. This suits messages and one-off jobs. */
-        THROW
+        /** Throws the runtime's {@code LeaseTakenException}, so that the scheduler or broker tries again later. */
+        THROW,
+
+        /**
+         * Throws while another run holds the name, and skips if a run has succeeded within {@link #minInterval}, which
+         * is required. This suits messages and one-off jobs whose name identifies the work: duplicates are dropped.
+         */
+        THROW_UNLESS_DONE
     }
 }

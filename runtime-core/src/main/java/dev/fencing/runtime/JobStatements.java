@@ -32,8 +32,11 @@ final class JobStatements {
     private static final String ENQUEUE = """
             INSERT INTO {jobs} ({id}, {status}, {run_at}, {epoch}) VALUES (?, {pending}, {later}, 0)
             """;
-    private static final String REOPEN =
-            "UPDATE {jobs} SET {status} = {pending} WHERE {id} = ? AND {status} IN ({done}, {failed})";
+    private static final String POSTPONE = "UPDATE {jobs} SET {run_at} = {later}" + HELD;
+    private static final String REOPEN = """
+            UPDATE {jobs} SET {status} = {pending}
+             WHERE {id} = ? AND {status} IN ({done}, {failed}) AND {run_at} <= {now}
+            """;
     private static final String LOOK = "SELECT {epoch}, {status} FROM {jobs} WHERE {id} = ? ";
 
     private final Dialect dialect;
@@ -86,7 +89,12 @@ final class JobStatements {
         return look(connection, token, "", 0);
     }
 
-    /** Makes a job that is done or failed pending again. It keeps its epoch. */
+    /** Sets the time before which a held job cannot be claimed again, unless its lease expires. */
+    Acknowledgement postpone(Connection connection, FencingToken token, long delayMicros) throws SQLException {
+        return acknowledge(connection, POSTPONE, token, delayMicros);
+    }
+
+    /** Makes a done or failed job pending again, if it is due. It keeps its epoch. */
     void reopen(Connection connection, JobId job) throws SQLException {
         Jdbc.update(connection, sql(REOPEN), dialect.bindable(job.value()));
     }

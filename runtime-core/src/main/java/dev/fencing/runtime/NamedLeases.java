@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Leases for work that recurs, such as a scheduled method or a leader's duties. A name has one holder at a time and can
@@ -23,8 +24,10 @@ public final class NamedLeases {
     private final LeaseKeeper keeper;
     private final Arbiter arbiter;
     private final Optional<Duration> maxRunTime;
+    private final Duration minInterval;
 
-    private NamedLeases(LeaseKeeper keeper, Optional<Duration> maxRunTime) {
+    private NamedLeases(LeaseKeeper keeper, Optional<Duration> maxRunTime, Duration minInterval) {
+        this.minInterval = minInterval;
         this.maxRunTime = maxRunTime;
         this.keeper = keeper;
         this.arbiter = keeper.arbiter();
@@ -32,7 +35,7 @@ public final class NamedLeases {
 
     /** Returns the leases in the table of this keeper's arbiter. The caller closes the keeper. */
     public static NamedLeases of(LeaseKeeper keeper) {
-        return new NamedLeases(keeper, Optional.empty());
+        return new NamedLeases(keeper, Optional.empty(), Duration.ZERO);
     }
 
     /**
@@ -43,7 +46,22 @@ public final class NamedLeases {
      */
     @CheckReturnValue
     public NamedLeases withMaxRunTime(Duration limit) {
-        return new NamedLeases(keeper, Optional.of(LeaseKeeper.requireRunTime(limit)));
+        return new NamedLeases(keeper, Optional.of(LeaseKeeper.requireRunTime(limit)), minInterval);
+    }
+
+    /**
+     * Returns a copy whose {@link #runIfFree} keeps a name taken for this long after it was acquired, by the database's
+     * clock, even if the task ends sooner. Only a run that succeeds counts: the name is free at once if the task
+     * throws, and when the lease expires if its worker dies.
+     *
+     * @throws IllegalArgumentException if the duration is negative
+     */
+    @CheckReturnValue
+    public NamedLeases withMinInterval(Duration interval) {
+        if (interval.isNegative()) {
+            throw new IllegalArgumentException("The minimum interval must not be negative: " + interval);
+        }
+        return new NamedLeases(keeper, maxRunTime, interval);
     }
 
     /**
@@ -74,7 +92,9 @@ public final class NamedLeases {
         if (claim.isEmpty()) {
             return false;
         }
+        FencingToken token = claim.get().token();
         try {
+            startInterval(token);
             return keeper.runWithin(claim.get(), maxRunTime, execution -> {
                 task.run(execution);
                 return true;
@@ -82,11 +102,32 @@ public final class NamedLeases {
         } catch (Exception | Error failure) {
             try {
                 // A refusal means that the name is already free or has a new holder.
-                Acknowledgement unused = arbiter.release(claim.get().token());
+                Acknowledgement unused =
+                        minInterval.isZero() ? arbiter.release(token) : arbiter.retryLater(token, Duration.ZERO);
             } catch (SQLException | RuntimeException e) {
                 failure.addSuppressed(e);
             }
             throw failure;
+        }
+    }
+
+    /**
+     * Returns whether the last run under this name has succeeded, and no other has begun. After {@link #runIfFree}
+     * returned false, this distinguishes a minimum interval from a holder that may still fail.
+     */
+    @CheckReturnValue
+    public boolean isDone(String name) throws SQLException {
+        return arbiter.status(JobId.of(name)).filter(arbiter.jobs()::isDone).isPresent();
+    }
+
+    /** Completion leaves the due time unchanged, so the interval takes effect in the commit that completes the run. */
+    private void startInterval(FencingToken token) throws SQLException {
+        if (!minInterval.isZero()) {
+            long micros = TimeUnit.MICROSECONDS.convert(minInterval);
+            Jdbc.inOwnStatement(
+                            arbiter.dataSource(),
+                            connection -> arbiter.statements().postpone(connection, token, micros))
+                    .orThrow();
         }
     }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.sql.Connection;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Timeout;
@@ -40,6 +41,51 @@ class NamedLeasesTest {
             keeper.arbiter().retryLater(sixth.token(), MINUTE).orThrow();
             assertThat(leases.tryAcquire("report", "w", MINUTE)).isEmpty();
             assertThat(leases.tryAcquire("Report", "w", MINUTE)).isPresent();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void onlyASuccessfulRunStartsTheMinimumInterval(TestDatabase database) throws Exception {
+        JobService service = JobService.withShippedTables(database);
+        try (LeaseKeeper keeper = LeaseKeeper.of(Arbiter.of(service.dataSource, JobTable.of("fencing_lease")))) {
+            NamedLeases plain = NamedLeases.of(keeper);
+            NamedLeases leases = plain.withMinInterval(Duration.ofHours(1));
+            assertThatThrownBy(() -> leases.runIfFree("bonus", "w", MINUTE, execution -> {
+                        throw new IOException("failed");
+                    }))
+                    .isInstanceOf(IOException.class);
+            assertThat(leases.isDone("bonus")).isFalse();
+
+            assertThatThrownBy(() -> leases.runIfFree("bonus", "paused", MINUTE, execution -> {
+                        service.execute("UPDATE fencing_lease SET lease_expires_at = '2001-01-01 00:00:00'");
+                        assertThat(leases.runIfFree(
+                                        "bonus",
+                                        "next",
+                                        MINUTE,
+                                        next -> next.runInTransaction(
+                                                service.dataSource, FencedTransaction::completeOnCommit)))
+                                .isTrue();
+                    }))
+                    .isInstanceOf(FencedOutException.class);
+
+            assertThat(leases.runIfFree("bonus", "w", MINUTE, execution -> {})).isFalse();
+            assertThat(plain.tryAcquire("bonus", "w", MINUTE)).isEmpty();
+            assertThat(leases.isDone("bonus")).isTrue();
+            assertThat(service.number("SELECT lease_epoch FROM fencing_lease")).isEqualTo(3);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theMinimumIntervalCountsFromTheStart(TestDatabase database) throws Exception {
+        JobService service = JobService.withShippedTables(database);
+        try (LeaseKeeper keeper = LeaseKeeper.of(Arbiter.of(service.dataSource, JobTable.of("fencing_lease")))) {
+            NamedLeases leases = NamedLeases.of(keeper).withMinInterval(Duration.ofMillis(200));
+
+            assertThat(leases.runIfFree("bonus", "w", MINUTE, execution -> Thread.sleep(250)))
+                    .isTrue();
+            assertThat(leases.runIfFree("bonus", "w", MINUTE, execution -> {})).isTrue();
         }
     }
 

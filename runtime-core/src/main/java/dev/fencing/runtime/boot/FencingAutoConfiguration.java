@@ -7,6 +7,7 @@ import dev.fencing.runtime.NamedLeases;
 import dev.fencing.runtime.StartupCheck;
 import dev.fencing.runtime.StartupFinding;
 import dev.fencing.runtime.micrometer.FencingMetrics;
+import dev.fencing.runtime.spring.FencedJobPostProcessor;
 import dev.fencing.runtime.spring.FencedJobs;
 import dev.fencing.runtime.spring.FencedTransactions;
 import dev.fencing.runtime.spring.IsolationPostProcessor;
@@ -24,24 +25,27 @@ import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Fallback;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.Environment;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.transaction.PlatformTransactionManager;
 
 /**
- * Configures named leases and fenced transactions if {@code fencing.runtime.enabled} is true. It is opt-in because an
- * application that configures the runtime itself may have no lease table.
+ * Configures named leases and fenced transactions if a bean has a {@code @FencedJob} method, or
+ * {@code fencing.runtime.enabled} is true. It is off otherwise, because an application that configures the runtime
+ * itself may have no lease table.
  *
  * <p>The arbiter and keeper are matched by name, so that leases never end up in an application's own job table.
  */
 @AutoConfiguration
-@ConditionalOnProperty(name = "fencing.runtime.enabled")
+@Conditional(RuntimeCondition.class)
 @EnableConfigurationProperties(FencingProperties.class)
 @Lazy(false)
 public final class FencingAutoConfiguration {
@@ -53,9 +57,12 @@ public final class FencingAutoConfiguration {
     @ConditionalOnMissingBean(name = "fencingArbiter")
     @DependsOnDatabaseInitialization
     Arbiter fencingArbiter(
-            DataSource dataSource, FencingProperties properties, ObjectProvider<FencingListener> listeners)
+            DataSource dataSource,
+            FencingProperties properties,
+            ObjectProvider<FencingListener> listeners,
+            Environment environment)
             throws SQLException {
-        check(pool(dataSource), properties);
+        check(pool(dataSource), properties, FencingInitializer.allowsFixtures(environment));
         Arbiter arbiter = Arbiter.of(pool(dataSource), properties.table())
                 .withSessionTermination(properties.sessionTermination());
         for (FencingListener listener : listeners.orderedStream().toList()) {
@@ -103,6 +110,14 @@ public final class FencingAutoConfiguration {
         return FencedJobs.of(leases, transactions, properties.workerName(), properties.lease());
     }
 
+    /** For a context that {@code SpringApplication} has not created, and that lacks {@link FencingInitializer}. */
+    @Bean
+    @ConditionalOnMissingBean
+    static FencedJobPostProcessor fencingJobMethods(
+            ConfigurableApplicationContext context, ObjectProvider<FencedJobs> jobs) {
+        return new FencedJobPostProcessor(context, jobs);
+    }
+
     @Bean
     @ConditionalOnMissingBean
     static NonJobWriterPostProcessor fencingNonJobWriters(ObjectProvider<FencedTransactions> transactions) {
@@ -116,17 +131,19 @@ public final class FencingAutoConfiguration {
     }
 
     /** Claims and renewals must not join the caller's transaction. */
-    private static DataSource pool(DataSource dataSource) {
+    static DataSource pool(DataSource dataSource) {
         return dataSource instanceof TransactionAwareDataSourceProxy proxy
                 ? Objects.requireNonNull(proxy.getTargetDataSource())
                 : dataSource;
     }
 
-    private static void check(DataSource dataSource, FencingProperties properties) throws SQLException {
+    private static void check(DataSource dataSource, FencingProperties properties, boolean isTest) throws SQLException {
         String problems = StartupCheck.run(dataSource, properties.table(), properties.rows()).stream()
                 // Named leases and fenced transactions use no batch counts.
                 .filter(finding -> !(finding instanceof StartupFinding.UnreportedBatchCounts
                         && properties.epochTables().isEmpty()))
+                // Test databases are often started without durable commits.
+                .filter(finding -> !(finding instanceof StartupFinding.ForgetfulCommits && isTest))
                 .filter(finding -> !properties
                         .ignoredFindings()
                         .contains(finding.getClass().getSimpleName()))
@@ -134,7 +151,8 @@ public final class FencingAutoConfiguration {
                 .collect(Collectors.joining());
         if (!problems.isEmpty()) {
             throw new IllegalStateException("The database is not ready for fencing:" + problems
-                    + "\nThe runtime's jar has the table definitions in dev/fencing/runtime/schema."
+                    + "\nmvn fencing:migration writes the lease table; the runtime's jar has all table definitions in dev/fencing/runtime/schema."
+                    + " Migrations must finish before this check, so do not run them in the background."
                     + " To accept a finding, add its name to fencing.runtime.ignored-findings.");
         }
     }

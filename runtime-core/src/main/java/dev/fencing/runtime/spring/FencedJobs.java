@@ -9,10 +9,11 @@ import java.time.Duration;
 import org.springframework.transaction.annotation.Isolation;
 
 /**
- * Runs the body of a scheduled method under a named lease, whichever scheduler calls it. Thread-safe.
+ * Runs work under a named lease, whichever scheduler calls it. {@code @FencedJob} does the same for a whole method.
+ * Thread-safe.
  *
  * <pre>{@code
- * jobs.runIfFree("repricing", tx -> prices.reprice(tx));
+ * boolean ran = jobs.runIfFree("repricing", tx -> prices.reprice(tx));
  * }</pre>
  */
 public final class FencedJobs {
@@ -60,6 +61,18 @@ public final class FencedJobs {
     }
 
     /**
+     * Returns a copy that keeps a name taken for this long after the start of a successful run; see
+     * {@link NamedLeases#withMinInterval}.
+     */
+    public FencedJobs withMinInterval(Duration interval) {
+        return new FencedJobs(leases.withMinInterval(interval), transactions, worker, lease);
+    }
+
+    FencedJobs withTimeout(int seconds) {
+        return new FencedJobs(leases, transactions.withTimeout(seconds), worker, lease);
+    }
+
+    /**
      * Acquires a name, runs the action in one fenced transaction, and frees the name.
      *
      * @return whether the action ran; false if the name is taken
@@ -85,15 +98,34 @@ public final class FencedJobs {
      */
     public <X extends Exception> boolean executeIfFree(String name, Task<X> task) throws X {
         FencedTransactions.requireNoTransaction();
+        return this.<X>underLease(
+                name,
+                execution -> JobThread.<Boolean, X>run(execution, () -> {
+                    task.run(execution);
+                    return true;
+                }));
+    }
+
+    /**
+     * Runs the task in the open transaction of a test. The claim is checked on another connection, because the
+     * transaction outlasts the run. It will be rolled back, so the run starts no minimum interval.
+     */
+    <X extends Exception> boolean joinTestTransaction(String name, Task<X> task) throws X {
+        return withMinInterval(Duration.ZERO)
+                .<X>underLease(name, execution -> transactions.<X>joinTestTransaction(execution, task));
+    }
+
+    boolean isDone(String name) {
         try {
-            return leases.runIfFree(
-                    name,
-                    worker,
-                    lease,
-                    execution -> JobThread.run(execution, () -> {
-                        task.run(execution);
-                        return true;
-                    }));
+            return leases.isDone(name);
+        } catch (SQLException e) {
+            throw FencedTransactions.translate(e);
+        }
+    }
+
+    private <X extends Exception> boolean underLease(String name, Task<X> task) throws X {
+        try {
+            return leases.runIfFree(name, worker, lease, task::run);
         } catch (SQLException e) {
             throw FencedTransactions.translate(e);
         } catch (RuntimeException e) {

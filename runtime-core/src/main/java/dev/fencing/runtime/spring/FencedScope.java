@@ -36,6 +36,10 @@ final class FencedScope implements TransactionSynchronization, PriorityOrdered {
         return current().filter(scope -> scope.transaction.equals(transaction)).isPresent();
     }
 
+    FencedTransaction transaction() {
+        return transaction;
+    }
+
     /** Returns the transaction's JDBC isolation level. */
     int isolation() throws SQLException {
         return connection.getTransactionIsolation();

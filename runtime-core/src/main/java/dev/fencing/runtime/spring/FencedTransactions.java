@@ -16,6 +16,8 @@ import org.springframework.jdbc.support.SQLExceptionSubclassTranslator;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.HeuristicCompletionException;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.annotation.Isolation;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -41,8 +43,9 @@ public final class FencedTransactions {
      * @throws IllegalStateException if the manager does not manage that pool
      */
     public static FencedTransactions of(PlatformTransactionManager manager, DataSource dataSource) {
-        FencedTransactions transactions =
-                new FencedTransactions(new SpringTransaction(manager, dataSource, Isolation.DEFAULT), null);
+        FencedTransactions transactions = new FencedTransactions(
+                new SpringTransaction(manager, dataSource, Isolation.DEFAULT, TransactionDefinition.TIMEOUT_DEFAULT),
+                null);
         new TransactionTemplate(manager).executeWithoutResult(status -> transactions.transaction.connection());
         if (manager instanceof ConfigurableTransactionManager configurable) {
             configurable.addListener(transactions.nonJobScope);
@@ -54,8 +57,31 @@ public final class FencedTransactions {
     public FencedTransactions withIsolation(Isolation isolation) {
         return new FencedTransactions(
                 new SpringTransaction(
-                        transaction.manager(), transaction.dataSource(), Objects.requireNonNull(isolation)),
+                        transaction.manager(),
+                        transaction.dataSource(),
+                        Objects.requireNonNull(isolation),
+                        transaction.timeoutSeconds()),
                 nonJobScope);
+    }
+
+    FencedTransactions withTimeout(int seconds) {
+        return new FencedTransactions(
+                new SpringTransaction(
+                        transaction.manager(), transaction.dataSource(), transaction.isolation(), seconds),
+                nonJobScope);
+    }
+
+    /**
+     * Returns the fenced transaction that this thread is in. A {@code @FencedJob} method needs it only for its token,
+     * or for a {@link LockedLoad}.
+     *
+     * @throws IllegalStateException if there is none
+     */
+    public FencedTransaction current() {
+        return FencedScope.current()
+                .orElseThrow(() -> new IllegalStateException("This thread is not in a fenced transaction."
+                        + " Call the @FencedJob method from another bean, outside any transaction."))
+                .transaction();
     }
 
     /**
@@ -105,6 +131,21 @@ public final class FencedTransactions {
         }
     }
 
+    /** Marks the test's transaction for rollback if the task fails or the claim is lost. */
+    <X extends Exception> void joinTestTransaction(Execution execution, FencedJobs.Task<X> task)
+            throws SQLException, X {
+        TransactionStatus status = transaction.manager().getTransaction(TransactionDefinition.withDefaults());
+        try {
+            task.run(execution);
+            status.flush();
+            execution.complete();
+        } catch (Throwable failure) {
+            transaction.rollBack(status, failure);
+            throw failure;
+        }
+        transaction.manager().commit(status);
+    }
+
     NonJobScope nonJobScope() {
         return nonJobScope;
     }
@@ -118,9 +159,18 @@ public final class FencedTransactions {
     }
 
     static void requireNoTransaction() {
+        if (FencedScope.current().isPresent()) {
+            throw new IllegalStateException(
+                    "A fenced transaction cannot start inside another transaction, and this thread is"
+                            + " already in that of a job. Call a @FencedWrite method instead, or start the job afterwards.");
+        }
         if (TransactionSynchronizationManager.isActualTransactionActive()) {
+            String owner = TransactionSynchronizationManager.getCurrentTransactionName();
             throw new IllegalStateException("A fenced transaction cannot start inside another transaction."
-                    + " Remove @Transactional from the job method and its callers.");
+                    + (owner == null ? "" : " " + owner + " has begun one.")
+                    + " @Transactional on a class applies to all its methods. Replace runIfFree with @FencedJob on the"
+                    + " method, which works in such a class. If a caller of the job begins the transaction, annotate"
+                    + " the caller with @Transactional(propagation = Propagation.NOT_SUPPORTED).");
         }
     }
 

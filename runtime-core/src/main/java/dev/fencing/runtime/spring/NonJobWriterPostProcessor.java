@@ -1,18 +1,18 @@
 package dev.fencing.runtime.spring;
 
-import java.lang.reflect.Modifier;
-import java.lang.reflect.Proxy;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.aopalliance.intercept.MethodInterceptor;
+import org.jspecify.annotations.Nullable;
 import org.springframework.aop.Advisor;
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.interceptor.AsyncExecutionInterceptor;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.core.Ordered;
 import org.springframework.core.log.LogAccessor;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.util.function.SingletonSupplier;
@@ -21,14 +21,27 @@ import org.springframework.util.function.SingletonSupplier;
  * Declares the transactions of {@code @NonJobWriter} beans to the guards: the one that is open when a method is called,
  * and those that begin during the call. Nothing is declared on a job's thread. Boot's auto-configuration registers it.
  */
-public final class NonJobWriterPostProcessor implements BeanPostProcessor {
+public final class NonJobWriterPostProcessor implements BeanPostProcessor, Ordered {
 
-    private final SingletonSupplier<FencedTransactions> transactions;
+    private final SingletonSupplier<Optional<FencedTransactions>> transactions;
     private final Map<Class<?>, NonJobMethods> methods = new ConcurrentHashMap<>();
 
-    /** The supplier is called on first use, because post-processors are created before other beans. */
-    public NonJobWriterPostProcessor(Supplier<FencedTransactions> transactions) {
-        this.transactions = SingletonSupplier.of(transactions);
+    /**
+     * The supplier is called on first use, because post-processors are created before other beans. If it returns null,
+     * nothing is declared.
+     */
+    public NonJobWriterPostProcessor(Supplier<@Nullable FencedTransactions> transactions) {
+        this.transactions = SingletonSupplier.of(() -> Optional.ofNullable(transactions.get()));
+    }
+
+    /** Returns whether the class declares or inherits {@code @NonJobWriter}, on itself or on a method. */
+    public static boolean appliesTo(Class<?> type) {
+        return !NonJobMethods.of(type).isEmpty();
+    }
+
+    @Override
+    public int getOrder() {
+        return Proxies.ORDER;
     }
 
     @Override
@@ -40,14 +53,15 @@ public final class NonJobWriterPostProcessor implements BeanPostProcessor {
         if (declared.isEmpty()) {
             return bean;
         }
-        MethodInterceptor advice =
-                call -> declared.covers(call.getMethod()) && !ReflectionUtils.isObjectMethod(call.getMethod())
-                        ? transactions.obtain().nonJobScope().run(call::proceed)
-                        : call.proceed();
+        MethodInterceptor advice = call -> declared.covers(call.getMethod())
+                        && !ReflectionUtils.isObjectMethod(call.getMethod())
+                        && transactions.obtain().isPresent()
+                ? transactions.obtain().orElseThrow().nonJobScope().run(call::proceed)
+                : call.proceed();
         if (bean instanceof Advised proxy && !proxy.isFrozen()) {
             proxy.addAdvice(afterThreadSwitch(proxy.getAdvisors()), advice);
             return bean;
-        } else if (!canProxy(bean.getClass())) {
+        } else if (!Proxies.canSubclass(bean.getClass())) {
             new LogAccessor(getClass())
                     .warn("The @NonJobWriter bean " + name
                             + " cannot be proxied, so guards refuse its writes."
@@ -67,18 +81,5 @@ public final class NonJobWriterPostProcessor implements BeanPostProcessor {
             position--;
         }
         return position;
-    }
-
-    /** A final method would run on the proxy, whose fields are null. */
-    private static boolean canProxy(Class<?> type) {
-        return Proxy.isProxyClass(type)
-                || (!Modifier.isFinal(type.getModifiers())
-                        && Stream.of(type.getDeclaredConstructors())
-                                .anyMatch(each -> !Modifier.isPrivate(each.getModifiers()))
-                        && Stream.of(ReflectionUtils.getUniqueDeclaredMethods(
-                                        type, ReflectionUtils.USER_DECLARED_METHODS))
-                                .noneMatch(method ->
-                                        (method.getModifiers() & (Modifier.FINAL | Modifier.STATIC | Modifier.PRIVATE))
-                                                == Modifier.FINAL));
     }
 }

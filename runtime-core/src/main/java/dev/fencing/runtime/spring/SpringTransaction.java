@@ -19,7 +19,8 @@ import org.springframework.transaction.support.DefaultTransactionDefinition;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** The steps of a fenced transaction on a Spring transaction manager. */
-record SpringTransaction(PlatformTransactionManager manager, DataSource dataSource, Isolation isolation) {
+record SpringTransaction(
+        PlatformTransactionManager manager, DataSource dataSource, Isolation isolation, int timeoutSeconds) {
 
     private static final LogAccessor LOGGER = new LogAccessor(FencedTransactions.class);
 
@@ -71,6 +72,7 @@ record SpringTransaction(PlatformTransactionManager manager, DataSource dataSour
             CommitProgress progress, FencedTransaction.Work<T, X> work, List<T> result) throws SQLException, X {
         DefaultTransactionDefinition definition = new DefaultTransactionDefinition();
         definition.setIsolationLevel(isolation.value());
+        definition.setTimeout(timeoutSeconds);
         TransactionStatus status = manager.getTransaction(definition);
         try {
             Connection connection = connection();
@@ -92,7 +94,7 @@ record SpringTransaction(PlatformTransactionManager manager, DataSource dataSour
         manager.commit(status);
     }
 
-    private void rollBack(TransactionStatus status, Throwable failure) {
+    void rollBack(TransactionStatus status, Throwable failure) {
         // On an interrupted virtual thread, the rollback would close the socket.
         boolean wasInterrupted = Thread.interrupted();
         try {

@@ -1,0 +1,48 @@
+package dev.fencing.runtime.boot;
+
+import dev.fencing.runtime.spring.FencedJobPostProcessor;
+import dev.fencing.runtime.spring.FixtureWritesPostProcessor;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.support.AbstractBeanDefinition;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.context.ApplicationContextInitializer;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.ContextAnnotationAutowireCandidateResolver;
+import org.springframework.core.env.Environment;
+
+/**
+ * Registers what must also work where the auto-configuration is off, excluded, or left out by a test slice. Otherwise a
+ * {@code @FencedJob} method would run unfenced there.
+ */
+final class FencingInitializer implements ApplicationContextInitializer<ConfigurableApplicationContext> {
+
+    static boolean allowsFixtures(Environment environment) {
+        return environment.getProperty("fencing.test.allow-fixtures", Boolean.class, false);
+    }
+
+    @Override
+    public void initialize(ConfigurableApplicationContext context) {
+        if (context.getBeanFactory() instanceof DefaultListableBeanFactory beans) {
+            register(beans, FencedJobPostProcessor.class);
+            // Tests may add properties in later initializers.
+            context.addBeanFactoryPostProcessor(unused -> {
+                if (allowsFixtures(context.getEnvironment())) {
+                    register(beans, FixtureWritesPostProcessor.class);
+                }
+            });
+            if (beans.getAutowireCandidateResolver().getClass() == ContextAnnotationAutowireCandidateResolver.class) {
+                beans.setAutowireCandidateResolver(new MissingRuntimeResolver(context));
+            }
+        }
+    }
+
+    private static void register(DefaultListableBeanFactory beans, Class<?> type) {
+        if (!beans.containsBeanDefinition(type.getName())) {
+            RootBeanDefinition definition = new RootBeanDefinition(type);
+            definition.setRole(BeanDefinition.ROLE_INFRASTRUCTURE);
+            definition.setAutowireMode(AbstractBeanDefinition.AUTOWIRE_CONSTRUCTOR);
+            beans.registerBeanDefinition(type.getName(), definition);
+        }
+    }
+}

@@ -1,0 +1,53 @@
+package dev.fencing.runtime.boot;
+
+import dev.fencing.runtime.spring.FencedTransactions;
+import dev.fencing.runtime.spring.NonJobWriterPostProcessor;
+import java.sql.Connection;
+import java.util.Set;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.core.log.LogAccessor;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.PlatformTransactionManager;
+
+/**
+ * Lets {@code @NonJobWriter} beans pass the guards in an application that runs no jobs itself. It needs no lease table.
+ * The application has not asked for the runtime, so a setup that is not supported is left alone.
+ */
+@AutoConfiguration(after = FencingAutoConfiguration.class)
+@Conditional(RuntimeCondition.NonJobWriters.class)
+final class NonJobWriterAutoConfiguration {
+
+    private static final Set<String> GUARDED_DATABASES = Set.of("PostgreSQL", "MySQL", "MariaDB", "H2");
+
+    @Bean
+    @ConditionalOnMissingBean
+    static NonJobWriterPostProcessor fencingNonJobWriters(
+            ObjectProvider<PlatformTransactionManager> managers, ObjectProvider<DataSource> dataSources) {
+        return new NonJobWriterPostProcessor(() -> transactions(managers.getIfUnique(), dataSources.getIfUnique()));
+    }
+
+    private static @Nullable FencedTransactions transactions(
+            @Nullable PlatformTransactionManager manager, @Nullable DataSource dataSource) {
+        if (manager == null || dataSource == null || !supportsGuards(dataSource)) {
+            return null;
+        }
+        try {
+            return FencedTransactions.of(manager, FencingAutoConfiguration.pool(dataSource));
+        } catch (IllegalStateException e) {
+            new LogAccessor(NonJobWriterPostProcessor.class)
+                    .info("Guards will refuse @NonJobWriter beans. " + e.getMessage());
+            return null;
+        }
+    }
+
+    private static boolean supportsGuards(DataSource dataSource) {
+        return GUARDED_DATABASES.contains(new JdbcTemplate(dataSource)
+                .execute((Connection connection) -> connection.getMetaData().getDatabaseProductName()));
+    }
+}

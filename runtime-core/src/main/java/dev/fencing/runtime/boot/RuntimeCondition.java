@@ -1,0 +1,63 @@
+package dev.fencing.runtime.boot;
+
+import dev.fencing.runtime.spring.FencedJobPostProcessor;
+import dev.fencing.runtime.spring.NonJobWriterPostProcessor;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.springframework.beans.BeansException;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
+import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.core.type.AnnotatedTypeMetadata;
+import org.springframework.util.ClassUtils;
+
+/** Matches if {@code fencing.runtime.enabled} is true, or if it is not set and a bean has a {@code @FencedJob}. */
+final class RuntimeCondition extends SpringBootCondition {
+
+    static final String PROPERTY = "fencing.runtime.enabled";
+    static final String SPRING_JDBC = "org.springframework.jdbc.core.JdbcTemplate";
+
+    @Override
+    public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
+        String enabled = context.getEnvironment().getProperty(PROPERTY);
+        if (enabled != null) {
+            return new ConditionOutcome(!enabled.equalsIgnoreCase("false"), PROPERTY + " is " + enabled);
+        }
+        return anyBean(context, "@FencedJob", FencedJobPostProcessor::appliesTo);
+    }
+
+    private static ConditionOutcome anyBean(
+            ConditionContext context, String annotation, Predicate<Class<?>> hasAnnotation) {
+        if (!ClassUtils.isPresent(SPRING_JDBC, context.getClassLoader())) {
+            return ConditionOutcome.noMatch("spring-jdbc is missing");
+        }
+        ConfigurableListableBeanFactory beans = Objects.requireNonNull(context.getBeanFactory());
+        return Stream.of(beans.getBeanDefinitionNames())
+                .filter(name -> typeOf(beans, name).anyMatch(hasAnnotation))
+                .findFirst()
+                .map(name -> ConditionOutcome.match("the bean " + name + " has " + annotation))
+                .orElseGet(() -> ConditionOutcome.noMatch("no bean has " + annotation));
+    }
+
+    private static Stream<Class<?>> typeOf(ConfigurableListableBeanFactory beans, String name) {
+        try {
+            return Stream.ofNullable(beans.getType(name, false));
+        } catch (BeansException e) {
+            // The definition may be incomplete at this stage. A job that is missed here still stops startup.
+            return Stream.empty();
+        }
+    }
+
+    /** Matches if {@code fencing.runtime.enabled} is not set and a bean has {@code @NonJobWriter}. */
+    static final class NonJobWriters extends SpringBootCondition {
+
+        @Override
+        public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
+            return context.getEnvironment().containsProperty(PROPERTY)
+                    ? ConditionOutcome.noMatch(PROPERTY + " is set")
+                    : anyBean(context, "@NonJobWriter", NonJobWriterPostProcessor::appliesTo);
+        }
+    }
+}

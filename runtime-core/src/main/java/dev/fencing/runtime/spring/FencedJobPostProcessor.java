@@ -1,0 +1,155 @@
+package dev.fencing.runtime.spring;
+
+import java.lang.reflect.Method;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.scope.ScopedObject;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.InitializingBean;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.AbstractBeanDefinition;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.Ordered;
+import org.springframework.expression.ExpressionException;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.function.SingletonSupplier;
+
+/**
+ * Runs the {@code @FencedJob} methods of beans through the {@link FencedJobs} bean. It stops startup if such a method
+ * could run unfenced. Every Boot application has it; in others, {@code @Import} this class.
+ */
+public final class FencedJobPostProcessor implements BeanPostProcessor, SmartInitializingSingleton, Ordered {
+
+    private final ConfigurableApplicationContext context;
+    private final ConfigurableListableBeanFactory beans;
+    private final SingletonSupplier<FencedJobs> jobs;
+
+    /** Creates the post-processor. It looks up {@code FencedJobs} later, because it is created before other beans. */
+    public FencedJobPostProcessor(ConfigurableApplicationContext context, ObjectProvider<FencedJobs> jobs) {
+        this.context = context;
+        this.beans = context.getBeanFactory();
+        this.jobs = SingletonSupplier.of(jobs::getObject);
+    }
+
+    /** Returns whether the class declares or inherits a {@code @FencedJob} method. */
+    public static boolean appliesTo(Class<?> type) {
+        return !JobMethods.of(type).isEmpty();
+    }
+
+    @Override
+    public int getOrder() {
+        return Proxies.ORDER;
+    }
+
+    @Override
+    public Object postProcessAfterInitialization(Object bean, String name) {
+        if (!needsAdvice(bean)) {
+            return bean;
+        }
+        Class<?> type = typeOf(bean);
+        Set<Method> annotated = JobMethods.of(type);
+        for (Method method : annotated) {
+            Optional<String> problem = JobSignature.problem(method, bean, type, lifecycleMethods(name, type));
+            if (problem.isPresent()) {
+                throw invalid(method, problem.get());
+            }
+        }
+        JobProxy proxy = explained(annotated.iterator().next(), () -> JobProxy.of(bean));
+        Map<Method, JobMethod> methods = new HashMap<>();
+        for (Method method : annotated) {
+            methods.put(
+                    method,
+                    explained(method, () -> JobMethod.of(method, this::resolve, proxy.transaction(method, type))));
+        }
+        proxy.add(new JobInterceptor(type, methods, jobs::obtain, this::joinsTestTransaction));
+        return proxy.bean();
+    }
+
+    /** Finds the beans that no post-processor has seen, and makes a missing {@code FencedJobs} fail now. */
+    @Override
+    public void afterSingletonsInstantiated() {
+        for (String name : beans.getSingletonNames()) {
+            Object bean = beans.getSingleton(name);
+            if (bean != null && JobProxy.hasJobAdvice(bean)) {
+                jobs.obtain();
+            } else if (bean != null && needsAdvice(bean)) {
+                throw new IllegalStateException(
+                        "The @FencedJob methods of the bean " + name + " would run unfenced, because"
+                                + " it was registered as a finished object, or created early for a post-processor."
+                                + " Define it as an ordinary bean, and let post-processors inject it with @Lazy.");
+            }
+        }
+    }
+
+    /** A scoped proxy delegates to a bean that has the advice. */
+    private static boolean needsAdvice(Object bean) {
+        return !(bean instanceof ScopedObject)
+                && appliesTo(typeOf(bean))
+                && !JobProxy.hasJobAdvice(bean)
+                && !TestFrameworks.isMock(bean);
+    }
+
+    /** A repository has its annotations on the proxy's interface, and other beans on the target. */
+    private static Class<?> typeOf(Object bean) {
+        Class<?> target = AopProxyUtils.ultimateTargetClass(bean);
+        return ClassUtils.getUserClass(appliesTo(target) ? target : bean.getClass());
+    }
+
+    private Set<String> lifecycleMethods(String name, Class<?> type) {
+        Set<String> methods = new HashSet<>();
+        if (InitializingBean.class.isAssignableFrom(type)) {
+            methods.add("afterPropertiesSet");
+        }
+        if (DisposableBean.class.isAssignableFrom(type)) {
+            methods.add("destroy");
+        }
+        if (AutoCloseable.class.isAssignableFrom(type)) {
+            methods.add("close");
+        }
+        if (beans.containsBeanDefinition(name)
+                && beans.getMergedBeanDefinition(name) instanceof AbstractBeanDefinition definition) {
+            Stream.of(definition.getInitMethodNames(), definition.getDestroyMethodNames())
+                    .filter(Objects::nonNull)
+                    .forEach(names -> methods.addAll(List.of(names)));
+        }
+        return methods;
+    }
+
+    /** Without a placeholder configurer, the bean factory leaves an unknown property in the text. */
+    private String resolve(String text) {
+        return context.getEnvironment()
+                .resolveRequiredPlaceholders(Objects.requireNonNullElse(beans.resolveEmbeddedValue(text), ""));
+    }
+
+    private boolean joinsTestTransaction() {
+        return beans.getBeanNamesForType(FixtureWritesPostProcessor.class, false, false).length > 0
+                && TestFrameworks.isInTestTransaction();
+    }
+
+    private static <T> T explained(Method method, Supplier<T> step) {
+        try {
+            return step.get();
+        } catch (IllegalArgumentException | ExpressionException e) {
+            IllegalStateException failure = invalid(method, String.valueOf(e.getMessage()));
+            // Not the cause, so that the root of the stack trace names the method.
+            failure.addSuppressed(e);
+            throw failure;
+        }
+    }
+
+    private static IllegalStateException invalid(Method method, String problem) {
+        return new IllegalStateException("@FencedJob cannot be applied to "
+                + method.getDeclaringClass().getName() + "." + method.getName() + ". " + problem);
+    }
+}

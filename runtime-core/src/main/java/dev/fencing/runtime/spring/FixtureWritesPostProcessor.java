@@ -1,0 +1,116 @@
+package dev.fencing.runtime.spring;
+
+import dev.fencing.runtime.FencedTransaction;
+import dev.fencing.runtime.LeaseKeeper;
+import java.lang.reflect.Modifier;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Set;
+import javax.sql.DataSource;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.Advised;
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.aop.scope.ScopedObject;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.core.Ordered;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+
+/**
+ * For tests: guards treat every connection that is borrowed outside a job as that of a non-job writer, so that fixtures
+ * can write fenced tables. Jobs stay fenced. A {@code @FencedJob} method that a {@code @Transactional} test calls joins
+ * the test's transaction. In Boot, {@code fencing.test.allow-fixtures=true} registers it.
+ */
+public final class FixtureWritesPostProcessor implements BeanPostProcessor, Ordered {
+
+    /** The classes through which the runtime calls job code, with or without Spring's transactions. */
+    private static final Set<String> JOB_RUNNERS =
+            Set.of(LeaseKeeper.class.getName(), FencedTransaction.class.getName(), JobThread.class.getName());
+
+    private static final MethodInterceptor DECLARE = FixtureWritesPostProcessor::borrow;
+
+    /**
+     * Creates the post-processor.
+     *
+     * @throws IllegalStateException unless a test runner is starting the application
+     */
+    public FixtureWritesPostProcessor() {
+        if (!TestFrameworks.isCalledByTest()) {
+            throw new IllegalStateException(
+                    "fencing.test.allow-fixtures lets all code outside jobs pass the guards, and no test"
+                            + " has started this application. Set it only in the configuration under src/test/resources.");
+        }
+    }
+
+    /** Early, so that it gets the pool before another post-processor wraps it. */
+    @Override
+    public int getOrder() {
+        return HIGHEST_PRECEDENCE;
+    }
+
+    @Override
+    public Object postProcessAfterInitialization(Object bean, String name) {
+        return bean instanceof DataSource dataSource && !(bean instanceof ScopedObject) ? declaring(dataSource) : bean;
+    }
+
+    private static DataSource declaring(DataSource dataSource) {
+        // Such a wrapper may fetch its connection lazily, or return one that is in a transaction.
+        if (dataSource instanceof DelegatingDataSource wrapper && wrapper.getTargetDataSource() != null) {
+            wrapper.setTargetDataSource(declaring(wrapper.getTargetDataSource()));
+            return wrapper;
+        }
+        if (dataSource instanceof Advised proxy && proxy.indexOf(DECLARE) >= 0) {
+            return dataSource;
+        }
+        Class<?> type = dataSource.getClass();
+        ProxyFactory factory = new ProxyFactory(dataSource);
+        factory.setProxyTargetClass(Modifier.isPublic(type.getModifiers()) && Proxies.canSubclass(type));
+        factory.addAdvice(DECLARE);
+        return (DataSource) factory.getProxy(type.getClassLoader());
+    }
+
+    private static @Nullable Object borrow(MethodInvocation call) throws Throwable {
+        Object result = call.proceed();
+        if (result instanceof Connection connection) {
+            try {
+                declare(connection, !isInJob());
+            } catch (SQLException | RuntimeException failure) {
+                try (connection) {
+                    throw failure;
+                }
+            }
+        }
+        return result;
+    }
+
+    private static boolean isInJob() {
+        return StackWalker.getInstance()
+                .walk(frames -> frames.anyMatch(frame -> JOB_RUNNERS.contains(frame.getClassName())));
+    }
+
+    /** Every borrower sets the flag for the session, so none has to clear it. */
+    private static void declare(Connection connection, boolean isFixture) throws SQLException {
+        switch (connection.getMetaData().getDatabaseProductName()) {
+            case "PostgreSQL" -> {
+                // A rollback would undo a setting that is made in a transaction.
+                boolean autoCommit = connection.getAutoCommit();
+                connection.setAutoCommit(true);
+                execute(connection, isFixture ? "SET fencing.non_job = 'on'" : "SET fencing.non_job = ''");
+                connection.setAutoCommit(autoCommit);
+            }
+            case "MySQL", "MariaDB", "H2" ->
+                execute(connection, isFixture ? "SET @fencing_non_job = 1" : "SET @fencing_non_job = NULL");
+            default -> {
+                // There are no guards for other databases.
+            }
+        }
+    }
+
+    private static void execute(Connection connection, String sql) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
+    }
+}

@@ -1,0 +1,95 @@
+package dev.fencing.runtime.spring;
+
+import java.lang.reflect.Method;
+import java.lang.reflect.UndeclaredThrowableException;
+import java.sql.SQLException;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.core.log.LogAccessor;
+import org.springframework.dao.DataAccessException;
+
+/** Runs the {@code @FencedJob} methods of one bean under their leases, and passes other calls through. */
+final class JobInterceptor implements MethodInterceptor {
+
+    private static final LogAccessor LOGGER = new LogAccessor(FencedJobs.class);
+
+    private final Class<?> type;
+    private final Map<Method, JobMethod> methods;
+    private final Supplier<FencedJobs> defaults;
+    private final BooleanSupplier joinsTestTransaction;
+
+    JobInterceptor(
+            Class<?> type,
+            Map<Method, JobMethod> methods,
+            Supplier<FencedJobs> defaults,
+            BooleanSupplier joinsTestTransaction) {
+        this.type = type;
+        this.methods = Map.copyOf(methods);
+        this.defaults = defaults;
+        this.joinsTestTransaction = joinsTestTransaction;
+    }
+
+    @Override
+    public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
+        JobMethod job = methods.get(AopUtils.getMostSpecificMethod(invocation.getMethod(), type));
+        if (job == null) {
+            return invocation.proceed();
+        }
+        String name = job.name().evaluate(invocation.getArguments());
+        FencedJobs jobs = job.configure(defaults.get());
+        Call call = new Call(invocation);
+        if (run(jobs, name, call)) {
+            return call.result;
+        }
+        boolean skips = switch (job.ifTaken()) {
+            case SKIP -> true;
+            case THROW -> false;
+            case THROW_UNLESS_DONE -> jobs.isDone(name);
+        };
+        if (!skips) {
+            throw new LeaseTakenException(name);
+        }
+        LOGGER.debug(() -> "Skipped the job " + name + ", because its name is taken.");
+        return job.skippedResult();
+    }
+
+    private boolean run(FencedJobs jobs, String name, Call call) throws Exception {
+        try {
+            return joinsTestTransaction.getAsBoolean()
+                    ? jobs.<Exception>joinTestTransaction(name, execution -> call.run())
+                    : jobs.<Exception>runIfFree(name, transaction -> call.run());
+        } catch (DataAccessException translated) {
+            // The method declares its SQLException, so its callers expect it unchanged.
+            throw call.sqlFailure != null ? call.sqlFailure : translated;
+        }
+    }
+
+    private static final class Call {
+
+        private final MethodInvocation invocation;
+        private @Nullable Object result;
+        private @Nullable SQLException sqlFailure;
+
+        Call(MethodInvocation invocation) {
+            this.invocation = invocation;
+        }
+
+        void run() throws Exception {
+            try {
+                result = invocation.proceed();
+            } catch (SQLException e) {
+                sqlFailure = e;
+                throw e;
+            } catch (Exception | Error e) {
+                throw e;
+            } catch (Throwable e) {
+                throw new UndeclaredThrowableException(e);
+            }
+        }
+    }
+}

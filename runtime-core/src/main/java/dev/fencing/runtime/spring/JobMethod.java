@@ -1,0 +1,120 @@
+package dev.fencing.runtime.spring;
+
+import java.lang.reflect.Method;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.annotation.MergedAnnotation;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.format.annotation.DurationFormat;
+import org.springframework.format.datetime.standard.DurationFormatterUtils;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.annotation.Isolation;
+
+/**
+ * The settings of a {@code @FencedJob} method.
+ *
+ * @param transaction what {@code @Transactional} declares for the method, or the defaults
+ */
+record JobMethod(
+        Method method,
+        JobName name,
+        Optional<Duration> lease,
+        Optional<Duration> minInterval,
+        Optional<Duration> maxRunTime,
+        IfTaken ifTaken,
+        TransactionDefinition transaction) {
+
+    /** The constants of {@code FencedJob.IfTaken}. */
+    enum IfTaken {
+        SKIP,
+        THROW,
+        THROW_UNLESS_DONE
+    }
+
+    JobMethod {
+        if (lease.isPresent() && lease.get().toMillis() < 1) {
+            throw new IllegalArgumentException("lease must be at least 1ms.");
+        }
+        if (maxRunTime.isPresent() && maxRunTime.get().isZero()) {
+            throw new IllegalArgumentException("maxRunTime must be positive.");
+        }
+        if (ifTaken == IfTaken.THROW_UNLESS_DONE && minInterval.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "THROW_UNLESS_DONE needs a minInterval, for which a run counts as done.");
+        }
+        Class<?> type = method.getReturnType();
+        if (ifTaken != IfTaken.THROW && type != void.class && type != Void.class && skippedResult(type) == null) {
+            throw new IllegalArgumentException("A skipped run has no " + type.getSimpleName()
+                    + " to return. Return void, boolean or Optional, or set ifTaken = THROW.");
+        }
+        int propagation = transaction.getPropagationBehavior();
+        if (propagation == TransactionDefinition.PROPAGATION_REQUIRES_NEW
+                || propagation == TransactionDefinition.PROPAGATION_NOT_SUPPORTED
+                || propagation == TransactionDefinition.PROPAGATION_NEVER) {
+            throw new IllegalArgumentException(
+                    "The propagation of its @Transactional would leave the fenced transaction."
+                            + " Give the method a plain @Transactional; a job always has a transaction of its own.");
+        }
+    }
+
+    /** @throws IllegalArgumentException with the remedy, if a setting is invalid */
+    static JobMethod of(Method method, UnaryOperator<String> placeholders, TransactionDefinition transaction) {
+        MergedAnnotation<?> annotation = MergedAnnotations.from(method, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY)
+                .get(JobMethods.ANNOTATION);
+        UnaryOperator<String> attribute = key -> placeholders.apply(annotation.getString(key));
+        return new JobMethod(
+                method,
+                JobName.parse(attribute.apply("value"), method),
+                duration("lease", attribute),
+                duration("minInterval", attribute),
+                duration("maxRunTime", attribute),
+                IfTaken.valueOf(annotation.getValue("ifTaken").orElseThrow().toString()),
+                transaction);
+    }
+
+    /** Applies the settings. The method's {@code @Transactional} only joins, so Spring would ignore its attributes. */
+    FencedJobs configure(FencedJobs defaults) {
+        FencedJobs jobs = defaults.withTimeout(transaction.getTimeout());
+        jobs = Stream.of(Isolation.values())
+                .filter(level -> level != Isolation.DEFAULT && level.value() == transaction.getIsolationLevel())
+                .findFirst()
+                .map(jobs::withIsolation)
+                .orElse(jobs);
+        jobs = lease.map(jobs::withLease).orElse(jobs);
+        jobs = minInterval.map(jobs::withMinInterval).orElse(jobs);
+        return maxRunTime.map(jobs::withMaxRunTime).orElse(jobs);
+    }
+
+    @Nullable
+    Object skippedResult() {
+        return skippedResult(method.getReturnType());
+    }
+
+    private static @Nullable Object skippedResult(Class<?> type) {
+        if (type == boolean.class || type == Boolean.class) {
+            return false;
+        }
+        return type == Optional.class ? Optional.empty() : null;
+    }
+
+    private static Optional<Duration> duration(String key, UnaryOperator<String> attribute) {
+        String text = attribute.apply(key).strip();
+        if (text.isEmpty()) {
+            return Optional.empty();
+        }
+        String problem = key + " is \"" + text + "\". Write a duration such as 30s, 5m or PT1H.";
+        Duration duration;
+        try {
+            duration = DurationFormatterUtils.detectAndParse(text, DurationFormat.Unit.SECONDS);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(problem, e);
+        }
+        if (duration.isNegative()) {
+            throw new IllegalArgumentException(problem);
+        }
+        return Optional.of(duration);
+    }
+}

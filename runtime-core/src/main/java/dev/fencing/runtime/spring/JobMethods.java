@@ -1,0 +1,64 @@
+package dev.fencing.runtime.spring;
+
+import java.lang.reflect.Method;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ConcurrentReferenceHashMap;
+import org.springframework.util.ReflectionUtils;
+
+/** Finds the {@code @FencedJob} methods of a class. */
+final class JobMethods {
+
+    /** The annotation is read by name, because the runtime does not depend on its jar. */
+    static final String ANNOTATION = "dev.fencing.annotations.FencedJob";
+
+    private static final ClassFileAnnotation IN_CLASS_FILES = new ClassFileAnnotation(ANNOTATION);
+    private static final Map<Class<?>, Set<Method>> CACHE = new ConcurrentReferenceHashMap<>();
+
+    private JobMethods() {}
+
+    /**
+     * Returns the implementations of the annotated methods, including inherited and private ones.
+     *
+     * @throws IllegalStateException if the annotation's jar is absent, so that reflection cannot see the annotation
+     */
+    static Set<Method> of(Class<?> type) {
+        return CACHE.computeIfAbsent(ClassUtils.getUserClass(type), JobMethods::find);
+    }
+
+    private static Set<Method> find(Class<?> type) {
+        if (!ClassUtils.isPresent(ANNOTATION, type.getClassLoader())) {
+            if (!IN_CLASS_FILES.inHierarchy(type).isEmpty()) {
+                throw new IllegalStateException(
+                        type.getName() + " has a @FencedJob method, which would run unfenced,"
+                                + " because fencing-annotations is missing at run time. Give that dependency the compile scope.");
+            }
+            return Set.of();
+        }
+        Set<Method> methods = new LinkedHashSet<>();
+        for (Method method : declaredAndInherited(type)) {
+            if (MergedAnnotations.from(method, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY)
+                    .isPresent(ANNOTATION)) {
+                methods.add(AopUtils.getMostSpecificMethod(method, type));
+            }
+        }
+        return methods;
+    }
+
+    private static Set<Method> declaredAndInherited(Class<?> type) {
+        Set<Method> methods = new LinkedHashSet<>();
+        try {
+            ReflectionUtils.doWithMethods(type, methods::add, ReflectionUtils.USER_DECLARED_METHODS);
+        } catch (IllegalStateException unloadable) {
+            // The signatures of a library's class may name an optional dependency.
+            if (!IN_CLASS_FILES.inHierarchy(type).isEmpty()) {
+                throw unloadable;
+            }
+        }
+        return methods;
+    }
+}

@@ -1,0 +1,94 @@
+package dev.fencing.runtime.spring;
+
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.springframework.aop.Advisor;
+import org.springframework.aop.framework.Advised;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.aop.interceptor.AsyncExecutionInterceptor;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.interceptor.TransactionAspectSupport;
+import org.springframework.transaction.interceptor.TransactionAttributeSource;
+
+/**
+ * The proxy of a bean with {@code @FencedJob} methods. The job's advice goes directly outside Spring's transaction
+ * advice, and so inside {@code @Async}, retries and scheduler locks.
+ *
+ * @param bean what callers get
+ * @param advised the layer of that proxy which receives the advice
+ */
+record JobProxy(Object bean, Advised advised) {
+
+    /** @throws IllegalArgumentException with the remedy, if the bean cannot be proxied */
+    static JobProxy of(Object bean) {
+        if (bean instanceof Advised outer) {
+            Advised layer = outer;
+            while (transactionAdvice(layer).findAny().isEmpty()
+                    && AopProxyUtils.getSingletonTarget(layer) instanceof Advised inner) {
+                layer = inner;
+            }
+            if (layer.isFrozen()) {
+                throw new IllegalArgumentException("The bean's proxy is frozen. Move the method to another bean.");
+            }
+            return new JobProxy(bean, layer);
+        }
+        if (!Proxies.canSubclass(bean.getClass())) {
+            throw new IllegalArgumentException(
+                    "A proxy cannot extend a record, or a class that is final or sealed, has a final"
+                            + " method or has only private constructors. Change the class, or move the method to another bean.");
+        }
+        ProxyFactory factory = new ProxyFactory(bean);
+        factory.setProxyTargetClass(true);
+        Object proxy = factory.getProxy(bean.getClass().getClassLoader());
+        return new JobProxy(proxy, (Advised) proxy);
+    }
+
+    static boolean hasJobAdvice(Object bean) {
+        return bean instanceof Advised proxy
+                && (Stream.of(proxy.getAdvisors()).anyMatch(advisor -> advisor.getAdvice() instanceof JobInterceptor)
+                        || (AopProxyUtils.getSingletonTarget(proxy) instanceof Advised inner && hasJobAdvice(inner)));
+    }
+
+    /** Returns what {@code @Transactional} declares for a method, or the defaults. */
+    TransactionDefinition transaction(Method method, Class<?> type) {
+        for (TransactionAspectSupport advice : transactionAdvice(advised).toList()) {
+            TransactionAttributeSource source = advice.getTransactionAttributeSource();
+            TransactionDefinition declared = source == null ? null : source.getTransactionAttribute(method, type);
+            if (declared != null) {
+                return declared;
+            }
+        }
+        return TransactionDefinition.withDefaults();
+    }
+
+    void add(JobInterceptor interceptor) {
+        List<Advisor> advisors = List.of(advised.getAdvisors());
+        int position = IntStream.range(0, advisors.size())
+                .filter(i -> advisors.get(i).getAdvice() instanceof TransactionAspectSupport)
+                .findFirst()
+                .orElse(advisors.size());
+        for (Advisor inner : advisors.subList(position, advisors.size())) {
+            if (mustBeOutside(inner)) {
+                advised.removeAdvisor(inner);
+                advised.addAdvisor(position++, inner);
+            }
+        }
+        advised.addAdvice(position, interceptor);
+    }
+
+    /** ShedLock has the same default order as the transaction advice, and takes its lock in a new transaction. */
+    private static boolean mustBeOutside(Advisor advisor) {
+        return advisor.getAdvice() instanceof AsyncExecutionInterceptor
+                || advisor.getAdvice().getClass().getName().startsWith("net.javacrumbs.shedlock.");
+    }
+
+    private static Stream<TransactionAspectSupport> transactionAdvice(Advised proxy) {
+        return Stream.of(proxy.getAdvisors())
+                .map(Advisor::getAdvice)
+                .filter(TransactionAspectSupport.class::isInstance)
+                .map(TransactionAspectSupport.class::cast);
+    }
+}

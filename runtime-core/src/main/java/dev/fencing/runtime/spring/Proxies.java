@@ -1,0 +1,33 @@
+package dev.fencing.runtime.spring;
+
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Proxy;
+import java.util.stream.Stream;
+import org.springframework.core.Ordered;
+import org.springframework.util.ReflectionUtils;
+
+/** What the post-processors that proxy beans have in common. */
+final class Proxies {
+
+    /**
+     * After Spring's auto-proxy creator, whose proxy is reused. Before the post-processors of listener annotations such
+     * as {@code @KafkaListener}, which keep the object that they are given and would bypass a later proxy.
+     */
+    static final int ORDER = Ordered.LOWEST_PRECEDENCE - 100;
+
+    private Proxies() {}
+
+    /** A final method would run on the proxy, whose fields are null. */
+    static boolean canSubclass(Class<?> type) {
+        return Proxy.isProxyClass(type)
+                || (!Modifier.isFinal(type.getModifiers())
+                        && !type.isSealed()
+                        && Stream.of(type.getDeclaredConstructors())
+                                .anyMatch(each -> !Modifier.isPrivate(each.getModifiers()))
+                        && Stream.of(ReflectionUtils.getUniqueDeclaredMethods(
+                                        type, ReflectionUtils.USER_DECLARED_METHODS))
+                                .noneMatch(method ->
+                                        (method.getModifiers() & (Modifier.FINAL | Modifier.STATIC | Modifier.PRIVATE))
+                                                == Modifier.FINAL));
+    }
+}

@@ -1,0 +1,54 @@
+package dev.fencing.runtime.spring;
+
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/** Asks test frameworks, if they are present, without depending on them. */
+final class TestFrameworks {
+
+    private static final List<String> RUNNERS =
+            List.of("org.junit.", "org.testng.", "org.springframework.test.", "io.cucumber.");
+
+    private TestFrameworks() {}
+
+    /** Whether a test runner has called the current method. Its jar alone may also be on a production class path. */
+    static boolean isCalledByTest() {
+        return StackWalker.getInstance()
+                .walk(frames -> frames.anyMatch(frame -> RUNNERS.stream().anyMatch(frame.getClassName()::startsWith)));
+    }
+
+    /** Whether the thread is in the transaction of a {@code @Transactional} test. */
+    static boolean isInTestTransaction() {
+        return TransactionSynchronizationManager.isActualTransactionActive()
+                && !JobThread.isCurrent()
+                && method("org.springframework.test.context.transaction.TestTransaction", "isActive")
+                        .map(isActive -> Boolean.TRUE.equals(ReflectionUtils.invokeMethod(isActive, null)))
+                        .orElse(false);
+    }
+
+    /** Whether the object is a Mockito mock that, unlike a spy, runs none of its class's code. */
+    static boolean isMock(Object bean) {
+        return method("org.mockito.Mockito", "mockingDetails", Object.class)
+                .map(details -> ReflectionUtils.invokeMethod(details, null, bean))
+                .filter(details -> isTrue(details, "isMock") && !isTrue(details, "isSpy"))
+                .isPresent();
+    }
+
+    private static boolean isTrue(Object details, String property) {
+        return method("org.mockito.MockingDetails", property)
+                .map(getter -> Boolean.TRUE.equals(ReflectionUtils.invokeMethod(getter, details)))
+                .orElse(false);
+    }
+
+    private static Optional<Method> method(String type, String name, Class<?>... parameters) {
+        ClassLoader loader = ClassUtils.getDefaultClassLoader();
+        return ClassUtils.isPresent(type, loader)
+                ? Optional.ofNullable(
+                        ReflectionUtils.findMethod(ClassUtils.resolveClassName(type, loader), name, parameters))
+                : Optional.empty();
+    }
+}
