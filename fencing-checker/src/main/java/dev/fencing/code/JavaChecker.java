@@ -5,6 +5,7 @@ import dev.fencing.code.checks.BudgetCheck;
 import dev.fencing.code.checks.EvaluatedMember;
 import dev.fencing.code.checks.FileEvaluator;
 import dev.fencing.code.checks.JobCalls;
+import dev.fencing.code.checks.JobStartCheck;
 import dev.fencing.code.checks.MemberChecker;
 import dev.fencing.code.checks.Suppressions;
 import dev.fencing.code.entity.OrmAnalysis;
@@ -40,6 +41,7 @@ public final class JavaChecker {
     private final Demand demand;
     private final OrmAnalysis orm;
     private final JobCalls jobCalls;
+    private final JobStartCheck jobStarts;
     private final LocalDate today;
     private final boolean suppressions;
     private final Set<String> answering;
@@ -79,6 +81,7 @@ public final class JavaChecker {
         this.demand = new Demand(module, summaries, answering, declarations);
         this.orm = new OrmAnalysis(module, declarations);
         this.jobCalls = new JobCalls(orm, summaries);
+        this.jobStarts = new JobStartCheck(orm);
         this.today = today;
         this.suppressions = suppressions;
     }
@@ -91,7 +94,9 @@ public final class JavaChecker {
             }
             // Entity changes and calls from jobs are found without evaluating any member.
             return demand.in(file)
-                    .or(() -> jobCalls.isNeeded() ? Optional.of(member -> false) : Optional.empty())
+                    .or(() -> jobCalls.isNeeded() || jobStarts.isNeeded()
+                            ? Optional.of(member -> false)
+                            : Optional.empty())
                     .map(members -> analyse(file, members))
                     .orElseGet(CheckResult::empty);
         }
@@ -129,6 +134,7 @@ public final class JavaChecker {
                 .toList();
         rules.checkFile(bodies);
         jobCalls.check(file, bodies, rules.found());
+        jobStarts.check(file, rules.found());
         evaluated.forEach(new BudgetCheck(demand, rules.found())::check);
         Diagnostics.record(() -> evaluated.stream()
                 .filter(EvaluatedMember::hasCode)

@@ -194,7 +194,13 @@ final class DeclarationTrees {
                 statements.written(method.getThrows()),
                 (((JCTree.JCMethodDecl) method).mods.flags & Flags.PRIVATE) != 0,
                 statements.annotations(method.getModifiers().getAnnotations()),
-                Optional.ofNullable(method.getBody()).map(statements::block));
+                Optional.ofNullable(method.getBody()).map(statements::block),
+                isFinal((JCTree.JCMethodDecl) method));
+    }
+
+    private static boolean isFinal(JCTree.JCMethodDecl method) {
+        return (method.mods.flags & (Flags.PRIVATE | Flags.STATIC | Flags.FINAL)) != 0
+                || (method.sym != null && (method.sym.owner.flags() & Flags.FINAL) != 0);
     }
 
     private String result(@Nullable Tree type) {

@@ -30,7 +30,9 @@ public enum Rule {
     UnverifiableEpoch(Severity.WARNING, "The origin of a bound epoch cannot be determined"),
     UnlockedRead(Severity.WARNING, "A fenced write stores a value from a read that neither locked nor stamped the row"),
     BrokenGuard(Severity.WARNING, "The guards of a table in a live database are incomplete, disabled or changed"),
-    NonTransactionalTable(Severity.WARNING, "A declared table in a live database has an engine that cannot roll back");
+    NonTransactionalTable(Severity.WARNING, "A declared table in a live database has an engine that cannot roll back"),
+    JobInTransaction(Severity.WARNING, "A job starts inside another transaction, and therefore throws"),
+    UnproxiedJob(Severity.WARNING, "A @FencedJob method runs without its proxy, and therefore without its lease");
 
     /** The command that prints a documentation page. Append the page's name. */
     public static final String EXPLAIN = "mvn fencing:explain -Dpage=";

@@ -217,7 +217,14 @@ final class DeclarationNodes {
                             .toList(),
                     method.isPrivate(),
                     statements.annotations(method.getAnnotations()),
-                    body.map(statements::block).map(bodies));
+                    body.map(statements::block).map(bodies),
+                    method.isPrivate()
+                            || method.isStatic()
+                            || method.isFinal()
+                            || method.getParentNode()
+                                    .filter(type -> type instanceof RecordDeclaration
+                                            || (type instanceof ClassOrInterfaceDeclaration named && named.isFinal()))
+                                    .isPresent());
         }
 
         private TypeDeclaration type(

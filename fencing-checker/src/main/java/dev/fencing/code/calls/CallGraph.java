@@ -5,6 +5,7 @@ import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.NameIndex;
+import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.scope.BodySyntax;
@@ -143,6 +144,14 @@ public final class CallGraph {
         List<Annotation> all = new ArrayList<>(member.method().annotations());
         module.withEnclosing(member.in()).forEach(type -> all.addAll(type.type().annotations()));
         return all;
+    }
+
+    /** Returns the simple names of the annotations on a method and on those that it overrides, with their parts. */
+    public Stream<String> methodAnnotations(Member member) {
+        return Stream.concat(Stream.of(member), overridden(member))
+                .flatMap(each -> each.method().annotations().stream()
+                        .flatMap(annotation -> withMetaAnnotations(each.in(), annotation)))
+                .map(each -> Names.simple(each.type()));
     }
 
     /** Returns an annotation and, if the application declares it, those that it is composed of. */

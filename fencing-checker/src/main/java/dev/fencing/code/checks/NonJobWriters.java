@@ -1,12 +1,17 @@
 package dev.fencing.code.checks;
 
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.entity.JobCode;
+import dev.fencing.code.entity.JobMethods;
 import dev.fencing.code.entity.Roles;
+import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.state.Problem;
 import dev.fencing.code.tree.Annotation;
+import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.Finding;
@@ -14,6 +19,7 @@ import dev.fencing.rule.Rule;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableName;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,7 +37,12 @@ final class NonJobWriters {
     Map<TableName, String> at(MethodState body, SqlUse use) {
         Map<TableName, String> tables =
                 new Roles(module).nonJobTables(body.place().in(), body.place().method());
-        return tables.isEmpty() || body.rights(use).isSome() || isInExecution(body, use.at()) ? Map.of() : tables;
+        return tables.isEmpty()
+                        || body.rights(use).isSome()
+                        || isInExecution(body, use.at())
+                        || isInJobCode(body, use.at())
+                ? Map.of()
+                : tables;
     }
 
     /** Returns the invalid declarations in a type and its members. */
@@ -40,9 +51,24 @@ final class NonJobWriters {
         validate(in, in.type().annotations(), declared).ifPresent(findings::add);
         in.type()
                 .methods()
-                .forEach(method -> validate(in, method.annotations(), declared).ifPresent(findings::add));
+                .forEach(method -> onJob(in, method)
+                        .or(() -> validate(in, method.annotations(), declared))
+                        .ifPresent(findings::add));
         in.type().types().forEach(type -> findings.addAll(validate(new Known(in.file(), type), declared)));
         return findings;
+    }
+
+    private Optional<Finding> onJob(Known in, Method method) {
+        return annotation(in, method.annotations())
+                .filter(any -> new JobMethods(CallGraph.of(module))
+                        .annotation(new Member(in, method))
+                        .isPresent())
+                .map(annotation -> new Problem(
+                                Rule.InvalidAllowance,
+                                annotation.span(),
+                                "This @NonJobWriter is on a @FencedJob method, which is a job.",
+                                "Remove @NonJobWriter. If web code needs the same write, give it a method of its own.")
+                        .in(in.file()));
     }
 
     private Optional<Finding> validate(Known in, List<Annotation> annotations, Declarations declared) {
@@ -68,6 +94,18 @@ final class NonJobWriters {
                 .filter(table -> declared.fenced(Names.table(table)).isEmpty())
                 .findFirst()
                 .map(table -> "names " + table + ", which is not a fenced table");
+    }
+
+    private boolean isInJobCode(MethodState body, Span at) {
+        return body.place()
+                .member()
+                .map(CallGraph.of(module)::body)
+                .flatMap(code -> code.syntax().calls().stream()
+                        .filter(call -> call.span().contains(at))
+                        .min(Comparator.comparingInt(
+                                call -> call.span().end() - call.span().start()))
+                        .flatMap(call -> JobCode.of(module).at(code, call)))
+                .isPresent();
     }
 
     private static boolean isInExecution(MethodState body, Span at) {

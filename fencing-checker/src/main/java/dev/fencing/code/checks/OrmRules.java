@@ -1,5 +1,6 @@
 package dev.fencing.code.checks;
 
+import dev.fencing.code.entity.JobMethods;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.entity.Roles;
 import dev.fencing.code.entity.TransactionScopes.Kind;
@@ -52,25 +53,35 @@ record OrmRules(OrmAnalysis orm, FencedEntities entities, Roles roles) {
                 .collect(Collectors.toSet());
         if (kinds.isEmpty()) {
             return Optional.empty();
+        }
+        JobMethods jobs = new JobMethods(orm.graph());
+        if (jobs.annotation(write.member()).isPresent() && !jobs.canBeProxied(write.member())) {
+            return Optional.of(new Fault(
+                    "in a @FencedJob method that no proxy can intercept",
+                    OrmMessages.allowProxy(write.member(), orm.graph())));
         } else if (kinds.contains(Kind.DETACHED)) {
             return Optional.of(new Fault(
                     "in code that may run outside a fenced transaction",
-                    OrmMessages.STAY + " " + OrmMessages.useTransaction(write.table())));
+                    OrmMessages.STAY
+                            + (jobs.isJob(write.member())
+                                    ? ""
+                                    : " " + OrmMessages.useTransaction(write.table(), write.member()))));
         } else if (kinds.contains(Kind.CLAIMED)) {
-            return Optional.of(new Fault(
-                    "under a lease but outside a fenced transaction",
-                    "Run it in FencedJobs.runIfFree, or wrap it in FencedTransactions.runInTransaction."));
-        } else if (orm.scopes().isEntryPoint(write.member()) && roles.isJob(write.member())) {
+            return Optional.of(
+                    new Fault(
+                            "under a lease but outside a fenced transaction",
+                            "Wrap it in FencedTransactions.runInTransaction. If one transaction is enough, use a @FencedJob method instead of this lease."));
+        } else if (orm.scopes().hasUnknownCallers(write.member()) && roles.isJob(write.member())) {
             return Optional.of(new Fault(
                     "in a method that a framework calls without a fenced transaction",
-                    "Wrap the body of the method in FencedJobs.runIfFree, and remove any @Transactional from it."));
+                    OrmMessages.annotateJob(write.member(), orm.graph())));
         } else if (kinds.contains(Kind.NON_JOB)) {
             return Optional.of(new Fault(
                     "in a @NonJobWriter for other tables",
                     "Add \"" + write.table().name() + "\" to its tables."));
         } else if (!write.member().method().isPrivate()
                 && roles.fencedWrite(write.member()).isEmpty()
-                && orm.graph().callers(write.member()).stream()
+                && orm.scopes().callers(write.member()).stream()
                         .anyMatch(site -> orm.scopes().isFenced(site.caller(), site.call()))) {
             return Optional.of(new Fault("outside a @FencedWrite method", OrmMessages.markMethod(write.table())));
         }
@@ -78,7 +89,7 @@ record OrmRules(OrmAnalysis orm, FencedEntities entities, Roles roles) {
                 && orm.graph().callers(write.member()).isEmpty();
         return Optional.of(new Fault(
                 "outside a fenced transaction",
-                OrmMessages.useTransaction(write.table())
+                OrmMessages.useTransaction(write.table(), write.member())
                         + (uncalled ? " If the job is in another module, add a FencedTransaction parameter." : "")));
     }
 

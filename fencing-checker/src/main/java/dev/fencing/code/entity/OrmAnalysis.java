@@ -1,6 +1,7 @@
 package dev.fencing.code.entity;
 
 import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.FrameworkCalls;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.library.FencingRuntime;
@@ -15,6 +16,7 @@ import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
 import java.util.LinkedHashSet;
@@ -46,13 +48,17 @@ public final class OrmAnalysis {
         this.hasEntities = entities.all().stream()
                 .anyMatch(entity -> !entities.fenced(entity.tables()).isEmpty()
                         || !entities.changed(entity, Optional.empty()).isEmpty());
-        this.usesSpring = declarations.fenced().stream().anyMatch(table -> !table.hasEpochColumn())
+        this.usesSpring = hasTransactionFence()
                 && module.files().stream().anyMatch(file -> ThreadTransactions.isUsedIn(file.text()));
     }
 
     /** Whether the module has a fenced entity or a fenced Spring transaction. Otherwise no body is analysed. */
     public boolean isNeeded() {
         return hasEntities || usesSpring;
+    }
+
+    public boolean hasTransactionFence() {
+        return declarations.fenced().stream().anyMatch(table -> !table.hasEpochColumn());
     }
 
     public CallGraph graph() {
@@ -87,6 +93,11 @@ public final class OrmAnalysis {
                 .flatMap(callee -> written.get(callee).stream())
                 .distinct()
                 .toList();
+    }
+
+    /** Returns the tables that a {@code @FencedJob} method may write in its transaction. */
+    public Set<FencedTable> writtenBy(Member job) {
+        return written.get(job);
     }
 
     /** Whether a call is made on a repository, entity manager or template that uses the thread's transaction. */
@@ -165,7 +176,9 @@ public final class OrmAnalysis {
                     tables.addAll(permitted(member));
                 }
                 callees(body, call)
-                        .filter(callee -> callee.method().isPrivate() || scopes.needsCallersTransaction(callee))
+                        .filter(callee -> callee.method().isPrivate()
+                                || scopes.needsCallersTransaction(callee)
+                                || (Trees.isItself(body.receiver(call)) && new JobMethods(graph).isJob(callee)))
                         .forEach(callee -> tables.addAll(written.get(callee)));
             }
         }
@@ -185,10 +198,11 @@ public final class OrmAnalysis {
     }
 
     /** Returns the implementations of a call, or its declaration if none is known. */
-    private static Stream<Member> callees(TypedBody body, Expression.Call call) {
-        boolean implemented = body.targets(call).stream()
-                .anyMatch(each -> each.method().body().isPresent());
-        return body.targets(call).stream()
+    private Stream<Member> callees(TypedBody body, Expression.Call call) {
+        List<Member> targets = FrameworkCalls.of(graph).inPlace(body, call);
+        boolean implemented =
+                targets.stream().anyMatch(each -> each.method().body().isPresent());
+        return targets.stream()
                 .filter(each -> !implemented || each.method().body().isPresent());
     }
 

@@ -30,6 +30,8 @@ final class Placements {
     enum Placement {
         /** In the transaction in which the member is called. */
         INLINE,
+        /** During a call of the member, whose proxy leaves the caller's transaction. */
+        SEPARATE,
         /** In a fenced Spring transaction that the member opens. */
         FENCED,
         /** Under a claim that the member acquires, without a transaction. */
@@ -47,15 +49,19 @@ final class Placements {
     private final Fixpoint<Holder, Placement> holders = new Fixpoint<>(this::ofUses);
     private final Map<Member, Boolean> leaving = new HashMap<>();
 
-    Placements(CallGraph graph) {
+    private Placements(CallGraph graph) {
         this.graph = graph;
+    }
+
+    static Placements of(CallGraph graph) {
+        return graph.module().shared(Placements.class, "", () -> new Placements(graph));
     }
 
     Set<Placement> of(Member member, Expression code) {
         Optional<Expression> closure = graph.body(member).syntax().enclosingClosure(code);
         return closure.isPresent()
                 ? ofCallback(member, closure.get())
-                : leaving.computeIfAbsent(member, this::leaves) ? ELSEWHERE : Set.of(Placement.INLINE);
+                : Set.of(leaving.computeIfAbsent(member, this::leaves) ? Placement.SEPARATE : Placement.INLINE);
     }
 
     /**
@@ -64,6 +70,7 @@ final class Placements {
     private boolean leaves(Member member) {
         Set<String> seen = new HashSet<>();
         return !member.method().isPrivate()
+                && !new JobMethods(graph).isJob(member)
                 && Stream.concat(Stream.of(member), graph.overridden(member))
                         .flatMap(each -> Stream.concat(
                                         each.method().annotations().stream(), each.in().type().annotations().stream())
@@ -85,7 +92,7 @@ final class Placements {
                         .collect(Collectors.toSet());
     }
 
-    private Set<Placement> ofCallback(Member member, Expression callback) {
+    Set<Placement> ofCallback(Member member, Expression callback) {
         TypedBody body = graph.body(member);
         Optional<Statement.Local> variable = body.syntax().initialized(callback);
         Expression parent = body.syntax().parent(callback).orElse(null);
@@ -126,11 +133,13 @@ final class Placements {
                                                 position,
                                                 callee.method().parameters().size() - 1))))
                         .stream())
-                .flatMap(each -> each == Placement.INLINE ? of(member, call).stream() : Stream.of(each))
+                .flatMap(each -> each == Placement.INLINE
+                        ? of(member, call).stream()
+                        : Stream.of(each == Placement.SEPARATE ? Placement.ELSEWHERE : each))
                 .collect(Collectors.toSet());
     }
 
-    private boolean runsInPlace(TypedBody body, Expression.Call call) {
+    boolean runsInPlace(TypedBody body, Expression.Call call) {
         String owner = body.owner(call);
         boolean untyped = owner.isEmpty() || owner.equals(WrittenType.ANY);
         boolean container = graph.module().withSupertypes(owner).stream().anyMatch(Containers::isSynchronous)

@@ -1,20 +1,16 @@
 package dev.fencing.code.entity;
 
-import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.library.Operation;
-import dev.fencing.code.library.ThreadTransactions;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
-import dev.fencing.code.state.Permissions;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.value.Callee;
-import dev.fencing.rule.JavaPlace.Permission;
 import dev.fencing.table.TableName;
 import java.util.HashMap;
 import java.util.List;
@@ -25,7 +21,7 @@ import java.util.Set;
 /** Reads from annotations and signatures whether code belongs to a job or to a writer that is not a job. */
 public final class Roles {
 
-    private static final Set<String> CLAIMS =
+    static final Set<String> CLAIMS =
             Set.of(FencingRuntime.TOKEN, FencingRuntime.CLAIM, FencingRuntime.EXECUTION, FencingRuntime.TRANSACTION);
 
     private final ProgramIndex module;
@@ -50,23 +46,7 @@ public final class Roles {
     }
 
     public boolean isJob(Member member) {
-        Permissions permissions = Permissions.of(module);
-        return permissions.rights(member).permission() instanceof Permission.FencedWrite
-                || permissions.handles(member)
-                || takesEpoch(member)
-                || isScheduled(member)
-                || CLAIMS.stream().anyMatch(type -> takes(member, type));
-    }
-
-    /** Only an annotation on the method exempts it, so that one on the class cannot cover a job that is added later. */
-    private boolean isScheduled(Member member) {
-        List<Annotation> annotations = member.method().annotations();
-        return annotations.stream().noneMatch(each -> each.is("NonJobWriter"))
-                && (annotations.stream()
-                                .flatMap(each -> CallGraph.of(module).withMetaAnnotations(member.in(), each))
-                                .anyMatch(each -> ThreadTransactions.isSchedule(Names.simple(each.type())))
-                        || module.methods().callee(member.in(), member.method()).parameterTypes().stream()
-                                .anyMatch(ThreadTransactions::isJobContext));
+        return JobCode.of(module).of(member).isPresent();
     }
 
     /** Whether code is in a callback that the runtime runs under a claim. */

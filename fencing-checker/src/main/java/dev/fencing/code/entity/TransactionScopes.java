@@ -1,6 +1,7 @@
 package dev.fencing.code.entity;
 
 import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.FrameworkCalls;
 import dev.fencing.code.calls.TypedBody;
 import dev.fencing.code.cfg.Fixpoint;
 import dev.fencing.code.entity.Placements.Placement;
@@ -9,7 +10,6 @@ import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.code.library.ThreadTransactions;
 import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.Names;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.rule.WriteContext;
@@ -17,6 +17,7 @@ import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -57,6 +58,7 @@ public final class TransactionScopes {
     private final CallGraph graph;
     private final Roles roles;
     private final Placements placements;
+    private final JobMethods jobs;
     private final Map<Member, Boolean> ownSessions = new HashMap<>();
 
     /**
@@ -69,7 +71,8 @@ public final class TransactionScopes {
     public TransactionScopes(CallGraph graph) {
         this.graph = graph;
         this.roles = new Roles(graph.module());
-        this.placements = new Placements(graph);
+        this.placements = Placements.of(graph);
+        this.jobs = new JobMethods(graph);
     }
 
     /** Returns the scopes in which an expression may run; never none. */
@@ -85,7 +88,7 @@ public final class TransactionScopes {
     /** Whether the writes of a method are accepted on the condition that its callers provide the transaction. */
     public boolean needsCallersTransaction(Member member) {
         return roles.fencedWrite(member).isPresent()
-                && !isEntryPoint(member)
+                && !hasUnknownCallers(member)
                 && (member.isCompiled()
                         || reaching.get(member).stream()
                                 .anyMatch(scope -> scope.isFenced() || scope.kind() == Kind.NON_JOB));
@@ -111,16 +114,33 @@ public final class TransactionScopes {
     boolean isDeclaredWriter(Member member, boolean isEntity) {
         return (isEntity ? member.method().annotations() : graph.annotations(member))
                         .stream().anyMatch(each -> each.is("UnfencedWriteAllowed"))
+                || jobs.isJob(member)
                 || (!member.method().isPrivate() && !roles.nonJobTables(member).isEmpty());
     }
 
+    /** Returns the calls of a member, and those that publish the events for which it listens in their transaction. */
+    public List<CallGraph.Site> callers(Member member) {
+        return Stream.concat(graph.callers(member).stream(), FrameworkCalls.of(graph).publishers(member).stream())
+                .toList();
+    }
+
+    /** Whether a framework may call the method, other than for an event that the sources publish. */
+    public boolean hasUnknownCallers(Member member) {
+        return isEntryPoint(member)
+                && (FrameworkCalls.of(graph).publishers(member).isEmpty()
+                        || jobs.annotation(member).isPresent()
+                        || entryAnnotations(member).anyMatch(each -> !ThreadTransactions.isEventListener(each)));
+    }
+
+    private Stream<String> entryAnnotations(Member member) {
+        return graph.methodAnnotations(member).filter(ThreadTransactions::isEntryPoint);
+    }
+
     /** Whether a framework or library may call the method. */
-    public boolean isEntryPoint(Member member) {
+    boolean isEntryPoint(Member member) {
         Method method = member.method();
-        if (Stream.concat(Stream.of(member), graph.overridden(member))
-                .flatMap(each -> each.method().annotations().stream()
-                        .flatMap(annotation -> graph.withMetaAnnotations(each.in(), annotation)))
-                .anyMatch(each -> ThreadTransactions.isEntryPoint(Names.simple(each.type())))) {
+        if (entryAnnotations(member).findAny().isPresent()
+                || jobs.annotation(member).isPresent()) {
             return true;
         }
         return method.body().isPresent()
@@ -130,8 +150,8 @@ public final class TransactionScopes {
     }
 
     private Set<Scope> at(Member member, Expression code, Fixpoint<Member, Scope> callers) {
-        Map<TableName, String> declared =
-                roles.isInExecution(graph.body(member), code) ? Map.of() : roles.nonJobTables(member);
+        boolean inJob = JobCode.of(graph.module()).at(graph.body(member), code).isPresent();
+        Map<TableName, String> declared = inJob ? Map.of() : roles.nonJobTables(member);
         Set<Scope> scopes = new HashSet<>();
         for (Placement placement : ownSessions.computeIfAbsent(member, this::opensSession)
                 ? Set.of(Placement.ELSEWHERE)
@@ -144,9 +164,11 @@ public final class TransactionScopes {
                                     ? Kind.FENCED
                                     : placement == Placement.CLAIMED ? Kind.CLAIMED : Kind.DETACHED)) {
                 scopes.add(
-                        declared.isEmpty() || placement == Placement.FENCED || (inherits && scope.isFenced())
-                                ? scope
-                                : new Scope(Kind.NON_JOB, declared));
+                        inJob && scope.kind() == Kind.NON_JOB
+                                ? new Scope(Kind.OUTSIDE, Map.of())
+                                : declared.isEmpty() || placement == Placement.FENCED || (inherits && scope.isFenced())
+                                        ? scope
+                                        : new Scope(Kind.NON_JOB, declared));
             }
         }
         return scopes;
@@ -154,7 +176,9 @@ public final class TransactionScopes {
 
     private Set<Scope> reachingScopes(Member member) {
         boolean marked = roles.fencedWrite(member).isPresent();
-        if (marked
+        if (jobs.isJob(member)) {
+            return only(Kind.FENCED);
+        } else if (marked
                 && (member.method().body().isEmpty()
                         || (graph.callers(member).isEmpty() && roles.takes(member, FencingRuntime.TRANSACTION)))) {
             return only(Kind.ASSUMED);
@@ -163,7 +187,9 @@ public final class TransactionScopes {
     }
 
     private Set<Scope> effectiveScopes(Member member) {
-        if (needsCallersTransaction(member)) {
+        if (jobs.isJob(member)) {
+            return only(Kind.FENCED);
+        } else if (needsCallersTransaction(member)) {
             return only(
                     reaching.get(member).stream().anyMatch(scope -> scope.kind() == Kind.FENCED)
                             ? Kind.FENCED
@@ -175,9 +201,9 @@ public final class TransactionScopes {
     }
 
     private Set<Scope> ofCallers(Member member, Fixpoint<Member, Scope> callers) {
-        return isEntryPoint(member) || graph.callers(member).isEmpty()
+        return hasUnknownCallers(member) || callers(member).isEmpty()
                 ? only(Kind.OUTSIDE)
-                : graph.callers(member).stream()
+                : callers(member).stream()
                         .flatMap(site -> at(site.caller(), site.call(), callers).stream())
                         .collect(Collectors.toSet());
     }

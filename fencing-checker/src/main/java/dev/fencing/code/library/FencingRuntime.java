@@ -23,6 +23,9 @@ public final class FencingRuntime {
     public static final Set<String> ARBITERS = Set.of(
             "dev.fencing.runtime.Arbiter", "dev.fencing.runtime.NamedLeases", "dev.fencing.runtime.MessageClaims");
 
+    /** Runs the jobs of a Spring application. */
+    public static final String JOBS = "dev.fencing.runtime.spring.FencedJobs";
+
     /** A claimed job. */
     public static final String CLAIM = "dev.fencing.runtime.Claim";
 
@@ -39,9 +42,10 @@ public final class FencingRuntime {
     /** A read that locks or stamps its rows. */
     public static final String READ = "dev.fencing.runtime.FencedRead";
 
+    private static final Set<String> ISSUING = Set.of("claim", "claimDue", "completeAndClaimNext", "tryAcquire");
     private static final String BOUND = "dev.fencing.runtime.BoundStatement";
     private static final String BATCH = "dev.fencing.runtime.FencedBatch";
-    private static final String JOBS = "dev.fencing.runtime.spring.FencedJobs";
+
     private static final String TRANSACTIONS = "dev.fencing.runtime.spring.FencedTransactions";
 
     static final Library LIBRARY = Library.named("Fencing")
@@ -94,4 +98,9 @@ public final class FencingRuntime {
             .build();
 
     private FencingRuntime() {}
+
+    /** Whether a method takes a claim and returns it. */
+    public static boolean issuesClaim(String type, String method) {
+        return ARBITERS.contains(type) && ISSUING.contains(method);
+    }
 }

@@ -27,6 +27,7 @@ public final class Names {
             "EpochComparison",
             "ExecutesSql",
             "FencedHandler",
+            "FencedJob",
             "FencedTable",
             "FencedWrite",
             "FencingEpoch",

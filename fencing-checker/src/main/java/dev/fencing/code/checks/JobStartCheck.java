@@ -1,0 +1,156 @@
+package dev.fencing.code.checks;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.FrameworkCalls;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.entity.JobMethods;
+import dev.fencing.code.entity.JobStarts;
+import dev.fencing.code.entity.JobStarts.Opener;
+import dev.fencing.code.entity.JobStarts.Start;
+import dev.fencing.code.entity.OrmAnalysis;
+import dev.fencing.code.library.FencingRuntime;
+import dev.fencing.code.library.ThreadTransactions;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.state.Problem;
+import dev.fencing.code.tree.Annotation;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.rule.Rule;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Checks that each Spring job starts through its proxy and outside any transaction. */
+public final class JobStartCheck {
+
+    private final OrmAnalysis orm;
+    private final CallGraph graph;
+    private final JobMethods jobs;
+    private final JobStarts starts;
+    private final boolean isNeeded;
+
+    public JobStartCheck(OrmAnalysis orm) {
+        this.orm = orm;
+        this.graph = orm.graph();
+        this.jobs = new JobMethods(graph);
+        this.starts = new JobStarts(graph);
+        // A module can start another module's job without naming the runtime.
+        this.isNeeded = graph.module().files().stream().anyMatch(file -> ThreadTransactions.isUsedIn(file.text()))
+                || (orm.hasTransactionFence() && graph.module().outside().exists(FencingRuntime.JOBS));
+    }
+
+    /** Whether files without SQL must be checked too. */
+    public boolean isNeeded() {
+        return isNeeded;
+    }
+
+    public void check(SourceFile file, FileFindings findings) {
+        for (Member member : isNeeded ? graph.members(file) : List.<Member>of()) {
+            jobs.annotation(member)
+                    .filter(any -> !jobs.canBeProxied(member))
+                    .ifPresent(annotation ->
+                            findings.put(unproxied(member, annotation).in(file)));
+            TypedBody body = graph.body(member);
+            for (Expression.Call call : body.syntax().calls()) {
+                checkProxy(body, call, findings);
+                starts.opener(body, call)
+                        .flatMap(opener -> starts.by(body, call).map(start -> inTransaction(body, call, opener, start)))
+                        .ifPresent(problem -> findings.put(problem.in(file)));
+            }
+        }
+    }
+
+    private void checkProxy(TypedBody body, Expression.Call call, FileFindings findings) {
+        for (Member job : FrameworkCalls.of(graph).targets(body, call)) {
+            if (jobs.isJob(job) && !continues(body, call, job)) {
+                // A library that is given the object calls the method on it.
+                Stream<Expression> objects = body.targets(call).contains(job)
+                        ? Stream.of(body.receiver(call))
+                        : Stream.concat(Stream.of(body.receiver(call)), call.arguments().stream())
+                                .filter(each -> graph.module()
+                                        .withSupertypes(job.className())
+                                        .contains(body.type(each).name()));
+                objects.flatMap(each -> jobs.withoutProxy(body.member(), each).stream())
+                        .findFirst()
+                        .ifPresent(origin -> bypassed(body.member(), call, job, origin, findings));
+            }
+        }
+    }
+
+    /** A job may call the method that it overrides, or itself. It already has the lease. */
+    private boolean continues(TypedBody body, Expression.Call call, Member job) {
+        return jobs.isJob(body.member())
+                && body.member().method().name().equals(job.method().name())
+                && orm.scopes().isFenced(body.member(), call);
+    }
+
+    private void bypassed(Member member, Expression.Call call, Member job, Expression origin, FileFindings findings) {
+        boolean fenced = orm.scopes().isFenced(member, call);
+        String message = "This call bypasses the proxy of the @FencedJob " + JobCalls.name(job)
+                + ", which then runs without its lease";
+        String fix = fenced
+                ? "Move what both jobs do into a private or @FencedWrite method, and call that."
+                : Trees.isItself(origin)
+                        ? "Move the job to another bean, and call it there. Or move @FencedJob to the calling method."
+                        : "Inject the bean instead of creating it with new.";
+        orm.writtenBy(job).stream()
+                .filter(any -> !fenced)
+                .min(Comparator.comparing(table -> table.name().toString()))
+                .ifPresentOrElse(
+                        table -> findings.add(
+                                member,
+                                Rule.UnfencedWrite,
+                                call.span(),
+                                table.name(),
+                                message + " and may write the fenced table " + table.name() + ".",
+                                fix),
+                        () -> findings.put(new Problem(Rule.UnproxiedJob, call.span(), message + ".", fix)
+                                .in(member.in().file())));
+    }
+
+    private Problem unproxied(Member member, Annotation annotation) {
+        return new Problem(
+                Rule.UnproxiedJob,
+                annotation.span(),
+                "No proxy can intercept the @FencedJob " + JobCalls.name(member) + ", so it never takes its lease.",
+                OrmMessages.allowProxy(member, graph));
+    }
+
+    private static Problem inTransaction(TypedBody body, Expression.Call call, Opener opener, Start start) {
+        Member member = body.member();
+        boolean here = start.member().equals(member);
+        String job = start.call()
+                .map(name -> name + (here ? "" : " in " + JobCalls.name(start.member())))
+                .orElse("The @FencedJob " + JobCalls.name(start.member()));
+        String transaction = switch (opener) {
+            case METHOD_ANNOTATION -> "the transaction of this @Transactional method";
+            case CLASS_ANNOTATION -> "the transaction that @Transactional on the class opens";
+            case TEMPLATE -> "the transaction of a TransactionTemplate";
+            case JOB -> "a fenced transaction";
+        };
+        // A job that does several transactions, or is called by the method, cannot become the annotation.
+        String annotate =
+                start.call().filter(name -> here && name.equals("runIfFree")).isPresent()
+                        ? "Replace runIfFree with @FencedJob on the method, or "
+                        : "";
+        String fix = switch (opener) {
+            case METHOD_ANNOTATION ->
+                annotate + "remove @Transactional from the method"
+                        + (hasTransactionalClass(member) ? " and its class." : ".");
+            case CLASS_ANNOTATION ->
+                annotate + "annotate the method with @Transactional(propagation = Propagation.NOT_SUPPORTED).";
+            case TEMPLATE -> "start the job after the template has returned.";
+            case JOB -> "start it after this transaction, or do its work in a @FencedWrite method.";
+        };
+        return new Problem(
+                Rule.JobInTransaction,
+                call.span(),
+                job + " starts inside " + transaction + ", so it throws IllegalStateException.",
+                Character.toUpperCase(fix.charAt(0)) + fix.substring(1));
+    }
+
+    private static boolean hasTransactionalClass(Member member) {
+        return member.in().type().annotations().stream().anyMatch(each -> each.is("Transactional"));
+    }
+}

@@ -1,0 +1,241 @@
+package dev.fencing.code.entity;
+
+import dev.fencing.code.calls.CallGraph;
+import dev.fencing.code.calls.TypedBody;
+import dev.fencing.code.cfg.Fixpoint;
+import dev.fencing.code.dataflow.EpochFields;
+import dev.fencing.code.entity.Placements.Placement;
+import dev.fencing.code.library.BackgroundWork;
+import dev.fencing.code.library.FencingRuntime;
+import dev.fencing.code.library.ThreadTransactions;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.state.Permissions;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Statement;
+import dev.fencing.rule.JavaPlace.Permission;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Decides which code a stale worker may run. Where that is inferred, only a {@code @NonJobWriter} on the entry point
+ * itself opts out, so that one on the class cannot cover a job that is added later.
+ */
+public final class JobCode {
+
+    /** Why code is job code. */
+    public enum Kind {
+        /** It has one of Fencing's annotations or types, or is a callback of the runtime. */
+        DECLARED,
+        CLAIM_HOLDER,
+        SCHEDULED,
+        LISTENER,
+        LOOP
+    }
+
+    /** The method in which the job code begins. */
+    public record Entry(Kind kind, Member member) {}
+
+    private final CallGraph graph;
+    private final ProgramIndex module;
+    private final Roles roles;
+    private final boolean mayHoldClaims;
+    private final Map<Member, Optional<Entry>> entries = new HashMap<>();
+    private final Map<Member, List<Statement.Loop>> loops = new HashMap<>();
+    private final Map<Member, Integer> firstClaims = new HashMap<>();
+    private final Fixpoint<Member, Member> threads = new Fixpoint<>(this::threadsThatCall);
+    private final Fixpoint<Member, Boolean> claiming = new Fixpoint<>(this::returnsNewClaim);
+
+    private JobCode(ProgramIndex module) {
+        this.module = module;
+        this.graph = CallGraph.of(module);
+        this.roles = new Roles(module);
+        this.mayHoldClaims = module.hasClaims()
+                || module.files().stream()
+                        .anyMatch(file -> file.text().contains("FencingEpoch")
+                                || file.text().contains("dev.fencing.runtime."));
+    }
+
+    public static JobCode of(ProgramIndex module) {
+        return module.shared(JobCode.class, "", () -> new JobCode(module));
+    }
+
+    /** Returns why all of a member is job code, if it is. */
+    public Optional<Entry> of(Member member) {
+        return entries.computeIfAbsent(member, key -> kind(member).map(kind -> new Entry(kind, member)));
+    }
+
+    /** Returns why a part of a member is job code, whatever the rest is. */
+    public Optional<Entry> at(TypedBody body, Expression code) {
+        Member member = body.member();
+        if (roles.isInExecution(body, code)) {
+            return Optional.of(new Entry(Kind.DECLARED, member));
+        } else if (optsOut(member) || member.isCompiled()) {
+            return Optional.empty();
+        } else if (mayHoldClaims && code.span().end() > firstClaims.computeIfAbsent(member, this::firstClaim)) {
+            return Optional.of(new Entry(Kind.CLAIM_HOLDER, member));
+        } else if ((code instanceof Expression.Call call && schedules(body, call))
+                || closures(body, code).anyMatch(closure -> isPassedTo(body, closure, call -> schedules(body, call)))) {
+            return Optional.of(new Entry(Kind.SCHEDULED, member));
+        } else if (closures(body, code).anyMatch(closure -> isListener(body, closure))) {
+            return Optional.of(new Entry(Kind.LISTENER, member));
+        }
+        return loops.computeIfAbsent(member, key -> new EndlessLoops(body).all()).stream()
+                .filter(loop -> loop.span().contains(code.span()))
+                .flatMap(loop -> threadsThatRun(body, code, loop))
+                .min(Comparator.comparing(Member::className)
+                        .thenComparing(each -> each.method().name()))
+                .map(start -> new Entry(Kind.LOOP, start));
+    }
+
+    private Optional<Kind> kind(Member member) {
+        Permissions permissions = Permissions.of(module);
+        List<String> parameters =
+                module.methods().callee(member.in(), member.method()).parameterTypes();
+        if (new JobMethods(graph).annotation(member).isPresent()
+                || permissions.rights(member).permission() instanceof Permission.FencedWrite
+                || permissions.handles(member)
+                || roles.takesEpoch(member)
+                || parameters.stream().anyMatch(Roles.CLAIMS::contains)) {
+            return Optional.of(Kind.DECLARED);
+        } else if (optsOut(member)) {
+            return Optional.empty();
+        } else if (graph.methodAnnotations(member).anyMatch(ThreadTransactions::isSchedule)
+                || parameters.stream().anyMatch(ThreadTransactions::isJobContext)) {
+            return Optional.of(Kind.SCHEDULED);
+        } else if (graph.methodAnnotations(member).anyMatch(BackgroundWork::isListener)
+                || (BackgroundWork.delivers(member.method().name())
+                        && module.withSupertypes(member.className()).stream()
+                                .anyMatch(BackgroundWork::isListenerType))) {
+            return Optional.of(Kind.LISTENER);
+        }
+        return holdsClaim(member) ? Optional.of(Kind.CLAIM_HOLDER) : Optional.empty();
+    }
+
+    /** Whether a method takes the application's own lease object, or belongs to an object that has one. */
+    private boolean holdsClaim(Member member) {
+        TypedBody body = graph.body(member);
+        return mayHoldClaims
+                && (member.method().parameters().stream()
+                                .map(each -> body.types().type(body.syntax().declaredBy(each)))
+                                .anyMatch(type -> isLease(type.content().name()))
+                        || isLease(member.className())
+                        || body.syntax().expressions().stream()
+                                .anyMatch(each -> body.types().ownField(each).isPresent()
+                                        && isLease(body.type(each).name())));
+    }
+
+    private boolean isLease(String type) {
+        return EpochFields.of(module).holdsClaim(type);
+    }
+
+    /** Returns the position after the first call that takes a claim. */
+    private int firstClaim(Member member) {
+        return claims(graph.body(member))
+                .mapToInt(call -> call.span().end())
+                .min()
+                .orElse(Integer.MAX_VALUE);
+    }
+
+    private Stream<Expression.Call> claims(TypedBody body) {
+        return body.syntax().calls().stream()
+                .filter(call -> FencingRuntime.issuesClaim(body.owner(call), call.name())
+                        || body.targets(call).stream()
+                                .map(claiming::get)
+                                .toList()
+                                .contains(Set.of(true)));
+    }
+
+    private Set<Boolean> returnsNewClaim(Member member) {
+        TypedBody body = graph.body(member);
+        boolean claims = module.methods().callee(member.in(), member.method()).claims()
+                || (body.syntax().results(member.method()).stream()
+                                .anyMatch(each ->
+                                        isLease(body.type(each).content().name()))
+                        && claims(body).count() > 0);
+        return claims ? Set.of(true) : Set.of();
+    }
+
+    /** Returns the members that start the threads on which the loop around some code runs. */
+    private Stream<Member> threadsThatRun(TypedBody body, Expression code, Statement.Loop loop) {
+        return closures(body, code)
+                        .filter(closure -> closure.span().contains(loop.span()))
+                        .anyMatch(closure -> Placements.of(graph)
+                                .ofCallback(body.member(), closure)
+                                .contains(Placement.ELSEWHERE))
+                ? Stream.of(body.member())
+                : threads.get(body.member()).stream();
+    }
+
+    private Set<Member> threadsThatCall(Member member) {
+        if (optsOut(member)) {
+            return Set.of();
+        } else if (graph.methodAnnotations(member).anyMatch(BackgroundWork::isAsynchronous)
+                || (member.method().parameters().isEmpty()
+                        && module.withSupertypes(member.className()).stream()
+                                .anyMatch(type -> BackgroundWork.isTask(
+                                        Names.simple(type), member.method().name())))) {
+            return Set.of(member);
+        }
+        return graph.callers(member).stream()
+                .filter(site -> !optsOut(site.caller()))
+                .flatMap(site ->
+                        Placements.of(graph).of(site.caller(), site.call()).contains(Placement.ELSEWHERE)
+                                ? Stream.of(site.caller())
+                                : threads.get(site.caller()).stream())
+                .collect(Collectors.toSet());
+    }
+
+    private boolean isListener(TypedBody body, Expression closure) {
+        Stream<String> types = closure instanceof Expression.New created
+                ? Stream.of(created.type())
+                : Stream.concat(
+                        body.syntax().initialized(closure).map(Statement.Local::type).stream(),
+                        body.syntax().parent(closure).orElse(null) instanceof Expression.Cast cast
+                                ? Stream.of(cast.type())
+                                : Stream.of(body.member().method().result())
+                                        .filter(any -> body.syntax()
+                                                .results(body.member().method())
+                                                .contains(closure)));
+        return types.map(type -> module.qualified(type, body.member().in())).anyMatch(BackgroundWork::isListenerType)
+                || isPassedTo(
+                        body,
+                        closure,
+                        call -> BackgroundWork.subscribes(call.name())
+                                && body.targets(call).isEmpty());
+    }
+
+    private static boolean isPassedTo(TypedBody body, Expression closure, Predicate<Expression.Call> consumer) {
+        return Stream.concat(
+                        Stream.of(closure),
+                        body.syntax().initialized(closure).stream()
+                                .flatMap(local -> body.syntax().uses(local).stream()))
+                .flatMap(each -> body.syntax().consumer(each).stream())
+                .anyMatch(consumer);
+    }
+
+    private static boolean schedules(TypedBody body, Expression.Call call) {
+        return body.targets(call).isEmpty()
+                && body.syntax()
+                        .chain(call)
+                        .anyMatch(each -> each instanceof Expression.Call step
+                                && ThreadTransactions.schedules(body.owner(step), step.name()));
+    }
+
+    private static Stream<Expression> closures(TypedBody body, Expression code) {
+        return body.syntax().enclosingClosure(code).stream()
+                .flatMap(closure -> Stream.concat(Stream.of(closure), closures(body, closure)));
+    }
+
+    private static boolean optsOut(Member member) {
+        return member.method().annotations().stream().anyMatch(each -> each.is("NonJobWriter"));
+    }
+}

@@ -1,0 +1,22 @@
+package dev.fencing.javac;
+
+import static com.google.errorprone.BugPattern.LinkType.CUSTOM;
+import static com.google.errorprone.BugPattern.SeverityLevel.WARNING;
+
+import com.google.errorprone.BugPattern;
+import dev.fencing.rule.Rule;
+
+/** The rule {@link Rule#JobInTransaction}. */
+@BugPattern(
+        summary = "A job starts inside another transaction, and therefore throws",
+        severity = WARNING,
+        linkType = CUSTOM,
+        link = Rule.EXPLAIN + "docs/rules/JobInTransaction.md")
+public final class JobInTransaction extends FencingCheck {
+
+    private static final long serialVersionUID = 1L;
+
+    public JobInTransaction() {
+        super(Rule.JobInTransaction);
+    }
+}

@@ -1,0 +1,6 @@
+package org.springframework.kafka.annotation;
+
+/** Stands in for the library's annotation. */
+public @interface KafkaListener {
+    String topics();
+}

@@ -1,0 +1,19 @@
+package com.example.desk;
+
+import dev.fencing.annotations.Fence;
+import dev.fencing.annotations.FencedTable;
+import jakarta.persistence.Entity;
+import jakarta.persistence.Id;
+
+@Entity
+@FencedTable(fence = Fence.TRANSACTION)
+public class Ticket {
+    @Id
+    private Long id;
+
+    private boolean closed;
+
+    public void close() {
+        closed = true;
+    }
+}

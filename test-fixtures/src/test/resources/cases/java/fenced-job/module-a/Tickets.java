@@ -1,0 +1,5 @@
+package com.example.desk;
+
+import org.springframework.data.jpa.repository.JpaRepository;
+
+public interface Tickets extends JpaRepository<Ticket, Long> {}
