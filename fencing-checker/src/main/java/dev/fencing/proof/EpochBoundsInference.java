@@ -1,10 +1,12 @@
 package dev.fencing.proof;
 
-import dev.fencing.proof.BooleanExpression.Operator;
 import dev.fencing.proof.EpochBounds.Bound;
 import dev.fencing.proof.EpochBounds.Culprit;
 import dev.fencing.proof.fence.Verdict.TokenUse;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.BooleanExpression;
+import dev.fencing.sql.syntax.BooleanExpression.Operator;
+import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.write.Condition;
 import java.util.List;
 import java.util.Map;
@@ -45,10 +47,7 @@ public final class EpochBoundsInference {
     public EpochBounds where(Tokens condition) {
         return condition.isEmpty()
                 ? EpochBounds.nothing()
-                : known(
-                        BooleanExpressionParser.read(
-                                condition, scope.tokens().rules().pipesMayBeOr()),
-                        true);
+                : known(BooleanExpression.of(condition, scope.tokens().rules().pipesMayBeOr()), true);
     }
 
     /**
@@ -57,7 +56,7 @@ public final class EpochBoundsInference {
      */
     public EpochBounds whereNot(Tokens condition) {
         BooleanExpression logic =
-                BooleanExpressionParser.read(condition, scope.tokens().rules().pipesMayBeOr());
+                BooleanExpression.of(condition, scope.tokens().rules().pipesMayBeOr());
         return logic instanceof BooleanExpression.Comparison
                 ? known(logic, false).orUnknown()
                 : EpochBounds.nothing();
@@ -108,12 +107,12 @@ public final class EpochBoundsInference {
      * less, as it may be equal to the token of another row.
      */
     private Optional<EpochBounds> listed(Tokens condition) {
-        Groups groups = Groups.of(condition);
-        if (!condition.is(0, "(") || !groups.balanced() || !condition.is(groups.after(0), "IN")) {
+        TokenCursor cursor = TokenCursor.of(condition);
+        if (!condition.is(0, "(") || !cursor.isBalanced() || !condition.is(cursor.next(0), "IN")) {
             return Optional.empty();
         }
-        Tokens row = condition.part(0, groups.after(0));
-        Tokens list = condition.part(groups.after(0) + 1, condition.size());
+        Tokens row = condition.part(0, cursor.next(0));
+        Tokens list = condition.part(cursor.next(0) + 1, condition.size());
         List<Operand> members =
                 values.read(row).term() instanceof Term.Row term ? values.members(row, term) : List.of();
         for (int i = 0; i < members.size(); i++) {

@@ -1,9 +1,14 @@
 package dev.fencing.proof;
 
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.ObjectName;
+import dev.fencing.sql.syntax.Query;
+import dev.fencing.sql.syntax.Select;
+import dev.fencing.sql.syntax.TableSource;
+import dev.fencing.sql.syntax.TokenCursor;
+import dev.fencing.sql.syntax.ValueRows;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /** Reads values and finds out which of them are tokens, also by way of a row that the statement itself makes up. */
@@ -26,10 +31,10 @@ public final class OperandParser {
     List<Operand> members(Tokens tokens, Term.Row row) {
         Tokens inner = TermParser.withoutParentheses(tokens);
         int open = inner.is(0, "ROW") ? 1 : 0;
-        Groups groups = Groups.of(inner);
+        TokenCursor cursor = TokenCursor.of(inner);
         List<Operand> members = new ArrayList<>();
-        if (inner.is(open, "(") && groups.balanced()) {
-            groups.list(open + 1, inner.size() - 1).forEach(member -> members.add(read(member)));
+        if (inner.is(open, "(") && cursor.isBalanced()) {
+            cursor.split(open + 1, inner.size() - 1).forEach(member -> members.add(read(member)));
         }
         return members.size() == row.terms().size() ? members : List.of();
     }
@@ -41,18 +46,14 @@ public final class OperandParser {
      */
     Optional<Operand> column(Tokens list, int column, int columns) {
         List<List<Tokens>> rows = new ArrayList<>();
-        Groups groups = Groups.of(list);
-        if (!list.is(0, "(") || !groups.balanced() || groups.closeOf(0) != list.size() - 1) {
+        TokenCursor cursor = TokenCursor.of(list);
+        if (!list.is(0, "(") || !cursor.isBalanced() || cursor.groupEnd(0) != list.size() - 1) {
             return Optional.empty();
         }
-        if (Placeholder.isQuery(list, 1)) {
-            Select.branches(list).ifPresent(selects -> selects.forEach(select -> rows.add(select.items())));
+        if (Query.startsAt(cursor, 1)) {
+            Query.of(list).knownBranches().ifPresent(selects -> selects.forEach(select -> rows.add(select.values())));
         } else {
-            for (int i = 1; i < list.size() - 1; i = groups.after(i)) {
-                if (list.is(i, "(")) {
-                    rows.add(groups.list(i + 1, groups.closeOf(i)));
-                }
-            }
+            rows.addAll(listedRows(cursor));
         }
         if (rows.isEmpty() || rows.stream().anyMatch(row -> row.size() != columns)) {
             return Optional.empty();
@@ -60,6 +61,11 @@ public final class OperandParser {
         List<Tokens> values = rows.stream().map(row -> row.get(column)).toList();
         return made(Optional.of(values), "listed at " + list.start(), 0)
                 .map(token -> new Operand(list, new Term.Other(), Optional.of(token)));
+    }
+
+    private static List<List<Tokens>> listedRows(TokenCursor list) {
+        ValueRows values = ValueRows.at(list, 1, list.size() - 1);
+        return values.end() == list.size() - 1 ? values.rows() : List.of();
     }
 
     private Operand read(Tokens tokens, int distance) {
@@ -107,26 +113,21 @@ public final class OperandParser {
 
     /** {@code (SELECT epoch FROM params)}, where the statement itself makes up the one row of {@code params}. */
     private Optional<EpochRef> selected(Tokens query, int distance) {
-        Optional<Select> select = Select.branches(query)
-                .filter(branches -> branches.size() == 1)
-                .map(branches -> branches.get(0))
-                .filter(one -> one.items().size() == 1
-                        && isOneTable(one.from())
+        Optional<Select> select = Query.of(query)
+                .onlyBranch()
+                .filter(one -> one.values().size() == 1
                         && one.where().isEmpty()
                         && one.tail().isEmpty());
-        if (select.isEmpty() || !(TermParser.read(select.get().items().get(0)) instanceof Term.Column column)) {
+        Optional<TableSource> source = select.flatMap(one -> one.from().onlySource())
+                .filter(only -> only.columns().isEmpty()
+                        && only.table().flatMap(ObjectName::simple).isPresent());
+        if (source.isEmpty() || !(TermParser.read(select.get().values().get(0)) instanceof Term.Column column)) {
             return Optional.empty();
         }
-        Tokens from = select.get().from();
-        String row = from.get(0).value().toLowerCase(Locale.ROOT);
-        String called = from.get(from.size() - 1).value().toLowerCase(Locale.ROOT);
+        String row = source.get().table().orElseThrow().name();
+        String called = source.get().alias().orElse(row);
         boolean own = column.qualifiers().isEmpty() || column.qualifiers().equals(List.of(called));
         return own ? made(scope.derivedValues(row, column.name()), row + column.name(), distance) : Optional.empty();
-    }
-
-    /** A name, perhaps with an alias. */
-    private static boolean isOneTable(Tokens from) {
-        return from.size() == 1 || from.size() == 2 || (from.size() == 3 && from.is(1, "AS"));
     }
 
     /** The token that a column of a made-up row is: its value in every row must be one. */

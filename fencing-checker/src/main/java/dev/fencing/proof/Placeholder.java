@@ -3,7 +3,8 @@ package dev.fencing.proof;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import java.util.List;
+import dev.fencing.sql.syntax.Query;
+import dev.fencing.sql.syntax.TokenCursor;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -35,8 +36,8 @@ public final class Placeholder {
 
     /** The text to read; null if it is longer than any value that a proof can use, or is not well formed. */
     static @Nullable Placeholder render(Tokens tokens) {
-        Groups groups = Groups.of(tokens);
-        if (!groups.balanced()) {
+        TokenCursor cursor = TokenCursor.of(tokens);
+        if (!cursor.isBalanced()) {
             return null;
         }
         StringBuilder text = new StringBuilder();
@@ -50,13 +51,13 @@ public final class Placeholder {
             if (isIncoming(tokens, i)) {
                 append(text, "v", i);
                 i += 4;
-            } else if (groups.opensAt(i) && (isQuery(tokens, i + 1) || depth == DEEPEST)) {
+            } else if (cursor.groupEnd(i) > 0 && (Query.startsAt(cursor, i + 1) || depth == DEEPEST)) {
                 text.append('(');
-                append(text, isQuery(tokens, i + 1) ? "q" : "o", i);
+                append(text, Query.startsAt(cursor, i + 1) ? "q" : "o", i);
                 text.append(')');
-                i = groups.after(i);
+                i = cursor.next(i);
             } else {
-                depth += groups.opensAt(i) ? 1 : 0;
+                depth += cursor.groupEnd(i) > 0 ? 1 : 0;
                 depth -= tokens.is(i, ")") || tokens.is(i, "]") || tokens.is(i, "}") || tokens.is(i, "END") ? 1 : 0;
                 append(text, tokens, i);
                 i++;
@@ -82,12 +83,6 @@ public final class Placeholder {
             case 'q' -> new Term.Query();
             default -> new Term.Other();
         };
-    }
-
-    public static boolean isQuery(Tokens tokens, int index) {
-        return List.of("SELECT", "WITH", "VALUES", "TABLE").stream().anyMatch(word -> tokens.is(index, word))
-                && !tokens.is(index + 1, ",")
-                && !tokens.is(index + 1, ")");
     }
 
     private static void append(StringBuilder text, Tokens tokens, int index) {

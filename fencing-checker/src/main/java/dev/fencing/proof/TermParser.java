@@ -3,6 +3,8 @@ package dev.fencing.proof;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.Query;
+import dev.fencing.sql.syntax.TokenCursor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -89,12 +91,12 @@ public final class TermParser {
         if (!value.is(0, "(")) {
             return value;
         }
-        Groups groups = Groups.of(value);
+        TokenCursor cursor = TokenCursor.of(value);
         int from = 0;
         int to = value.size();
-        while (groups.balanced() && to - from > 2 && value.is(from, "(") && groups.closeOf(from) == to - 1) {
-            boolean row = groups.find(from + 1, to - 1, ",") < to - 1;
-            if (row || Placeholder.isQuery(value, from + 1)) {
+        while (cursor.isBalanced() && to - from > 2 && value.is(from, "(") && cursor.groupEnd(from) == to - 1) {
+            boolean row = cursor.find(from + 1, to - 1, ",") < to - 1;
+            if (row || Query.startsAt(cursor, from + 1)) {
                 break;
             }
             from++;
@@ -118,9 +120,9 @@ public final class TermParser {
                 case SYMBOL, UNTERMINATED -> new Term.Other();
             };
         }
-        if (value.is(0, "(") && Placeholder.isQuery(value, 1)) {
-            Groups groups = Groups.of(value);
-            return groups.balanced() && groups.closeOf(0) == value.size() - 1 ? new Term.Query() : new Term.Other();
+        if (value.is(0, "(") && Query.startsAt(TokenCursor.of(value), 1)) {
+            TokenCursor cursor = TokenCursor.of(value);
+            return cursor.isBalanced() && cursor.groupEnd(0) == value.size() - 1 ? new Term.Query() : new Term.Other();
         }
         return dottedName(value);
     }

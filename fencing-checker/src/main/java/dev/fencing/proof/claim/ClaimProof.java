@@ -1,14 +1,14 @@
 package dev.fencing.proof.claim;
 
-import dev.fencing.proof.Groups;
 import dev.fencing.proof.ProofRules;
 import dev.fencing.proof.Scope;
-import dev.fencing.proof.Select;
 import dev.fencing.proof.fence.InsertProof;
 import dev.fencing.proof.fence.InsertedRows;
 import dev.fencing.proof.fence.MergeProof;
 import dev.fencing.proof.fence.Verdict;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.Select;
+import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.write.Assignment;
 import dev.fencing.write.Condition;
@@ -128,7 +128,7 @@ public final class ClaimProof {
             if (branch instanceof Write.Branch.Inserts inserts) {
                 verdict = added(
                         inserts.columns().orElse(List.of()),
-                        List.of(new Select(inserts.values(), none, none, none)),
+                        List.of(Select.row(none, inserts.values())),
                         scope,
                         verdict);
             }
@@ -138,7 +138,7 @@ public final class ClaimProof {
 
     /** @param existing the verdict on what the statement does to a row that exists */
     private ClaimVerdict added(List<String> columns, List<Select> rows, Scope scope, ClaimVerdict existing) {
-        if (rows.isEmpty() || rows.stream().anyMatch(row -> row.items().size() != columns.size())) {
+        if (rows.isEmpty() || rows.stream().anyMatch(row -> row.values().size() != columns.size())) {
             return columns.contains(table.epochColumn())
                     ? new ClaimVerdict.UnfencedClaim("the " + table.epochColumn() + " of its new rows is unknown")
                     : existing;
@@ -156,11 +156,11 @@ public final class ClaimProof {
         while (open < at.size() && !at.is(open, "(") && !at.is(open, "FROM")) {
             open++;
         }
-        Groups groups = Groups.of(at);
+        TokenCursor cursor = TokenCursor.of(at);
         return at.is(0, "COPY")
                 && at.is(open, "(")
-                && groups.balanced()
-                && at.part(open, groups.closeOf(open)).list().stream()
+                && cursor.isBalanced()
+                && at.part(open, cursor.groupEnd(open)).list().stream()
                         .noneMatch(token -> token.isName() && token.value().equalsIgnoreCase(table.epochColumn()));
     }
 

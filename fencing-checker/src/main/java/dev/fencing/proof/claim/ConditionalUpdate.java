@@ -1,9 +1,9 @@
 package dev.fencing.proof.claim;
 
-import dev.fencing.proof.CaseBranches;
 import dev.fencing.proof.Scope;
 import dev.fencing.proof.TermParser;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.CaseExpression;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.write.Assignment;
 import java.util.ArrayList;
@@ -77,7 +77,7 @@ record ConditionalUpdate(ClaimTable table, Scope scope, ClaimSetting setting, bo
     }
 
     private static Tokens choose(Tokens value, Map<List<String>, Boolean> truths) {
-        for (CaseBranches.Choice choice : choices(value)) {
+        for (CaseExpression.Branch choice : choices(value)) {
             Optional<Boolean> truth = choice.condition().isEmpty()
                     ? Optional.of(true)
                     : choice.condition().map(test -> truths.get(Equality.key(test)));
@@ -88,7 +88,8 @@ record ConditionalUpdate(ClaimTable table, Scope scope, ClaimSetting setting, bo
         return value;
     }
 
-    private static List<CaseBranches.Choice> choices(Tokens value) {
-        return CaseBranches.of(TermParser.withoutParentheses(value)).orElse(List.of());
+    private static List<CaseExpression.Branch> choices(Tokens value) {
+        return CaseExpression.exhaustiveBranches(TermParser.withoutParentheses(value))
+                .orElse(List.of());
     }
 }

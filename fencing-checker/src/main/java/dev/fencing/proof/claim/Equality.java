@@ -1,12 +1,11 @@
 package dev.fencing.proof.claim;
 
-import dev.fencing.proof.BooleanExpression;
-import dev.fencing.proof.BooleanExpression.Operator;
-import dev.fencing.proof.BooleanExpressionParser;
 import dev.fencing.proof.Scope;
 import dev.fencing.proof.Term;
 import dev.fencing.proof.TermParser;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.BooleanExpression;
+import dev.fencing.sql.syntax.BooleanExpression.Operator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -16,10 +15,8 @@ record Equality(String column, Tokens value) {
 
     static List<Equality> in(List<Tokens> condition, Scope scope) {
         return condition.stream()
-                .flatMap(part -> in(
-                        BooleanExpressionParser.read(
-                                part, scope.tokens().rules().pipesMayBeOr()),
-                        scope))
+                .flatMap(part ->
+                        in(BooleanExpression.of(part, scope.tokens().rules().pipesMayBeOr()), scope))
                 .toList();
     }
 

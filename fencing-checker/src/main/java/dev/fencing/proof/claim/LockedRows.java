@@ -1,14 +1,15 @@
 package dev.fencing.proof.claim;
 
 import dev.fencing.proof.OperandParser;
-import dev.fencing.proof.Placeholder;
 import dev.fencing.proof.Scope;
-import dev.fencing.proof.Select;
 import dev.fencing.proof.Term;
 import dev.fencing.proof.TermParser;
 import dev.fencing.proof.fence.Verdict.TokenUse;
 import dev.fencing.sql.BoundValue;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.Query;
+import dev.fencing.sql.syntax.Select;
+import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.TableName;
 import dev.fencing.write.TableReference;
@@ -54,7 +55,7 @@ final class LockedRows {
                         ? expression.part(1, expression.size())
                         : expression);
         value = value.is(0, "ARRAY") ? value.part(1, value.size()) : value;
-        if (value.is(0, "(") && Placeholder.isQuery(value, 1)) {
+        if (value.is(0, "(") && Query.startsAt(TokenCursor.of(value), 1)) {
             return in(List.of(column), value);
         }
         return names.equals(scope) ? key(column, value).map(Origin::states).orElse(RowCondition.ANY) : RowCondition.ANY;
@@ -187,8 +188,9 @@ final class LockedRows {
         return reference
                 .query()
                 .flatMap(query -> {
-                    int items = Select.branches(query)
-                            .map(all -> all.get(0).items().size())
+                    int items = Query.of(query)
+                            .knownBranches()
+                            .map(all -> all.get(0).values().size())
                             .orElse(0);
                     return result(
                             query, items > 0 && items == reference.columns().size() ? String.valueOf(index + 1) : name);
@@ -199,12 +201,12 @@ final class LockedRows {
     /** @param column the label of a result column, or its position counted from 1 */
     private Optional<Origin> result(Tokens query, String column) {
         List<Select> branches =
-                --budget < 0 ? List.of() : Select.branches(query).orElse(List.of());
+                --budget < 0 ? List.of() : Query.of(query).knownBranches().orElse(List.of());
         if (branches.isEmpty()) {
             return Optional.empty();
         }
         Select first = branches.get(0);
-        if (first.items().isEmpty()) {
+        if (first.values().isEmpty()) {
             return branches.size() == 1 ? column(first, new Term.Column(List.of(), column)) : Optional.empty();
         }
         int index = column.matches("\\d{1,4}")
@@ -213,8 +215,8 @@ final class LockedRows {
         List<Origin> origins = new ArrayList<>();
         for (Select select : branches) {
             if (index >= 0
-                    && index < select.items().size()
-                    && TermParser.read(select.items().get(index)) instanceof Term.Column item) {
+                    && index < select.values().size()
+                    && TermParser.read(select.values().get(index)) instanceof Term.Column item) {
                 column(select, item).ifPresent(origins::add);
             }
         }
@@ -229,7 +231,7 @@ final class LockedRows {
     private static List<String> labels(Tokens query, Select select) {
         List<String> labels = new ArrayList<>();
         int i = 0;
-        for (Tokens item : select.items()) {
+        for (Tokens item : select.values()) {
             while (i < query.size() && query.get(i).start() < item.end()) {
                 i++;
             }
@@ -263,7 +265,10 @@ final class LockedRows {
                 ? Optional.of(new Origin(
                         column,
                         conditionsIn(scopeOf(source)).where(select.where()),
-                        "@" + select.from().text().sourceOffset(select.from().start())))
+                        "@"
+                                + select.tokens()
+                                        .text()
+                                        .sourceOffset(select.from().tokens().start())))
                 : Optional.empty();
     }
 

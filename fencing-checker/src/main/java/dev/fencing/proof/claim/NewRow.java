@@ -1,11 +1,11 @@
 package dev.fencing.proof.claim;
 
 import dev.fencing.proof.Scope;
-import dev.fencing.proof.Select;
 import dev.fencing.proof.Term;
 import dev.fencing.proof.TermParser;
 import dev.fencing.proof.fence.StoredEpoch;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.Select;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.write.Assignment;
 import dev.fencing.write.Write;
@@ -27,13 +27,13 @@ record NewRow(Write.ToTable write, ClaimTable table, Scope scope, List<String> c
                 scope,
                 IntStream.range(0, columns.size())
                         .mapToObj(i -> new Assignment(
-                                Optional.empty(), columns.get(i), row.items().get(i)))
+                                Optional.empty(), columns.get(i), row.values().get(i)))
                         .toList());
         StatusValue status = change.status();
         boolean leased = status == StatusValue.KEPT && change.setsLease();
         boolean claimed = takesOver || status == StatusValue.CLAIMED || (leased && change.setsHolder(List.of()));
         int index = columns.indexOf(table.epochColumn());
-        Term epoch = index < 0 ? new Term.Default() : value(row.items().get(index));
+        Term epoch = index < 0 ? new Term.Default() : value(row.values().get(index));
         if (StoredEpoch.isZero(epoch) || epoch instanceof Term.Default) {
             // A lock's row is often created on demand, and then claimed by an UPDATE.
             boolean onDemand = !table.hasStatus()
@@ -56,7 +56,7 @@ record NewRow(Write.ToTable write, ClaimTable table, Scope scope, List<String> c
         return copied
                 ? new ClaimVerdict.Sound(false, false, List.of())
                 : new ClaimVerdict.UnfencedClaim("it starts " + table.epochColumn() + " at "
-                        + row.items().get(index).asWritten()
+                        + row.values().get(index).asWritten()
                         + (mayClaim
                                 ? ", which is neither a constant nor the next value of a sequence"
                                 : " instead of 0 for an unclaimed row"));

@@ -1,8 +1,8 @@
 package dev.fencing.proof.claim;
 
-import dev.fencing.proof.Groups;
-import dev.fencing.proof.Select;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.Select;
+import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.table.TableName;
 import java.util.List;
 import java.util.Optional;
@@ -17,10 +17,10 @@ record QuerySource(Optional<TableName> table, String alias, Tokens tokens) {
 
     /** Returns the source to which a column with these qualifiers belongs, if that is certain. */
     static Optional<QuerySource> of(Select select, List<String> qualifiers) {
-        Tokens from = select.from();
-        Groups groups = Groups.of(from);
+        Tokens from = select.from().tokens();
+        TokenCursor cursor = TokenCursor.of(from);
         for (int start = 0; start < from.size(); ) {
-            int end = groups.find(start, from.size(), ",", "JOIN");
+            int end = cursor.find(start, from.size(), ",", "JOIN");
             Optional<QuerySource> source = parse(from.part(start, end));
             if (qualifiers.isEmpty()) {
                 return end == from.size() ? source : Optional.empty();
@@ -42,9 +42,9 @@ record QuerySource(Optional<TableName> table, String alias, Tokens tokens) {
         if (name >= item.size()) {
             return Optional.empty();
         }
-        Groups groups = Groups.of(item);
-        int after = groups.after(name);
-        int end = groups.find(
+        TokenCursor cursor = TokenCursor.of(item);
+        int after = cursor.next(name);
+        int end = cursor.find(
                 after,
                 item.size(),
                 "INNER",
@@ -77,14 +77,14 @@ record QuerySource(Optional<TableName> table, String alias, Tokens tokens) {
     /** Whether the query locks the rows of this table exclusively. */
     boolean isLockedBy(Select select) {
         Tokens tail = select.tail();
-        Groups groups = Groups.of(tail);
-        int at = groups.find(0, tail.size(), "FOR");
+        TokenCursor cursor = TokenCursor.of(tail);
+        int at = cursor.find(0, tail.size(), "FOR");
         int update = tail.is(at + 1, "NO") ? at + 3 : at + 1;
         if (tail.is(update, "UPDATE")) {
             // Oracle lists columns after OF; with one table there is no doubt whose they are.
             return !tail.is(update + 1, "OF")
                     || of(select, List.of()).isPresent()
-                    || tail.part(update, groups.find(update, tail.size(), "FOR")).list().stream()
+                    || tail.part(update, cursor.find(update, tail.size(), "FOR")).list().stream()
                             .map(tail::nameOf)
                             .anyMatch(alias::equals);
         }

@@ -1,12 +1,12 @@
 package dev.fencing.proof.claim;
 
-import dev.fencing.proof.Groups;
 import dev.fencing.proof.Scope;
 import dev.fencing.proof.TermParser;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.procedural.Variables;
+import dev.fencing.sql.syntax.TokenCursor;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -52,13 +52,13 @@ final class RelativeTimeParser {
 
     private RelativeTime read(Tokens expression) {
         Tokens value = TermParser.withoutParentheses(expression);
-        Groups groups = Groups.of(value);
+        TokenCursor cursor = TokenCursor.of(value);
         int size = value.size();
-        if (size == 0 || !groups.balanced() || --budget < 0) {
+        if (size == 0 || !cursor.isBalanced() || --budget < 0) {
             return RelativeTime.UNKNOWN;
         }
         int operator = 0;
-        for (int i = 0; i < size; i = groups.after(i)) {
+        for (int i = 0; i < size; i = cursor.next(i)) {
             operator = RelativeTime.isAdditive(value, i) ? i : operator;
         }
         if (operator > 0) {
@@ -76,22 +76,22 @@ final class RelativeTimeParser {
         if (isNumber(value, 0) && value.is(1, "*")) {
             return read(value.part(2, size));
         }
-        int conversion = groups.find(0, size, "::", "AT", "AS");
+        int conversion = cursor.find(0, size, "::", "AT", "AS");
         if (conversion > 0 && conversion < size) {
             return read(value.part(0, conversion)).shifted(value.is(conversion + 1, "DATE"), false);
         }
         if (value.is(0, "EPOCH") && value.is(1, "FROM")) {
             return read(value.part(2, size));
         }
-        if ((value.is(1, "SELECT") || value.is(1, "FN")) && groups.closeOf(0) == size - 1) {
+        if ((value.is(1, "SELECT") || value.is(1, "FN")) && cursor.groupEnd(0) == size - 1) {
             return read(value.part(2, value.is(size - 2, "DUAL") && size > 5 ? size - 3 : size - 1));
         }
         int open = value.is(1, ".") ? 3 : 1;
         if (value.is(open, "(")
-                && groups.closeOf(open) == size - 1
+                && cursor.groupEnd(open) == size - 1
                 && !value.is(0, "VALUES")
                 && !value.is(0, "VALUE")) {
-            return call(value.nameOf(value.get(open - 1)), groups.list(open + 1, size - 1));
+            return call(value.nameOf(value.get(open - 1)), cursor.split(open + 1, size - 1));
         }
         return atom(value);
     }

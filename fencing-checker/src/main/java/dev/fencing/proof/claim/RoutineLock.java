@@ -1,11 +1,10 @@
 package dev.fencing.proof.claim;
 
-import dev.fencing.proof.BooleanExpression;
-import dev.fencing.proof.BooleanExpressionParser;
-import dev.fencing.proof.Select;
 import dev.fencing.proof.Term;
 import dev.fencing.proof.TermParser;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.BooleanExpression;
+import dev.fencing.sql.syntax.Select;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -81,7 +80,7 @@ public final class RoutineLock {
                 boolean exits = exits(between, then + 1) && between.is(end + 1, "END") && between.is(end + 2, "IF");
                 (exits ? failed : passed).add(test);
                 found |= (i == 0 && Equality.key(test).equals(exits ? List.of("not", "found") : List.of("found")))
-                        || (!exits && needsRow(BooleanExpressionParser.read(test, true)));
+                        || (!exits && needsRow(BooleanExpression.of(test, true)));
                 i = exits ? end + 4 : then + 1;
             } else if (RoutineLocks.find(between, i, "END", "ELSE", "ELSIF", "ELSEIF", "WHEN") < end) {
                 found = false;

@@ -1,10 +1,10 @@
 package dev.fencing.proof.claim;
 
-import dev.fencing.proof.Select;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.procedural.Variables;
+import dev.fencing.sql.syntax.Query;
 import dev.fencing.write.Write;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -106,11 +106,14 @@ public final class RoutineLocks {
                         ? name
                         : " ")
                 .toList();
-        return Select.branches(query).filter(branches -> branches.size() == 1).map(branches -> {
-            RoutineLock lock = new RoutineLock(query, branches.get(0), names);
-            lock.readTests(before.part(end + 1, before.size()), find(written, 0, "STRICT") < written.size());
-            return lock;
-        });
+        return Query.of(query)
+                .knownBranches()
+                .filter(branches -> branches.size() == 1)
+                .map(branches -> {
+                    RoutineLock lock = new RoutineLock(query, branches.get(0), names);
+                    lock.readTests(before.part(end + 1, before.size()), find(written, 0, "STRICT") < written.size());
+                    return lock;
+                });
     }
 
     /** Removes {@code INTO a, b} and SQL Server's {@code @a =}, and collects those variables. */

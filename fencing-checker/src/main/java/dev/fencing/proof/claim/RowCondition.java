@@ -1,16 +1,15 @@
 package dev.fencing.proof.claim;
 
-import dev.fencing.proof.BooleanExpression;
-import dev.fencing.proof.BooleanExpression.Operator;
-import dev.fencing.proof.BooleanExpressionParser;
 import dev.fencing.proof.EpochBoundsInference;
-import dev.fencing.proof.Groups;
-import dev.fencing.proof.Placeholder;
 import dev.fencing.proof.Scope;
 import dev.fencing.proof.Term;
 import dev.fencing.proof.TermParser;
 import dev.fencing.proof.fence.Verdict.TokenUse;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.BooleanExpression;
+import dev.fencing.sql.syntax.BooleanExpression.Operator;
+import dev.fencing.sql.syntax.Query;
+import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.table.ClaimTable;
 import java.util.List;
 import java.util.Optional;
@@ -70,7 +69,7 @@ final class RowCondition {
     }
 
     private BooleanExpression parse(Tokens condition) {
-        return BooleanExpressionParser.read(condition, scope.tokens().rules().pipesMayBeOr());
+        return BooleanExpression.of(condition, scope.tokens().rules().pipesMayBeOr());
     }
 
     private Predicate<RowState> admitted(BooleanExpression logic, boolean truth, boolean orUnknown) {
@@ -186,18 +185,18 @@ final class RowCondition {
 
     /** Parses {@code IN} and a boolean column. */
     private Predicate<RowState> other(Tokens tokens, boolean truth, boolean orUnknown) {
-        Groups groups = Groups.of(tokens);
+        TokenCursor cursor = TokenCursor.of(tokens);
         int size = tokens.size();
-        int at = groups.find(0, size, "IN", "IS");
+        int at = cursor.find(0, size, "IN", "IS");
         boolean negated = tokens.is(at - 1, "NOT") || tokens.is(at + 1, "NOT");
         boolean holds = negated != truth;
         Tokens operand = tokens.part(0, tokens.is(at - 1, "NOT") ? at - 1 : at);
-        boolean list = tokens.is(at, "IN") && tokens.is(at + 1, "(") && groups.closeOf(at + 1) == size - 1;
+        boolean list = tokens.is(at, "IN") && tokens.is(at + 1, "(") && cursor.groupEnd(at + 1) == size - 1;
         if (!isStatus(operand)) {
             return list && holds && !orUnknown ? inQuery(operand, tokens.part(at + 1, size)) : ANY;
         }
-        if (list && !Placeholder.isQuery(tokens, at + 2)) {
-            List<Optional<String>> values = groups.list(at + 2, size - 1).stream()
+        if (list && !Query.startsAt(TokenCursor.of(tokens), at + 2)) {
+            List<Optional<String>> values = cursor.split(at + 2, size - 1).stream()
                     .map(StatusValue::literal)
                     .toList();
             return orUnknown && values.contains(Optional.<String>empty())

@@ -1,8 +1,8 @@
 package dev.fencing.proof.claim;
 
-import dev.fencing.proof.BooleanExpression.Operator;
-import dev.fencing.proof.Groups;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.BooleanExpression.Operator;
+import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.table.ClaimTable;
 import java.util.List;
 import java.util.Optional;
@@ -70,9 +70,9 @@ record StatusTest(ClaimTable table) {
     }
 
     private static List<Optional<String>> members(Tokens array) {
-        Groups groups = Groups.of(array);
-        if (array.is(0, "ARRAY") && array.is(1, "[") && groups.closeOf(1) == array.size() - 1) {
-            return groups.list(2, array.size() - 1).stream()
+        TokenCursor cursor = TokenCursor.of(array);
+        if (array.is(0, "ARRAY") && array.is(1, "[") && cursor.groupEnd(1) == array.size() - 1) {
+            return cursor.split(2, array.size() - 1).stream()
                     .map(StatusValue::literal)
                     .toList();
         }

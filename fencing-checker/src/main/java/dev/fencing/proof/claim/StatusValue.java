@@ -1,11 +1,11 @@
 package dev.fencing.proof.claim;
 
-import dev.fencing.proof.CaseBranches;
-import dev.fencing.proof.Groups;
 import dev.fencing.proof.Scope;
 import dev.fencing.proof.Term;
 import dev.fencing.proof.TermParser;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.CaseExpression;
+import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.table.ClaimTable;
 import java.math.BigDecimal;
 import java.util.Comparator;
@@ -41,8 +41,9 @@ enum StatusValue {
             return KEPT;
         }
         return derived(term, scope)
-                .or(() -> CaseBranches.of(value)
-                        .map(all -> all.stream().map(CaseBranches.Choice::value).toList()))
+                .or(() -> CaseExpression.exhaustiveBranches(value)
+                        .map(all ->
+                                all.stream().map(CaseExpression.Branch::value).toList()))
                 .filter(choices -> depth < DEEPEST)
                 .flatMap(choices -> choices.stream()
                         .map(each -> of(each, table, scope, depth + 1))
@@ -97,12 +98,12 @@ enum StatusValue {
 
     static Tokens withoutCast(Tokens expression) {
         Tokens value = TermParser.withoutParentheses(expression);
-        Groups groups = Groups.of(value);
+        TokenCursor cursor = TokenCursor.of(value);
         int size = value.size();
-        if (value.is(0, "CAST") && value.is(1, "(") && groups.closeOf(1) == size - 1) {
-            return TermParser.withoutParentheses(value.part(2, groups.find(2, size - 1, "AS")));
+        if (value.is(0, "CAST") && value.is(1, "(") && cursor.groupEnd(1) == size - 1) {
+            return TermParser.withoutParentheses(value.part(2, cursor.find(2, size - 1, "AS")));
         }
-        int cast = groups.find(0, size, "::");
+        int cast = cursor.find(0, size, "::");
         boolean onlyType = value.part(cast, size).list().stream()
                 .allMatch(token ->
                         token.isName() || Stream.of("::", ".", "[", "]").anyMatch(token::is));

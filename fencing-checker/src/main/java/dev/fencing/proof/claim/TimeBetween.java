@@ -1,8 +1,8 @@
 package dev.fencing.proof.claim;
 
-import dev.fencing.proof.Groups;
 import dev.fencing.proof.TermParser;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.TokenCursor;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,18 +12,18 @@ record TimeBetween(Tokens from, Tokens to) {
     /** Reads {@code to - from}, {@code TIMESTAMPDIFF(SECOND, from, to)} and their like. */
     static Optional<TimeBetween> read(Tokens value) {
         Tokens time = inSeconds(TermParser.withoutParentheses(value));
-        Groups groups = Groups.of(time);
-        if (!groups.balanced()) {
+        TokenCursor cursor = TokenCursor.of(time);
+        if (!cursor.isBalanced()) {
             return Optional.empty();
         }
-        boolean call = time.is(1, "(") && groups.closeOf(1) == time.size() - 1;
+        boolean call = time.is(1, "(") && cursor.groupEnd(1) == time.size() - 1;
         if (!call) {
-            int minus = groups.find(0, time.size(), "-");
+            int minus = cursor.find(0, time.size(), "-");
             return minus > 0 && minus < time.size()
                     ? Optional.of(new TimeBetween(time.part(minus + 1, time.size()), time.part(0, minus)))
                     : Optional.empty();
         }
-        List<Tokens> arguments = groups.list(2, time.size() - 1);
+        List<Tokens> arguments = cursor.split(2, time.size() - 1);
         if (time.is(0, "AGE") || (time.is(0, "DATEDIFF") && arguments.size() == 2)) {
             return between(arguments, 1, 0);
         }

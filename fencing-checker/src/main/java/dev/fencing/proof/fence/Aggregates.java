@@ -1,10 +1,10 @@
 package dev.fencing.proof.fence;
 
-import dev.fencing.proof.Groups;
-import dev.fencing.proof.Select;
 import dev.fencing.proof.Term;
 import dev.fencing.proof.TermParser;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.Select;
+import dev.fencing.sql.syntax.TokenCursor;
 import java.util.Set;
 
 /** Finds queries that return a row although their WHERE clause rejects every row. */
@@ -21,21 +21,20 @@ final class Aggregates {
     static boolean mayReturnRowWithoutInput(Select select) {
         Tokens tail = select.tail();
         if (tail.is(0, "GROUP")) {
-            int end = Groups.of(tail).find(0, tail.size(), "HAVING", "ORDER");
-            return tail.part(0, end).list().stream().anyMatch(token -> token.is("(") || token.is("ROLLUP"));
+            return select.clauses().get(0).list().stream().anyMatch(token -> token.is("(") || token.is("ROLLUP"));
         }
-        if (tail.is(0, "HAVING") || select.items().stream().anyMatch(Aggregates::callsStandard)) {
+        if (tail.is(0, "HAVING") || select.values().stream().anyMatch(Aggregates::callsStandard)) {
             return true;
         }
         return !select.from().isEmpty()
-                && !select.from().is(0, "DUAL")
-                && select.items().stream().noneMatch(item -> TermParser.read(item) instanceof Term.Column)
-                && select.items().stream().anyMatch(Aggregates::callsOnColumn);
+                && !select.from().tokens().is(0, "DUAL")
+                && select.values().stream().noneMatch(item -> TermParser.read(item) instanceof Term.Column)
+                && select.values().stream().anyMatch(Aggregates::callsOnColumn);
     }
 
     private static boolean callsStandard(Tokens item) {
-        Groups groups = Groups.of(item);
-        for (int i = 0; i < item.size(); i = item.is(i + 1, "SELECT") ? groups.after(i) : i + 1) {
+        TokenCursor cursor = TokenCursor.of(item);
+        for (int i = 0; i < item.size(); i = item.is(i + 1, "SELECT") ? cursor.next(i) : i + 1) {
             if (item.is(i + 1, "(") && STANDARD.contains(item.nameOf(item.get(i)))) {
                 return true;
             }

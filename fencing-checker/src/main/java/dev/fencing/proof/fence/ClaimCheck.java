@@ -1,17 +1,19 @@
 package dev.fencing.proof.fence;
 
-import dev.fencing.proof.BooleanExpression;
-import dev.fencing.proof.BooleanExpressionParser;
 import dev.fencing.proof.EpochBoundsInference;
 import dev.fencing.proof.EpochNames;
-import dev.fencing.proof.Groups;
 import dev.fencing.proof.OperandParser;
 import dev.fencing.proof.ProofRules;
 import dev.fencing.proof.Scope;
-import dev.fencing.proof.Select;
 import dev.fencing.proof.Term;
 import dev.fencing.proof.fence.Verdict.TokenUse;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.BooleanExpression;
+import dev.fencing.sql.syntax.LockClause;
+import dev.fencing.sql.syntax.Query;
+import dev.fencing.sql.syntax.Select;
+import dev.fencing.sql.syntax.TableSource;
+import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableName;
@@ -20,7 +22,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -43,13 +44,10 @@ public final class ClaimCheck {
     /** The statement does not depend on a claim table. */
     public record Absent() implements Result {}
 
-    private static final Pattern LOCK = Pattern.compile(
-            "((limit 1|fetch first (1 )?rows? only) )?"
-                    + "(for (share|update|no key update)( of \\S+)?|lock in share mode)( nowait| skip locked| wait \\d+)?( limit 1)?");
+    private static final Pattern ONE_ROW = Pattern.compile("limit 1|fetch first (1 )?rows? only");
 
     /** SQL Server's table hints that hold a lock until the transaction ends. */
-    private static final Set<String> LOCK_HINTS =
-            Set.of("updlock", "xlock", "holdlock", "repeatableread", "serializable");
+    private static final String[] LOCK_HINTS = {"UPDLOCK", "XLOCK", "HOLDLOCK", "REPEATABLEREAD", "SERIALIZABLE"};
 
     private final Write.ToTable write;
     private final ProofRules rules;
@@ -88,7 +86,7 @@ public final class ClaimCheck {
     /** The parser reduces a SELECT without FROM to its values, so its condition is read from the statement. */
     private Result selectWithoutFrom(int rows) {
         Tokens statement = write.at();
-        Groups groups = Groups.of(statement);
+        TokenCursor cursor = TokenCursor.of(statement);
         int start = 0;
         while (start < statement.size() && !statement.is(start, "SELECT")) {
             if (statement.is(start, "VALUES") || statement.is(start, "VALUE") || statement.is(start, "SET")) {
@@ -97,10 +95,11 @@ public final class ClaimCheck {
             if (statement.is(start, "(") && statement.is(start + 1, "SELECT") && !statement.is(start - 1, "AS")) {
                 break;
             }
-            start = groups.after(start);
+            start = cursor.next(start);
         }
-        Tokens query = statement.part(start, groups.find(start, statement.size(), "ON", "RETURNING"));
-        return Select.branches(query)
+        Tokens query = statement.part(start, cursor.find(start, statement.size(), "ON", "RETURNING"));
+        return Query.of(query)
+                        .knownBranches()
                         .filter(branches -> branches.size() == rows)
                         .isPresent()
                 ? source(query)
@@ -108,7 +107,8 @@ public final class ClaimCheck {
     }
 
     private Result source(Tokens query) {
-        return Select.branches(query)
+        return Query.of(query)
+                .knownBranches()
                 .map(branches -> all(branches.stream().map(this::source)))
                 .orElseGet(Absent::new);
     }
@@ -122,7 +122,7 @@ public final class ClaimCheck {
     }
 
     private Result condition(Tokens condition) {
-        return condition(BooleanExpressionParser.read(condition, rules.pipesMayBeOr()));
+        return condition(BooleanExpression.of(condition, rules.pipesMayBeOr()));
     }
 
     private Result condition(BooleanExpression logic) {
@@ -139,18 +139,20 @@ public final class ClaimCheck {
         if (!tokens.is(0, "EXISTS")
                 || !tokens.is(1, "(")
                 || tokens.is(2, "WITH")
-                || Groups.of(tokens).closeOf(1) != tokens.size() - 1) {
+                || TokenCursor.of(tokens).groupEnd(1) != tokens.size() - 1) {
             return new Absent();
         }
-        return Select.branches(tokens.part(1, tokens.size()))
-                .filter(branches -> branches.size() == 1 && !Aggregates.mayReturnRowWithoutInput(branches.get(0)))
-                .map(branches -> lockedJob(branches.get(0)))
+        return Query.of(tokens.part(1, tokens.size()))
+                .onlyBranch()
+                .filter(select -> !Aggregates.mayReturnRowWithoutInput(select))
+                .map(this::lockedJob)
                 .orElseGet(Absent::new);
     }
 
     private Result lockedJob(Select select) {
-        Optional<From> from = From.parse(select.from());
-        Optional<ClaimTable> claims = from.flatMap(only -> declarations.claim(only.table()));
+        Optional<TableSource> from = onlyTable(select);
+        Optional<ClaimTable> claims = from.flatMap(TableSource::table)
+                .flatMap(name -> declarations.claim(new TableName(name.schema(), name.name())));
         if (claims.isEmpty()) {
             return new Absent();
         }
@@ -158,7 +160,7 @@ public final class ClaimCheck {
         EpochNames tokens = Scope.of(write, table.epochColumn(), Optional.empty(), List.of(), rules)
                 .tokens();
         Scope scope = new Scope(
-                from.get().alias(),
+                from.get().exposedName().orElseThrow(),
                 Optional.empty(),
                 table.epochColumn(),
                 Optional.empty(),
@@ -170,18 +172,17 @@ public final class ClaimCheck {
         if (uses.isEmpty()) {
             return new Flawed("does not require " + table.epochColumn() + " to equal the claim's epoch");
         }
-        BooleanExpression where = BooleanExpressionParser.read(select.where(), rules.pipesMayBeOr());
+        BooleanExpression where = BooleanExpression.of(select.where(), rules.pipesMayBeOr());
         if (!table.keyColumns().stream().allMatch(column -> requiresOneValue(where, scope, column))) {
             String hint = table.declaredKey().isEmpty() ? "; the option claimTables can declare another" : "";
             return new Flawed("does not select the job by its key (" + String.join(", ", table.keyColumns()) + hint
                     + "), so another job with the same epoch passes it");
         }
-        String tail = words(select.tail());
-        if (LOCK.matcher(tail).matches() || from.get().locked() || rules.writesTakeTurns()) {
+        if (hasRowLock(select) || from.get().hasHint(LOCK_HINTS) || rules.writesTakeTurns()) {
             return new Checked(uses.get());
         }
         return new Flawed(
-                tail.contains("for key share")
+                select.locks().stream().anyMatch(lock -> lock.mode() == LockClause.Mode.KEY_SHARE)
                         ? "uses FOR KEY SHARE, which does not block a takeover"
                         : "does not lock the job's row, so the job can be taken over before the commit");
     }
@@ -229,32 +230,26 @@ public final class ClaimCheck {
         return tokens.list().stream().map(tokens::nameOf).collect(Collectors.joining(" "));
     }
 
-    /** A FROM clause with a single table. */
-    private record From(TableName table, String alias, boolean locked) {
+    /** Returns the only table of a query, if the query sees its current rows under their own column names. */
+    private static Optional<TableSource> onlyTable(Select select) {
+        return select.from()
+                .onlySource()
+                .filter(source -> source.table().isPresent() && source.columns().isEmpty())
+                .filter(source -> TokenCursor.of(source.tokens())
+                                .indexOf(0, source.tokens().size(), "FOR")
+                        < 0);
+    }
 
-        static Optional<From> parse(Tokens from) {
-            int name = 0;
-            while (from.is(name + 1, ".")) {
-                name += 2;
-            }
-            Groups groups = Groups.of(from);
-            int end = groups.find(0, from.size(), "WITH");
-            boolean single = end == name + 1 || end == name + 2 || (end == name + 3 && from.is(name + 1, "AS"));
-            boolean complete = end == from.size() || (from.is(end + 1, "(") && groups.after(end + 1) == from.size());
-            if (!single
-                    || !complete
-                    || !from.get(name).isName()
-                    || !from.get(end - 1).isName()) {
-                return Optional.empty();
-            }
-            Optional<String> schema = name > 0 && from.get(name - 2).isName()
-                    ? Optional.of(from.get(name - 2).value())
-                    : Optional.empty();
-            boolean locked = from.part(end, from.size()).list().stream()
-                    .map(from::nameOf)
-                    .anyMatch(LOCK_HINTS::contains);
-            return Optional.of(
-                    new From(new TableName(schema, from.get(name).value()), from.nameOf(from.get(end - 1)), locked));
-        }
+    /** Whether the clauses after the condition are a lock that blocks a takeover, and at most a limit of one row. */
+    private static boolean hasRowLock(Select select) {
+        List<LockClause> locks = select.locks();
+        long limits = select.clauses().stream()
+                .filter(clause -> ONE_ROW.matcher(words(clause)).matches())
+                .count();
+        return locks.size() == 1
+                && select.clauses().size() == 1 + limits
+                && locks.get(0).complete()
+                && locks.get(0).of().size() <= 1
+                && locks.get(0).mode() != LockClause.Mode.KEY_SHARE;
     }
 }

@@ -1,12 +1,12 @@
 package dev.fencing.proof.fence;
 
-import dev.fencing.proof.CaseBranches;
 import dev.fencing.proof.EpochBounds;
 import dev.fencing.proof.EpochBoundsInference;
-import dev.fencing.proof.Groups;
 import dev.fencing.proof.Scope;
 import dev.fencing.proof.TermParser;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.CaseExpression;
+import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.table.FencedTable;
 import dev.fencing.write.Assignment;
 import java.util.ArrayList;
@@ -107,13 +107,14 @@ final class DuplicateKeyProof {
         if (keeps(inner, column)) {
             return List.of();
         }
-        Optional<List<CaseBranches.Choice>> choices = depth < DEEPEST ? CaseBranches.of(inner) : Optional.empty();
+        Optional<List<CaseExpression.Branch>> choices =
+                depth < DEEPEST ? CaseExpression.exhaustiveBranches(inner) : Optional.empty();
         if (choices.isEmpty()) {
             return List.of(newest(inner, column).orElse(new Change(inner, known.facts(), known.reach())));
         }
         List<Change> changes = new ArrayList<>();
         Known otherwise = known;
-        for (CaseBranches.Choice choice : choices.get()) {
+        for (CaseExpression.Branch choice : choices.get()) {
             Known here = otherwise;
             Known chosen = choice.condition().map(c -> where(here, c)).orElse(here);
             changes.addAll(changes(choice.value(), column, chosen, depth + 1));
@@ -134,15 +135,15 @@ final class DuplicateKeyProof {
 
     /** {@code GREATEST(epoch, token)}: the epoch never moves backwards, and is the token where it was older. */
     private Optional<Change> newest(Tokens value, String column) {
-        Groups groups = Groups.of(value);
+        TokenCursor cursor = TokenCursor.of(value);
         if (!column.equals(table.epochColumn())
                 || !value.is(0, "GREATEST")
                 || !value.is(1, "(")
-                || !groups.balanced()) {
+                || !cursor.isBalanced()) {
             return Optional.empty();
         }
-        List<Tokens> parts = groups.list(2, value.size() - 1);
-        if (parts.size() != 2 || groups.closeOf(1) != value.size() - 1) {
+        List<Tokens> parts = cursor.split(2, value.size() - 1);
+        if (parts.size() != 2 || cursor.groupEnd(1) != value.size() - 1) {
             return Optional.empty();
         }
         int old = keeps(parts.get(0), column) ? 0 : 1;

@@ -4,8 +4,10 @@ import dev.fencing.proof.EpochBounds;
 import dev.fencing.proof.EpochBoundsInference;
 import dev.fencing.proof.ProofRules;
 import dev.fencing.proof.Scope;
-import dev.fencing.proof.Select;
+import dev.fencing.sql.SqlText;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.Query;
+import dev.fencing.sql.syntax.Select;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
 import dev.fencing.write.Parts;
@@ -84,19 +86,20 @@ public final class InsertProof {
         if (!(source instanceof Write.Source.Query query)) {
             return Optional.empty();
         }
-        Optional<List<Select>> branches = Select.branches(query.query())
-                .map(each -> each.size() == 1 ? unfolded(each.get(0), query.from()) : each);
+        Optional<List<Select>> branches = Query.of(query.query())
+                .knownBranches()
+                .map(each -> each.size() == 1 ? expandStar(each.get(0), query.from()) : each);
         return query.apart()
                 ? branches.map(each -> each.stream()
-                        .map(branch -> new Select(query.items(), branch.from(), branch.where(), branch.tail()))
+                        .map(branch -> branch.withValues(query.items()))
                         .toList())
                 : branches;
     }
 
     /** {@code SELECT *} of rows that the statement itself makes up gives their columns. */
-    private static List<Select> unfolded(Select select, List<TableReference> from) {
+    private static List<Select> expandStar(Select select, List<TableReference> from) {
         List<TableReference.Column> columns =
-                select.items().isEmpty() && from.size() == 1 ? from.get(0).columns() : List.of();
+                select.values().isEmpty() && from.size() == 1 ? from.get(0).columns() : List.of();
         int count = columns.isEmpty() ? 0 : columns.get(0).values().size();
         boolean known = columns.stream()
                 .allMatch(column ->
@@ -109,18 +112,13 @@ public final class InsertProof {
             int row = i;
             List<Tokens> items =
                     columns.stream().map(column -> column.values().get(row)).toList();
-            // What is read is the same for all; it is enough to look at it once.
-            Tokens read = row == 0 ? select.from() : select.from().part(0, 0);
-            rows.add(new Select(items, read, select.where(), select.tail()));
+            rows.add(select.withValues(items));
         }
         return rows;
     }
 
     private static Select row(List<Tokens> values) {
-        Tokens none = values.isEmpty()
-                ? Tokens.none(dev.fencing.sql.SqlText.of(""))
-                : values.get(0).part(0, 0);
-        return new Select(values, none, none, none);
+        return Select.row(values.isEmpty() ? Tokens.none(SqlText.of("")) : values.get(0), values);
     }
 
     private List<TableReference> sources() {
@@ -128,7 +126,15 @@ public final class InsertProof {
     }
 
     private boolean isFresh(List<Select> rows) {
-        TablelessQuery madeUp = new TablelessQuery(sources());
-        return rows.stream().allMatch(row -> madeUp.are(row.from()));
+        TablelessQuery tableless = new TablelessQuery(sources());
+        // The rows of an expanded star share one FROM clause, which is checked once.
+        for (int i = 0; i < rows.size(); i++) {
+            boolean repeated = i > 0
+                    && rows.get(i).from().tokens() == rows.get(i - 1).from().tokens();
+            if (!repeated && !tableless.readsNoTable(rows.get(i).from())) {
+                return false;
+            }
+        }
+        return true;
     }
 }

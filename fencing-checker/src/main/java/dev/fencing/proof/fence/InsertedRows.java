@@ -6,9 +6,9 @@ import dev.fencing.proof.Operand;
 import dev.fencing.proof.OperandParser;
 import dev.fencing.proof.ProofRules;
 import dev.fencing.proof.Scope;
-import dev.fencing.proof.Select;
 import dev.fencing.proof.Term;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.Select;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
@@ -48,8 +48,8 @@ public record InsertedRows(
         List<Verdict> verdicts = new ArrayList<>();
         for (Select row : rows) {
             verdicts.add(
-                    row.items().size() == columns.size()
-                            ? carried(row, row.items().get(epoch))
+                    row.values().size() == columns.size()
+                            ? carried(row, row.values().get(epoch))
                             : notAdvanced(
                                     "the value that it stores in " + table.epochColumn() + " cannot be determined"));
         }
@@ -68,14 +68,14 @@ public record InsertedRows(
 
     public static Map<String, List<Tokens>> values(List<String> columns, List<Select> rows) {
         Map<String, List<Tokens>> values = new HashMap<>();
-        if (rows.isEmpty() || rows.stream().anyMatch(row -> row.items().size() != columns.size())) {
+        if (rows.isEmpty() || rows.stream().anyMatch(row -> row.values().size() != columns.size())) {
             return values;
         }
         for (int i = 0; i < columns.size(); i++) {
             int column = i;
             values.put(
                     columns.get(i),
-                    rows.stream().map(row -> row.items().get(column)).toList());
+                    rows.stream().map(row -> row.values().get(column)).toList());
         }
         return values;
     }

@@ -1,13 +1,13 @@
 package dev.fencing.proof.fence;
 
-import dev.fencing.proof.Groups;
-import dev.fencing.proof.Select;
 import dev.fencing.proof.Term;
 import dev.fencing.proof.TermParser;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.Select;
+import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.table.FencedTable;
 import dev.fencing.write.Assignment;
 import dev.fencing.write.Write;
@@ -34,7 +34,7 @@ public final class KeptEpoch {
 
     private boolean holds() {
         if (write instanceof Write.Update update) {
-            int end = Groups.of(write.at()).find(0, write.at().size(), "WHERE");
+            int end = TokenCursor.of(write.at()).find(0, write.at().size(), "WHERE");
             return isKnown(write.at().part(0, end)) && keeps(update.assignments());
         }
         if (write instanceof Write.Insert insert) {
@@ -43,7 +43,7 @@ public final class KeptEpoch {
                     && startsAtZero(
                             insert.columns(),
                             InsertProof.rows(insert.source()).orElse(List.of()).stream()
-                                    .map(Select::items)
+                                    .map(Select::values)
                                     .toList());
         }
         if (write instanceof Write.Merge merge) {

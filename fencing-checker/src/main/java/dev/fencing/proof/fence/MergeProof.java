@@ -4,8 +4,9 @@ import dev.fencing.proof.EpochBounds;
 import dev.fencing.proof.EpochBoundsInference;
 import dev.fencing.proof.ProofRules;
 import dev.fencing.proof.Scope;
-import dev.fencing.proof.Select;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.Query;
+import dev.fencing.sql.syntax.Select;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
 import dev.fencing.write.Write;
@@ -57,15 +58,14 @@ public final class MergeProof {
                     "its INSERT has no column list, so the value of " + table.epochColumn() + " cannot be determined",
                     List.of());
         }
-        Tokens none = merge.at().part(0, 0);
-        Select row = new Select(inserts.values(), none, none, none);
+        Select row = Select.row(merge.at(), inserts.values());
         return new InsertedRows(table, scope, inserts.columns().get(), List.of(row), isFresh(), rules, declarations)
                 .verdict();
     }
 
     /** Whether the source's rows are made up by the statement itself. */
     private boolean isFresh() {
-        Optional<List<Select>> source = merge.source().query().flatMap(Select::branches);
+        Optional<List<Select>> source = merge.source().query().map(Query::of).flatMap(Query::knownBranches);
         return source.isPresent()
                 && source.get().stream().allMatch(row -> row.from().isEmpty());
     }

@@ -2,7 +2,6 @@ package dev.fencing.proof.fence;
 
 import dev.fencing.proof.EpochBounds.Bound;
 import dev.fencing.proof.EpochRef;
-import dev.fencing.proof.Groups;
 import dev.fencing.proof.Operand;
 import dev.fencing.proof.OperandParser;
 import dev.fencing.proof.Scope;
@@ -10,6 +9,7 @@ import dev.fencing.proof.Strength;
 import dev.fencing.proof.Term;
 import dev.fencing.proof.fence.Verdict.TokenUse;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.table.FencedTable;
 import dev.fencing.write.Assignment;
 import java.util.ArrayList;
@@ -123,9 +123,9 @@ public final class StoredEpoch {
     }
 
     private List<Operand> arguments(Operand call) {
-        Groups groups = Groups.of(call.tokens());
-        int open = groups.find(0, call.tokens().size(), "(");
-        return groups.list(open + 1, call.tokens().size() - 1).stream()
+        TokenCursor cursor = TokenCursor.of(call.tokens());
+        int open = cursor.find(0, call.tokens().size(), "(");
+        return cursor.split(open + 1, call.tokens().size() - 1).stream()
                 .map(values::read)
                 .toList();
     }

@@ -1,13 +1,14 @@
 package dev.fencing.proof.fence;
 
-import dev.fencing.proof.Groups;
-import dev.fencing.proof.Select;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.FromClause;
+import dev.fencing.sql.syntax.ObjectName;
+import dev.fencing.sql.syntax.Query;
+import dev.fencing.sql.syntax.TableSource;
 import dev.fencing.write.TableReference;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -41,8 +42,6 @@ final class TablelessQuery {
             "openjson",
             "string_split");
 
-    private static final Set<String> BEFORE_TABLES = Set.of(",", "JOIN", "STRAIGHT_JOIN", "APPLY", "LATERAL");
-
     /** Queries in queries, deeper than anybody writes them. */
     private static final int DEEPEST = 8;
 
@@ -56,40 +55,25 @@ final class TablelessQuery {
         this.sources = sources;
     }
 
-    /** Whether all rows of a FROM clause are; also if there is none. */
-    boolean are(Tokens from) {
-        return are(from, 0);
+    /** Whether no row of the FROM clause comes from a table. True for an empty clause. */
+    boolean readsNoTable(FromClause from) {
+        return readsNoTable(from, 0);
     }
 
-    private boolean are(Tokens from, int depth) {
-        Groups groups = Groups.of(from);
-        if (!groups.balanced() || depth == DEEPEST) {
-            return false;
-        }
-        for (int i = 0; i < from.size(); i = groups.after(i)) {
-            boolean begins =
-                    i == 0 || BEFORE_TABLES.contains(from.get(i - 1).value().toUpperCase(Locale.ROOT));
-            if (begins && !from.is(i, "LATERAL") && !isMadeUp(from, groups, i, depth)) {
-                return false;
-            }
-        }
-        return true;
+    private boolean readsNoTable(FromClause from, int depth) {
+        return depth < DEEPEST && from.sources().stream().allMatch(source -> readsNoTable(source, depth));
     }
 
-    private boolean isMadeUp(Tokens from, Groups groups, int at, int depth) {
-        if (from.is(at, "(")) {
-            return isMadeUp(from.part(at, groups.closeOf(at) + 1), depth + 1);
-        }
-        String name = from.get(at).value().toLowerCase(Locale.ROOT);
-        if (from.is(at + 1, "(")) {
-            return SERIES.contains(name)
-                    || (FUNCTIONS.contains(name) && isConstant(from.part(at + 2, groups.closeOf(at + 1))));
-        }
-        if (from.is(at + 1, ".")) {
-            return at + 2 < from.size()
-                    && DUMMIES.contains(from.get(at + 2).value().toLowerCase(Locale.ROOT));
-        }
-        return DUMMIES.contains(name) || isQuery(name, depth);
+    private boolean readsNoTable(TableSource source, int depth) {
+        String name = source.name().map(ObjectName::name).orElse("");
+        boolean simple = source.name().flatMap(ObjectName::simple).isPresent();
+        return switch (source.kind()) {
+            case SUBQUERY -> readsNoTable(source.body(), depth + 1);
+            case FUNCTION ->
+                simple && (SERIES.contains(name) || (FUNCTIONS.contains(name) && isConstant(source.body())));
+            case TABLE -> DUMMIES.contains(name) || (simple && isTablelessCte(name, depth));
+            case VARIABLE, JOIN, OPAQUE -> false;
+        };
     }
 
     /** Whether only constants stand there, with their types. */
@@ -109,18 +93,19 @@ final class TablelessQuery {
     }
 
     /** Whether the name stands for a query that makes its rows up. */
-    private boolean isQuery(String name, int depth) {
+    private boolean isTablelessCte(String name, int depth) {
         Boolean known = queries.putIfAbsent(name, true);
         if (known == null) {
-            known = query(name).filter(query -> isMadeUp(query, depth + 1)).isPresent();
+            known = query(name).filter(query -> readsNoTable(query, depth + 1)).isPresent();
             queries.put(name, known);
         }
         return known;
     }
 
-    private boolean isMadeUp(Tokens query, int depth) {
-        return Select.branches(query)
-                .filter(branches -> branches.stream().allMatch(branch -> are(branch.from(), depth)))
+    private boolean readsNoTable(Tokens query, int depth) {
+        return Query.of(query)
+                .knownBranches()
+                .filter(branches -> branches.stream().allMatch(branch -> readsNoTable(branch.from(), depth)))
                 .isPresent();
     }
 

@@ -1,4 +1,4 @@
-package dev.fencing.proof;
+package dev.fencing.sql.syntax;
 
 import dev.fencing.sql.Tokens;
 import java.util.List;
@@ -6,6 +6,22 @@ import java.util.Optional;
 
 /** A condition, taken apart down to the comparisons. Their operands are still text. */
 public sealed interface BooleanExpression {
+
+    /**
+     * Parses a condition. A later call for the same tokens of a statement returns the same tree.
+     *
+     * @param pipesMayBeOr whether {@code ||} may mean OR, as in MySQL
+     */
+    static BooleanExpression of(Tokens condition, boolean pipesMayBeOr) {
+        TokenCursor code = TokenCursor.of(condition);
+        return code.parseOnce(
+                BooleanExpression.class, pipesMayBeOr, () -> new BooleanExpressionParser(code, pipesMayBeOr).parse());
+    }
+
+    /** Splits a condition at its outermost ANDs. Returns it whole if it has, or may have, an OR at that level. */
+    static List<Tokens> conjuncts(Tokens condition) {
+        return new BooleanExpressionParser(TokenCursor.of(condition), true).conjuncts();
+    }
 
     /**
      * All parts hold.

@@ -1,57 +1,54 @@
-package dev.fencing.proof;
+package dev.fencing.sql.syntax;
 
-import dev.fencing.proof.BooleanExpression.Operator;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.BooleanExpression.Operator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Takes a condition apart: OR, AND, NOT and parentheses, down to single comparisons. Takes time linear in the length of
- * the condition; what lies deeper than anybody writes is opaque.
- */
-public final class BooleanExpressionParser {
+/** Parses OR, AND, NOT and parentheses down to single comparisons, in linear time. */
+final class BooleanExpressionParser {
 
-    private static final int DEEPEST = 64;
+    /** Parentheses that are nested deeper are opaque. */
+    private static final int MAX_DEPTH = 64;
 
     private static final Set<String> OPERATORS = Set.of("+", "-", "*", "/", "%", "||", ".", "::");
     private static final Set<String> OPERATOR_WORDS = Set.of("LIKE", "ILIKE", "IN", "IS", "BETWEEN", "RLIKE", "REGEXP");
 
-    private final Tokens tokens;
-    private final Groups groups;
+    private final TokenCursor tokens;
     private final boolean pipesMayBeOr;
 
-    private BooleanExpressionParser(Tokens tokens, Groups groups, boolean pipesMayBeOr) {
+    BooleanExpressionParser(TokenCursor tokens, boolean pipesMayBeOr) {
         this.tokens = tokens;
-        this.groups = groups;
         this.pipesMayBeOr = pipesMayBeOr;
     }
 
-    /**
-     * The condition that the tokens make.
-     *
-     * @param pipesMayBeOr whether {@code ||} may mean OR, as in MySQL
-     */
-    public static BooleanExpression read(Tokens condition, boolean pipesMayBeOr) {
-        Groups groups = Groups.of(condition);
-        if (!groups.balanced()) {
-            return new BooleanExpression.Opaque(condition, Optional.of("its parentheses do not match"));
+    BooleanExpression parse() {
+        return tokens.isBalanced()
+                ? or(0, tokens.size(), 0)
+                : new BooleanExpression.Opaque(tokens.tokens(), Optional.of("its parentheses do not match"));
+    }
+
+    List<Tokens> conjuncts() {
+        int size = tokens.size();
+        if (!tokens.isBalanced() || mayInjectOr(0, size) || tokens.find(0, size, "OR", "XOR", "||", "&&") < size) {
+            return List.of(tokens.tokens());
         }
-        return new BooleanExpressionParser(condition, groups, pipesMayBeOr).or(0, condition.size(), 0);
+        return operandsOfAnd(0, size).stream().map(tokens::part).toList();
     }
 
     private BooleanExpression or(int from, int to, int depth) {
-        if (bringsOr(from, to)) {
+        if (mayInjectOr(from, to)) {
             return opaque(from, to, "a dynamic part of its condition is not in parentheses and may contain an OR");
         }
         boolean certain = true;
         List<BooleanExpression> parts = new ArrayList<>();
         int start = from;
-        for (int i = from; i < to; i = groups.after(i)) {
+        for (int i = from; i < to; i = tokens.next(i)) {
             boolean pipes = pipesMayBeOr && tokens.is(i, "||");
             if (pipes || tokens.is(i, "OR")) {
                 certain &= !pipes;
@@ -67,29 +64,33 @@ public final class BooleanExpressionParser {
     }
 
     private BooleanExpression and(int from, int to, int depth) {
-        boolean certain = true;
-        boolean between = false;
+        if (tokens.find(from, to, "XOR") < to) {
+            return opaque(from, to);
+        }
         List<BooleanExpression> parts = new ArrayList<>();
+        for (Range range : operandsOfAnd(from, to)) {
+            parts.add(operand(range.from(), range.to(), depth));
+        }
+        return parts.size() == 1 ? parts.get(0) : new BooleanExpression.And(parts, tokens.find(from, to, "&&") == to);
+    }
+
+    /** Splits at each AND that does not belong to a BETWEEN. */
+    private List<Range> operandsOfAnd(int from, int to) {
+        List<Range> operands = new ArrayList<>();
+        boolean between = false;
         int start = from;
-        for (int i = from; i < to; i = groups.after(i)) {
-            if (tokens.is(i, "XOR")) {
-                return opaque(from, to);
-            }
+        for (int i = from; i < to; i = tokens.next(i)) {
             if (tokens.is(i, "BETWEEN")) {
                 between = true;
             } else if (between && tokens.is(i, "AND")) {
                 between = false;
             } else if (tokens.is(i, "AND") || tokens.is(i, "&&")) {
-                certain &= tokens.is(i, "AND");
-                parts.add(operand(start, i, depth));
+                operands.add(new Range(start, i));
                 start = i + 1;
             }
         }
-        if (parts.isEmpty()) {
-            return operand(from, to, depth);
-        }
-        parts.add(operand(start, to, depth));
-        return new BooleanExpression.And(parts, certain);
+        operands.add(new Range(start, to));
+        return operands;
     }
 
     private BooleanExpression operand(int first, int last, int depth) {
@@ -101,7 +102,7 @@ public final class BooleanExpressionParser {
             if (not && from < to) {
                 negated = !negated;
                 from++;
-            } else if (isGroup(from, to) && !isQuery(from + 1) && isGroup(from + 1, to - 1)) {
+            } else if (isGroup(from, to) && !Query.startsAt(tokens, from + 1) && isGroup(from + 1, to - 1)) {
                 from++;
                 to--;
             } else {
@@ -119,9 +120,9 @@ public final class BooleanExpressionParser {
         if (!tokens.is(from, "(")) {
             return comparison(from, to);
         }
-        int close = groups.closeOf(from);
-        boolean condition = !isQuery(from + 1) && groups.find(from + 1, close, ",") == close;
-        if (!condition || depth == DEEPEST) {
+        int close = tokens.groupEnd(from);
+        boolean condition = !Query.startsAt(tokens, from + 1) && tokens.find(from + 1, close, ",") == close;
+        if (!condition || depth == MAX_DEPTH) {
             return comparison(from, to);
         }
         if (close == to - 1) {
@@ -140,7 +141,7 @@ public final class BooleanExpressionParser {
     private BooleanExpression comparison(int from, int to) {
         int operator = -1;
         int between = -1;
-        for (int i = from; i < to; i = groups.after(i)) {
+        for (int i = from; i < to; i = tokens.next(i)) {
             if (isComparison(tokens.get(i))) {
                 if (operator >= 0) {
                     return opaque(from, to);
@@ -163,7 +164,7 @@ public final class BooleanExpressionParser {
 
     /** {@code a IS [NOT] DISTINCT FROM b} */
     private Optional<BooleanExpression> distinct(int from, int to) {
-        int distinct = groups.find(from, to, "DISTINCT");
+        int distinct = tokens.find(from, to, "DISTINCT");
         boolean negated = tokens.is(distinct - 1, "NOT");
         int is = negated ? distinct - 2 : distinct - 1;
         if (distinct + 2 >= to || is <= from || !tokens.is(is, "IS") || !tokens.is(distinct + 1, "FROM")) {
@@ -174,7 +175,7 @@ public final class BooleanExpressionParser {
     }
 
     private BooleanExpression between(int from, int between, int to) {
-        int and = groups.find(between + 1, to, "AND");
+        int and = tokens.find(between + 1, to, "AND");
         if (and == to || tokens.is(between + 1, "SYMMETRIC") || tokens.is(between + 1, "ASYMMETRIC")) {
             return opaque(from, to);
         }
@@ -199,21 +200,14 @@ public final class BooleanExpressionParser {
 
     /** Whether the tokens are one pair of parentheses and what lies in it. */
     private boolean isGroup(int from, int to) {
-        return from < to && tokens.is(from, "(") && groups.closeOf(from) == to - 1;
-    }
-
-    private boolean isQuery(int index) {
-        return tokens.is(index, "SELECT")
-                || tokens.is(index, "WITH")
-                || tokens.is(index, "VALUES")
-                || tokens.is(index, "TABLE");
+        return from < to && tokens.is(from, "(") && tokens.groupEnd(from) == to - 1;
     }
 
     /**
      * Whether text that is only known at run time may end the operand that it stands in and bring an OR with it. An
      * operand beside an operator ({@code quantity = }…) is taken for a value.
      */
-    private boolean bringsOr(int from, int to) {
+    private boolean mayInjectOr(int from, int to) {
         int betweens = 0;
         int i = from;
         while (i < to) {
@@ -221,15 +215,15 @@ public final class BooleanExpressionParser {
                 betweens++;
             }
             if (tokens.get(i).kind() != TokenKind.HOLE) {
-                i = groups.after(i);
+                i = tokens.next(i);
                 continue;
             }
             int end = i + 1;
-            while (end < to && isGlued(end)) {
+            while (end < to && continuesName(end)) {
                 end++;
             }
             int start = i;
-            while (start > from && isGlued(start)) {
+            while (start > from && continuesName(start)) {
                 start--;
             }
             boolean upperBound = betweens > 0 && tokens.is(start - 1, "AND");
@@ -242,7 +236,7 @@ public final class BooleanExpressionParser {
     }
 
     /** Whether the token continues the name before it: {@code stock_} and a hole. */
-    private boolean isGlued(int index) {
+    private boolean continuesName(int index) {
         Token before = tokens.get(index - 1);
         Token token = tokens.get(index);
         boolean words = (before.isName() || before.kind() == TokenKind.HOLE || before.is("."))

@@ -1,0 +1,130 @@
+package dev.fencing.sql.syntax;
+
+import dev.fencing.sql.Token;
+import dev.fencing.sql.TokenKind;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The matching pairs of {@code ( )}, {@code [ ]}, <code>{ }</code> and {@code CASE … END} in a list of tokens. A pair
+ * never spans a semicolon, so a procedural CASE statement is not one.
+ */
+final class Brackets {
+
+    static final int NONE = -1;
+
+    private final int[] partners;
+    /** The ascending indexes of unpaired brackets and unterminated tokens. */
+    private final int[] unmatched;
+
+    private int @Nullable [] enclosing;
+
+    private Brackets(int[] partners, int[] unmatched) {
+        this.partners = partners;
+        this.unmatched = unmatched;
+    }
+
+    static Brackets match(Token[] tokens) {
+        int[] partners = new int[tokens.length];
+        Arrays.fill(partners, NONE);
+        int[] open = new int[16];
+        int depth = 0;
+        int parentheses = 0;
+        int unpaired = 0;
+        for (int i = 0; i < tokens.length; i++) {
+            char symbol = symbol(tokens, i);
+            if (symbol == ';') {
+                depth = 0;
+                parentheses = 0;
+            } else if (symbol != ' ') {
+                unpaired++;
+                if (symbol == '(' || symbol == '[' || symbol == '{' || symbol == '<') {
+                    open = depth == open.length ? Arrays.copyOf(open, depth * 2) : open;
+                    open[depth++] = i;
+                    parentheses += symbol == '(' ? 1 : 0;
+                    continue;
+                }
+                if (symbol == ')' && parentheses > 0) {
+                    // A parenthesis closes even if other brackets inside it are still open.
+                    while (symbol(tokens, open[depth - 1]) != '(') {
+                        depth--;
+                    }
+                    parentheses--;
+                }
+                if (depth > 0 && closer(symbol(tokens, open[depth - 1])) == symbol) {
+                    partners[i] = open[--depth];
+                    partners[partners[i]] = i;
+                    unpaired -= 2;
+                }
+            }
+        }
+        return new Brackets(partners, unmatched(tokens, partners, unpaired));
+    }
+
+    private static int[] unmatched(Token[] tokens, int[] partners, int count) {
+        int[] unmatched = new int[count];
+        for (int i = 0, found = 0; found < count; i++) {
+            char symbol = symbol(tokens, i);
+            if (partners[i] == NONE && symbol != ' ' && symbol != ';') {
+                unmatched[found++] = i;
+            }
+        }
+        return unmatched;
+    }
+
+    /** Classifies a token: its bracket or semicolon, angle brackets for CASE and END, ? if unterminated, else blank. */
+    private static char symbol(Token[] tokens, int i) {
+        Token token = tokens[i];
+        if (token.kind() == TokenKind.SYMBOL) {
+            return token.value().length() == 1
+                            && "()[]{};".indexOf(token.value().charAt(0)) >= 0
+                    ? token.value().charAt(0)
+                    : ' ';
+        }
+        if (token.kind() == TokenKind.WORD) {
+            char keyword = token.is("CASE") ? '<' : token.is("END") ? '>' : ' ';
+            return keyword != ' ' && i > 0 && tokens[i - 1].is(".") ? ' ' : keyword;
+        }
+        return token.kind() == TokenKind.UNTERMINATED ? '?' : ' ';
+    }
+
+    private static char closer(char opener) {
+        return switch (opener) {
+            case '(' -> ')';
+            case '[' -> ']';
+            case '{' -> '}';
+            default -> '>';
+        };
+    }
+
+    /** Returns the index of the other bracket of a pair, or {@link #NONE}. */
+    int partner(int index) {
+        return partners[index];
+    }
+
+    boolean hasUnmatched(int from, int to) {
+        int found = Arrays.binarySearch(unmatched, from);
+        int first = found < 0 ? -found - 1 : found;
+        return first < unmatched.length && unmatched[first] < to;
+    }
+
+    /** Returns where the innermost pair around a token opens, or {@link #NONE}. */
+    int enclosing(int index) {
+        int[] known = enclosing;
+        if (known == null) {
+            known = new int[partners.length];
+            int open = NONE;
+            for (int i = 0; i < known.length; i++) {
+                if (open != NONE && partners[open] == i) {
+                    open = known[open];
+                }
+                known[i] = open;
+                if (partners[i] > i) {
+                    open = i;
+                }
+            }
+            enclosing = known;
+        }
+        return known[index];
+    }
+}

@@ -1,0 +1,79 @@
+package dev.fencing.sql.syntax;
+
+import dev.fencing.sql.Tokens;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A CASE expression, or the equivalent call {@code IF(condition, a, b)} or {@code IIF(…)}.
+ *
+ * @param operand the value that a simple CASE compares with each WHEN; empty for a searched CASE
+ * @param branches in order; an ELSE is the last
+ */
+public record CaseExpression(Optional<Tokens> operand, List<Branch> branches) {
+
+    public CaseExpression {
+        branches = List.copyOf(branches);
+    }
+
+    /**
+     * One possible result.
+     *
+     * @param condition what follows WHEN; empty for ELSE
+     */
+    public record Branch(Optional<Tokens> condition, Tokens value) {}
+
+    /** Parses the tokens if all of them form one well-formed CASE expression or IF call. */
+    public static Optional<CaseExpression> of(Tokens expression) {
+        if (!expression.is(0, "CASE") && !expression.is(0, "IF") && !expression.is(0, "IIF")) {
+            return Optional.empty();
+        }
+        TokenCursor code = TokenCursor.of(expression);
+        int last = code.size() - 1;
+        if (!code.isBalanced()) {
+            return Optional.empty();
+        }
+        if (code.is(0, "CASE")) {
+            return code.groupEnd(0) == last ? parse(code, last) : Optional.empty();
+        }
+        List<Tokens> arguments = code.is(1, "(") && code.closing(1) == last ? code.split(2, last) : List.of();
+        if (arguments.size() != 3) {
+            return Optional.empty();
+        }
+        Branch then = new Branch(Optional.of(arguments.get(0)), arguments.get(1));
+        return Optional.of(
+                new CaseExpression(Optional.empty(), List.of(then, new Branch(Optional.empty(), arguments.get(2)))));
+    }
+
+    /**
+     * Returns the branches of a searched CASE with an ELSE: each has a boolean condition except the last, and one of
+     * them is always chosen. Without ELSE the result may also be NULL.
+     */
+    public static Optional<List<Branch>> exhaustiveBranches(Tokens expression) {
+        return of(expression)
+                .filter(parsed -> parsed.operand.isEmpty())
+                .map(CaseExpression::branches)
+                .filter(branches ->
+                        branches.get(branches.size() - 1).condition().isEmpty());
+    }
+
+    private static Optional<CaseExpression> parse(TokenCursor code, int end) {
+        int at = code.find(1, end, "WHEN");
+        Optional<Tokens> operand = at > 1 ? Optional.of(code.part(1, at)) : Optional.empty();
+        List<Branch> branches = new ArrayList<>();
+        while (code.is(at, "WHEN")) {
+            int then = code.find(at, end, "THEN");
+            int next = code.find(then, end, "WHEN", "ELSE");
+            if (then == end) {
+                return Optional.empty();
+            }
+            branches.add(new Branch(Optional.of(code.part(at + 1, then)), code.part(then + 1, next)));
+            at = next;
+        }
+        if (code.is(at, "ELSE")) {
+            branches.add(new Branch(Optional.empty(), code.part(at + 1, end)));
+        }
+        return branches.isEmpty() ? Optional.empty() : Optional.of(new CaseExpression(operand, branches));
+    }
+}

@@ -1,0 +1,66 @@
+package dev.fencing.sql.syntax;
+
+import dev.fencing.sql.Tokens;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The tables of a FROM clause, of {@code DELETE … USING}, or of a MySQL multi-table UPDATE.
+ *
+ * @param tokens the clause without its keyword
+ * @param items the sources in order; a join in parentheses is one item
+ */
+public record FromClause(Tokens tokens, List<TableSource> items) {
+
+    public FromClause {
+        items = List.copyOf(items);
+    }
+
+    /** Parses a clause. Unknown syntax becomes an opaque source, and parsing resumes at the next comma or join. */
+    public static FromClause of(Tokens clause) {
+        TokenCursor code = TokenCursor.of(clause);
+        return new FromClause(code.tokens(), new FromParser(code, 0).parse());
+    }
+
+    public boolean isEmpty() {
+        return tokens.isEmpty();
+    }
+
+    /** Returns all sources, with each join in parentheses replaced by its members. */
+    public List<TableSource> sources() {
+        List<TableSource> sources = new ArrayList<>();
+        flatten(items, sources);
+        return sources;
+    }
+
+    private static void flatten(List<TableSource> items, List<TableSource> into) {
+        for (TableSource item : items) {
+            if (item.members().isEmpty()) {
+                into.add(item);
+            } else {
+                flatten(item.members(), into);
+            }
+        }
+    }
+
+    /** Whether the whole clause was understood, so that it reads nothing but its {@link #sources()}. */
+    public boolean isComplete() {
+        return sources().stream()
+                .noneMatch(
+                        source -> source.kind() == TableSource.Kind.OPAQUE || source.kind() == TableSource.Kind.JOIN);
+    }
+
+    /** Returns the source of a complete clause that has exactly one. */
+    public Optional<TableSource> onlySource() {
+        List<TableSource> sources = sources();
+        return sources.size() == 1 && isComplete() ? Optional.of(sources.get(0)) : Optional.empty();
+    }
+
+    /** Returns the source that a column qualifier refers to. The qualifier is in lower case. */
+    public Optional<TableSource> named(String qualifier) {
+        return sources().stream()
+                .filter(source -> source.exposedName().equals(Optional.of(qualifier)))
+                .findFirst();
+    }
+}

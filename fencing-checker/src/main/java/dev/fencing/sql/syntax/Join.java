@@ -1,0 +1,28 @@
+package dev.fencing.sql.syntax;
+
+import dev.fencing.sql.Tokens;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * How a table source is joined to the sources before it.
+ *
+ * @param on the condition after ON
+ * @param using the columns of {@code USING (…)}, in lower case
+ */
+public record Join(Type type, Optional<Tokens> on, List<String> using) {
+
+    public Join {
+        using = List.copyOf(using);
+    }
+
+    /** The kind of join. Cross joins and {@code CROSS APPLY} are inner joins; {@code OUTER APPLY} is a left join. */
+    public enum Type {
+        /** The first source, or one after a comma. */
+        NONE,
+        INNER,
+        LEFT,
+        RIGHT,
+        FULL
+    }
+}

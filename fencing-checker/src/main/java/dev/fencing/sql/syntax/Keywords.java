@@ -1,0 +1,121 @@
+package dev.fencing.sql.syntax;
+
+import dev.fencing.sql.TokenKind;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Recognises the keywords that separate the clauses of a query or write. Many are also legal column names. Ending a
+ * condition at such a column would hide a later OR, so they count only in the context of their clause.
+ */
+public final class Keywords {
+
+    /** Words that an operand follows. */
+    private static final Set<String> BEFORE_OPERAND = words("""
+            AND OR XOR NOT IS IN LIKE ILIKE RLIKE REGEXP BETWEEN DIV MOD ESCAPE COLLATE INTERVAL AS
+            CASE WHEN THEN ELSE SELECT DISTINCT FROM JOIN ON WHERE HAVING BY""");
+
+    /** Words that may follow a table and are not its alias. */
+    private static final Set<String> AFTER_TABLE = words("""
+            ON USING JOIN INNER LEFT RIGHT FULL CROSS NATURAL OUTER STRAIGHT_JOIN APPLY LATERAL
+            WHERE SET ORDER GROUP HAVING LIMIT RETURNING RETURN OUTPUT OPTION FROM FETCH OFFSET FOR WINDOW LOG INTO
+            CONNECT START LOCK PROCEDURE QUALIFY UNION EXCEPT INTERSECT MINUS
+            WITH USE FORCE IGNORE PARTITION SUBPARTITION TABLESAMPLE PIVOT UNPIVOT INDEXED MATCH_RECOGNIZE
+            NOT AND OR WHEN THEN ELSE END DO DEFAULT KEY OVERRIDING ASC DESC
+            VALUES SELECT INSERT UPDATE DELETE MERGE TABLE CALL IF BEGIN DECLARE EXEC EXECUTE COMMIT PRINT WHILE GO
+            ALTER CREATE DROP""");
+
+    private Keywords() {}
+
+    /** Returns where the condition that begins at {@code from} ends, at {@code to} at the latest. */
+    public static int endOfCondition(TokenCursor code, int from, int to) {
+        for (int i = code.next(from); i < to; i = code.next(i)) {
+            if (startsClause(code, i) || (code.is(i, "WITH") && code.closing(i + 1) > 0)) {
+                return i;
+            }
+        }
+        return to;
+    }
+
+    /** Returns the index of the next clause after the select list or FROM clause, or {@code to}. */
+    public static int nextClause(TokenCursor code, int from, int to) {
+        int i = from;
+        while (i < to && !startsClause(code, i)) {
+            i = code.next(i);
+        }
+        return Math.min(i, to);
+    }
+
+    /** Whether a set operator, or a clause that may follow the FROM clause, begins at {@code i}. */
+    static boolean startsClause(TokenCursor code, int i) {
+        if (!code.mayBeKeyword(i)) {
+            return false;
+        }
+        return switch (upperCase(code, i)) {
+            case "WHERE", "HAVING", "INTO" -> true;
+            case "UNION", "INTERSECT", "EXCEPT", "MINUS" -> isSetOperator(code, i);
+            // Not WITHIN GROUP (…), nor MySQL's USE INDEX FOR ORDER BY.
+            case "GROUP", "ORDER" -> !code.isAny(i - 1, "WITHIN", "FOR");
+            case "FOR" ->
+                !code.isAny(i + 1, "SYSTEM_TIME", "PORTION", "(", "JOIN", "ORDER", "GROUP")
+                        && !(code.is(i - 1, "VALUE") && code.isAny(i - 2, "NEXT", "PREVIOUS", "CURRENT"));
+            case "ON" -> code.isAny(i + 1, "CONFLICT", "DUPLICATE") && !code.isAny(i + 2, ".", "=");
+            case "WITH" -> code.isAny(i + 1, "CHECK", "CASCADED", "READ", "NO", "DATA", "LOCK", "UR", "CS", "RS", "RR");
+            case "START" -> code.is(i + 1, "WITH");
+            case "CONNECT" -> code.is(i + 1, "BY");
+            case "LOG" -> code.is(i + 1, "ERRORS");
+            case "LOCK" -> code.is(i + 1, "IN") && code.is(i + 2, "SHARE");
+            case "BULK" -> code.is(i + 1, "COLLECT");
+            case "LIMIT", "OFFSET", "FETCH", "WINDOW", "QUALIFY", "OPTION", "RETURNING", "RETURN" ->
+                endsOperand(code, i - 1);
+            default -> false;
+        };
+    }
+
+    /** Whether UNION, INTERSECT, EXCEPT or MINUS is at {@code i}. */
+    public static boolean isSetOperator(TokenCursor code, int i) {
+        return code.mayBeKeyword(i)
+                && (code.isAny(i, "UNION", "INTERSECT", "EXCEPT") || (code.is(i, "MINUS") && endsOperand(code, i - 1)));
+    }
+
+    /** Whether an expression may end with the token at {@code i}, so that a word after it is no operand. */
+    static boolean endsOperand(TokenCursor code, int i) {
+        if (code.isKind(i, TokenKind.SYMBOL)) {
+            return code.isAny(i, ")", "]", "}");
+        }
+        return code.has(i) && !(code.mayBeKeyword(i) && BEFORE_OPERAND.contains(upperCase(code, i)));
+    }
+
+    /** Returns the index after {@code TOP n [PERCENT] [WITH TIES]}, or {@code at} if there is no such clause. */
+    public static int afterTop(TokenCursor code, int at) {
+        boolean count = code.is(at + 1, "(")
+                || code.isKind(at + 1, TokenKind.NUMBER)
+                || code.isKind(at + 1, TokenKind.PARAMETER)
+                || (code.isKind(at + 1, TokenKind.HOLE) && !code.touches(at, at + 1));
+        if (!code.is(at, "TOP") || !count) {
+            return at;
+        }
+        int next = code.next(at + 1);
+        next += code.is(next, "PERCENT") ? 1 : 0;
+        return code.is(next, "WITH") && code.is(next + 1, "TIES") ? next + 2 : next;
+    }
+
+    /** Returns the table alias at {@code at}, in lower case and without its optional AS. */
+    public static Optional<String> tableAlias(TokenCursor code, int at, int to) {
+        int name = at < to && code.is(at, "AS") ? at + 1 : at;
+        if (name >= to || !code.isName(name)) {
+            return Optional.empty();
+        }
+        boolean keyword = code.isKind(name, TokenKind.WORD) && AFTER_TABLE.contains(upperCase(code, name));
+        return keyword && name == at ? Optional.empty() : Optional.of(code.lowerCase(name));
+    }
+
+    private static String upperCase(TokenCursor code, int i) {
+        return code.get(i).value().toUpperCase(Locale.ROOT);
+    }
+
+    private static Set<String> words(String text) {
+        return Set.of(text.split("\\s+"));
+    }
+}

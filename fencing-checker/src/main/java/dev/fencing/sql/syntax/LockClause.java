@@ -1,0 +1,74 @@
+package dev.fencing.sql.syntax;
+
+import dev.fencing.sql.TokenKind;
+import dev.fencing.sql.Tokens;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A locking clause: {@code FOR UPDATE}, {@code FOR SHARE} and their variants, or MySQL's {@code LOCK IN SHARE MODE}.
+ *
+ * @param of all names after OF, in lower case: tables or aliases, or in Oracle columns with their qualifiers; empty if
+ *     the clause locks all tables
+ * @param skipLocked whether it has {@code SKIP LOCKED}
+ * @param complete whether the clause has no further, unknown tokens
+ */
+public record LockClause(Mode mode, List<String> of, boolean skipLocked, boolean complete) {
+
+    public LockClause {
+        of = List.copyOf(of);
+    }
+
+    /** The strength of a row lock, from weak to strong. */
+    public enum Mode {
+        KEY_SHARE,
+        SHARE,
+        NO_KEY_UPDATE,
+        UPDATE;
+
+        /** Whether only one transaction at a time can hold the lock. */
+        public boolean isExclusive() {
+            return this == UPDATE || this == NO_KEY_UPDATE;
+        }
+    }
+
+    static Optional<LockClause> of(Tokens clause) {
+        TokenCursor code = TokenCursor.of(clause);
+        if (matches(code, 0, "LOCK", "IN", "SHARE", "MODE")) {
+            return Optional.of(options(code, 4, Mode.SHARE));
+        }
+        for (Mode mode : Mode.values()) {
+            String[] words = mode.name().split("_", -1);
+            if (code.is(0, "FOR") && matches(code, 1, words)) {
+                return Optional.of(options(code, 1 + words.length, mode));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static LockClause options(TokenCursor code, int from, Mode mode) {
+        List<String> of = new ArrayList<>();
+        int i = from;
+        while (code.has(i + 1) && (i == from ? code.is(i, "OF") : code.isAny(i, ",", "."))) {
+            of.add(code.lowerCase(i + 1));
+            i += 2;
+        }
+        boolean skipLocked = matches(code, i, "SKIP", "LOCKED");
+        if (skipLocked || (code.is(i, "WAIT") && code.isKind(i + 1, TokenKind.NUMBER))) {
+            i += 2;
+        } else if (code.is(i, "NOWAIT")) {
+            i++;
+        }
+        return new LockClause(mode, of, skipLocked, i == code.size());
+    }
+
+    private static boolean matches(TokenCursor code, int from, String... words) {
+        for (int i = 0; i < words.length; i++) {
+            if (!code.is(from + i, words[i])) {
+                return false;
+            }
+        }
+        return true;
+    }
+}

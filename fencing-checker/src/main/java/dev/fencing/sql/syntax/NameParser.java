@@ -1,0 +1,156 @@
+package dev.fencing.sql.syntax;
+
+import dev.fencing.sql.SqlText;
+import dev.fencing.sql.Token;
+import dev.fencing.sql.TokenKind;
+import dev.fencing.sql.Tokens;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Parses a dotted name whose parts may contain placeholders. */
+final class NameParser {
+
+    private NameParser() {}
+
+    /** One part of a dotted name: literal text with possible holes. */
+    private record Part(String prefix, String middle, String suffix, boolean open, int end) {
+
+        static Part literal(String text, int end) {
+            return new Part(text, "", text, false, end);
+        }
+    }
+
+    static Optional<ObjectName> name(TokenCursor code, int at) {
+        Optional<Part> first = part(code, at);
+        if (first.isEmpty()) {
+            return Optional.empty();
+        }
+        Part name = first.get();
+        Optional<Part> schema = Optional.empty();
+        int parts = 1;
+        while (code.is(name.end, ".")) {
+            int next = name.end + 1;
+            while (code.is(next, ".")) {
+                // SQL Server: database..table
+                next++;
+            }
+            Optional<Part> following = part(code, next);
+            if (following.isEmpty()) {
+                break;
+            }
+            schema = next > name.end + 1 ? Optional.empty() : Optional.of(name);
+            name = following.get();
+            parts++;
+        }
+        int end = name.end;
+        if (code.is(end, "@") && code.isName(end + 1)) {
+            // Oracle: table@database_link
+            end += 2;
+        }
+        Tokens tokens = code.part(at, end);
+        Optional<String> qualifier = schema.filter(s -> !s.open).map(s -> lower(s.prefix));
+        if (name.open) {
+            ObjectName.Pattern pattern =
+                    new ObjectName.Pattern(lower(name.prefix), lower(name.middle), lower(name.suffix));
+            return Optional.of(new ObjectName(tokens, qualifier, "", Optional.of(pattern), parts > 1));
+        }
+        return name.prefix.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new ObjectName(tokens, qualifier, lower(name.prefix), Optional.empty(), parts > 1));
+    }
+
+    /** Whether a name may begin at {@code at}. */
+    static boolean startsAt(TokenCursor code, int at) {
+        return part(code, at).isPresent();
+    }
+
+    private static Optional<Part> part(TokenCursor code, int at) {
+        if (!code.has(at)) {
+            return Optional.empty();
+        }
+        Token token = code.get(at);
+        if (opens(code, at)) {
+            return Optional.of(holes(code, at, ""));
+        }
+        return switch (token.kind()) {
+            case WORD ->
+                code.touches(at, at + 1) && opens(code, at + 1)
+                        ? Optional.of(holes(code, at + 1, token.value()))
+                        : Optional.of(Part.literal(token.value(), at + 1));
+            case QUOTED_NAME -> Optional.of(quoted(token.value(), at + 1));
+            case STRING ->
+                code.dialect().stringsMayBeNames() ? Optional.of(quoted(token.value(), at + 1)) : Optional.empty();
+            case NUMBER, PARAMETER, HOLE, SYMBOL, UNTERMINATED -> Optional.empty();
+        };
+    }
+
+    /** A name of holes and words side by side, the first hole at {@code at}. */
+    private static Part holes(TokenCursor code, int at, String prefix) {
+        Optional<NamePiece> next = NamePiece.at(code, at);
+        String middle = "";
+        String suffix = "";
+        int pieces = 0;
+        int end = at;
+        while (next.isPresent() && (pieces == 0 || code.touches(end - 1, end))) {
+            middle = suffix.length() > middle.length() ? suffix : middle;
+            suffix = next.get().text();
+            end = next.get().end();
+            pieces++;
+            next = NamePiece.at(code, end);
+        }
+        boolean named = pieces == 1 && code.isKind(at, TokenKind.PARAMETER) && !suffix.isEmpty();
+        return named ? Part.literal(suffix, end) : new Part(prefix, middle, suffix, true, end);
+    }
+
+    private static Part quoted(String name, int end) {
+        int from = firstHole(name);
+        if (from < 0) {
+            return Part.literal(name, end);
+        }
+        return new Part(name.substring(0, from), "", name.substring(endOfLastHole(name)), true, end);
+    }
+
+    /**
+     * Where {@code ${…}}, {@code $(…)}, {@code {0}}, {@code #{…}} or a hole begins within a quoted name; negative if
+     * none does.
+     */
+    private static int firstHole(String name) {
+        for (int i = 0; i < name.length(); i++) {
+            char c = name.charAt(i);
+            if (c == SqlText.HOLE || c == '{') {
+                return c == '{' && i > 0 && (name.charAt(i - 1) == '$' || name.charAt(i - 1) == '#') ? i - 1 : i;
+            }
+            if (c == '$' && name.startsWith("(", i + 1) && name.indexOf(')', i) > 0) {
+                return i;
+            }
+            if (c == '%' && (name.indexOf('%', i + 1) > 0 || isFormat(name, i))) {
+                return i;
+            }
+        }
+        return -1;
+    }
+
+    private static int endOfLastHole(String name) {
+        int last = Math.max(name.lastIndexOf(SqlText.HOLE), Math.max(name.lastIndexOf('}'), name.lastIndexOf('%')));
+        if (name.contains("$(")) {
+            last = Math.max(last, name.lastIndexOf(')'));
+        }
+        if (last >= 0 && isFormat(name, last)) {
+            return name.toLowerCase(Locale.ROOT).indexOf('s', last) + 1;
+        }
+        return last < 0 ? name.length() : last + 1;
+    }
+
+    /** Whether {@code %s} or {@code %1$s} begins there. */
+    private static boolean isFormat(String name, int at) {
+        return name.startsWith("%s", at) || name.startsWith("%S", at) || name.startsWith("$s", at + 2);
+    }
+
+    private static boolean opens(TokenCursor code, int at) {
+        return NamePiece.at(code, at).filter(NamePiece::open).isPresent();
+    }
+
+    private static String lower(String text) {
+        return text.toLowerCase(Locale.ROOT);
+    }
+}

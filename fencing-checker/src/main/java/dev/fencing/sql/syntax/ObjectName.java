@@ -1,0 +1,48 @@
+package dev.fencing.sql.syntax;
+
+import dev.fencing.sql.TokenKind;
+import dev.fencing.sql.Tokens;
+import java.util.Optional;
+
+/**
+ * The possibly qualified name of a table or routine. All parts are unquoted and in lower case.
+ *
+ * @param schema the nearest qualifier; empty if there is none or it is only known at run time
+ * @param name the last part; empty if it has a {@code pattern}
+ * @param pattern the known fragments of a last part that is completed at run time
+ * @param qualified whether the name has more than one part
+ */
+public record ObjectName(
+        Tokens tokens, Optional<String> schema, String name, Optional<Pattern> pattern, boolean qualified) {
+
+    /**
+     * The known fragments of a name such as <code>{0}TRIGGERS</code>. Each may be empty.
+     *
+     * @param middle the longest known fragment between two unknown ones
+     */
+    public record Pattern(String prefix, String middle, String suffix) {}
+
+    /** Parses the name that begins at {@code at}. */
+    public static Optional<ObjectName> at(TokenCursor code, int at) {
+        return NameParser.name(code, at);
+    }
+
+    /** Whether a name may begin at {@code at}. */
+    public static boolean startsAt(TokenCursor code, int at) {
+        return NameParser.startsAt(code, at);
+    }
+
+    /**
+     * Whether the token is replaced by unknown text when it is part of a name. A bind parameter cannot name a table, so
+     * it must be such a placeholder. The exception is {@code @name}, a table variable in SQL Server.
+     */
+    public static boolean isPlaceholder(TokenCursor code, int at) {
+        return code.isKind(at, TokenKind.HOLE)
+                || (code.isKind(at, TokenKind.PARAMETER) && code.firstCharacter(at) != '@');
+    }
+
+    /** Returns the name if it is a single identifier, which may refer to an alias or a common table expression. */
+    public Optional<String> simple() {
+        return qualified || pattern.isPresent() ? Optional.empty() : Optional.of(name);
+    }
+}

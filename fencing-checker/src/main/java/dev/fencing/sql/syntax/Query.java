@@ -1,0 +1,77 @@
+package dev.fencing.sql.syntax;
+
+import dev.fencing.sql.Tokens;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A query: an optional WITH clause, and one or more branches joined by set operators.
+ *
+ * @param tokens the query without enclosing parentheses
+ * @param with the common table expressions
+ * @param branches the operands of UNION, INTERSECT, EXCEPT and MINUS; each row of a VALUES list is one branch
+ * @param hasSetOperator whether there is a set operator
+ * @param balanced whether all brackets of the query match
+ */
+public record Query(
+        Tokens tokens,
+        List<WithClause.CommonTable> with,
+        List<Select> branches,
+        boolean hasSetOperator,
+        boolean balanced) {
+
+    public Query {
+        with = List.copyOf(with);
+        branches = List.copyOf(branches);
+    }
+
+    /** Parses a query, with or without parentheses. There is always a branch, which may be opaque. */
+    public static Query of(Tokens query) {
+        TokenCursor code = TokenCursor.of(query);
+        return code.parseOnce(Query.class, false, () -> QueryParser.query(code));
+    }
+
+    /** Whether the first keyword of a query is at {@code i}. */
+    public static boolean startsAt(TokenCursor code, int i) {
+        return code.isAny(i, "SELECT", "WITH", "VALUES", "TABLE") && !code.isAny(i + 1, ",", ")");
+    }
+
+    /** Whether the parenthesis at {@code open} encloses a query, and not a list, an expression or a join. */
+    public static boolean isEnclosedAt(TokenCursor code, int open) {
+        int i = open + 1;
+        for (; code.is(i, "("); i++) {
+            int after = code.next(i);
+            if (code.closing(i) > 0 && !code.is(after, ")") && !Keywords.startsClause(code, after)) {
+                return false;
+            }
+        }
+        return code.is(open, "(") && startsAt(code, i);
+    }
+
+    /** Returns the branches if each is a SELECT or a row of values and the brackets match, so a proof may use them. */
+    public Optional<List<Select>> knownBranches() {
+        for (Select branch : branches) {
+            if (branch.kind() != Select.Kind.SELECT && branch.kind() != Select.Kind.ROW) {
+                return Optional.empty();
+            }
+        }
+        return balanced ? Optional.of(branches) : Optional.empty();
+    }
+
+    /** Returns the only one of the {@link #knownBranches()}. */
+    public Optional<Select> onlyBranch() {
+        return branches.size() == 1 ? knownBranches().map(all -> all.get(0)) : Optional.empty();
+    }
+
+    /** Returns the first branch, which names the columns of the result. */
+    public Select first() {
+        return branches.get(0);
+    }
+
+    /** Returns the query's SELECT if it has no WITH clause and no set operator. */
+    public Optional<Select> plainSelect() {
+        return with.isEmpty() && !hasSetOperator && first().kind() == Select.Kind.SELECT
+                ? Optional.of(first())
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,142 @@
+package dev.fencing.sql.syntax;
+
+import dev.fencing.sql.Token;
+import dev.fencing.sql.TokenKind;
+import dev.fencing.sql.Tokens;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Divides a query into branches, and each SELECT into clauses. */
+final class QueryParser {
+
+    private QueryParser() {}
+
+    static Query query(TokenCursor code) {
+        Range query = code.withoutParentheses(new Range(0, code.size()));
+        Optional<WithClause> with = WithClause.at(code, query.from(), query.to());
+        Range body = code.withoutParentheses(new Range(with.map(WithClause::end).orElse(query.from()), query.to()));
+        List<Select> branches = new ArrayList<>();
+        int start = body.from();
+        int end = nextSetOperator(code, start, body.to());
+        boolean hasSetOperator = end < body.to();
+        while (true) {
+            addBranches(code, code.withoutParentheses(new Range(start, end)), branches);
+            if (end == body.to()) {
+                break;
+            }
+            start = code.isAny(end + 1, "ALL", "DISTINCT") ? end + 2 : end + 1;
+            end = nextSetOperator(code, start, body.to());
+        }
+        return new Query(
+                code.part(query),
+                with.map(WithClause::tables).orElse(List.of()),
+                branches,
+                hasSetOperator,
+                code.isBalanced());
+    }
+
+    private static int nextSetOperator(TokenCursor code, int from, int to) {
+        int i = from;
+        while (i < to && !Keywords.isSetOperator(code, i)) {
+            i = code.next(i);
+        }
+        return Math.min(i, to);
+    }
+
+    private static void addBranches(TokenCursor code, Range branch, List<Select> into) {
+        int from = branch.from();
+        int to = branch.to();
+        Tokens tokens = code.part(branch);
+        boolean simple = from < to && nextSetOperator(code, from, to) == to;
+        if (simple && code.is(from, "SELECT")) {
+            into.add(select(TokenCursor.of(tokens)));
+            return;
+        }
+        if (simple && code.is(from, "TABLE")) {
+            into.add(table(TokenCursor.of(tokens)));
+            return;
+        }
+        if (simple && code.is(from, "VALUES")) {
+            ValueRows values = ValueRows.at(code, from + 1, to);
+            values.rows().forEach(row -> into.add(Select.row(tokens, row)));
+            if (values.end() == to && !values.rows().isEmpty()) {
+                return;
+            }
+        }
+        into.add(Select.withoutClauses(Select.Kind.OPAQUE, tokens, List.of()));
+    }
+
+    private static Select select(TokenCursor code) {
+        int size = code.size();
+        int list = afterModifiers(code);
+        int listEnd = endOfList(code, list);
+        int from = code.is(listEnd, "BULK") ? Math.min(listEnd + 2, size) : listEnd;
+        Tokens into = code.part(from, from);
+        if (code.is(from, "INTO")) {
+            int end = endOfList(code, from + 1);
+            into = code.part(from + 1, end);
+            from = end;
+        }
+        int where = code.is(from, "FROM") ? Keywords.nextClause(code, from + 1, size) : from;
+        int tail = code.is(where, "WHERE") ? Keywords.endOfCondition(code, where + 1, size) : where;
+        int lateInto = code.find(tail, size, "INTO");
+        if (into.isEmpty() && lateInto < size) {
+            into = code.part(lateInto + 1, Keywords.nextClause(code, lateInto + 1, size));
+        }
+        return new Select(
+                Select.Kind.SELECT,
+                code.tokens(),
+                code.part(1, list),
+                SelectItem.listOf(code.part(list, listEnd)),
+                into,
+                FromClause.of(code.part(from + 1, where)),
+                code.part(where + 1, tail),
+                code.part(tail, size));
+    }
+
+    private static Select table(TokenCursor code) {
+        int tail = Keywords.nextClause(code, 1, code.size());
+        Tokens none = code.part(0, 0);
+        Token keyword = code.get(0);
+        Tokens star =
+                code.part(0, 1).standingFor(List.of(new Token(TokenKind.SYMBOL, keyword.start(), keyword.end(), "*")));
+        return new Select(
+                Select.Kind.TABLE,
+                code.tokens(),
+                none,
+                SelectItem.unnamed(List.of(star)),
+                none,
+                FromClause.of(code.part(1, tail)),
+                none,
+                code.part(tail, code.size()));
+    }
+
+    private static int afterModifiers(TokenCursor code) {
+        int i = 1;
+        while (true) {
+            if (code.isAny(i, "ALL", "DISTINCT", "DISTINCTROW", "HIGH_PRIORITY", "STRAIGHT_JOIN", "SQL_NO_CACHE")) {
+                i = code.is(i + 1, "ON") && code.closing(i + 2) > 0 ? code.next(i + 2) : i + 1;
+            } else if (Keywords.afterTop(code, i) > i) {
+                i = Keywords.afterTop(code, i);
+            } else {
+                return i;
+            }
+        }
+    }
+
+    private static int endOfList(TokenCursor code, int from) {
+        int i = from;
+        while (i < code.size() && !startsFrom(code, i) && !Keywords.startsClause(code, i)) {
+            i = code.next(i);
+        }
+        return i;
+    }
+
+    /** The FROM of {@code IS [NOT] DISTINCT FROM} starts no clause. */
+    private static boolean startsFrom(TokenCursor code, int i) {
+        return code.is(i, "FROM")
+                && code.mayBeKeyword(i)
+                && !(code.is(i - 1, "DISTINCT") && code.isAny(i - 2, "IS", "NOT"));
+    }
+}

@@ -1,0 +1,78 @@
+package dev.fencing.sql.syntax;
+
+import dev.fencing.sql.Tokens;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * One table, subquery or function in a FROM clause.
+ *
+ * @param tokens the source with its alias and hints, without its join condition
+ * @param name the name of a table or function
+ * @param body the content of the parentheses: a subquery, a function's arguments or a nested join
+ * @param alias in lower case
+ * @param columns the column list that renames the source's columns, in lower case; empty if there is none
+ * @param members the sources of a join in parentheses
+ */
+public record TableSource(
+        Kind kind,
+        Tokens tokens,
+        Optional<ObjectName> name,
+        Tokens body,
+        Optional<String> alias,
+        List<String> columns,
+        Join join,
+        List<TableSource> members) {
+
+    public TableSource {
+        columns = List.copyOf(columns);
+        members = List.copyOf(members);
+    }
+
+    /** The form of a source. */
+    public enum Kind {
+        /** A table, view or common table expression. */
+        TABLE,
+        /** A derived table. Parse its body with {@link Query#of}. */
+        SUBQUERY,
+        FUNCTION,
+        /** SQL Server's table variable. */
+        VARIABLE,
+        /** A join in parentheses. It has no members if it is empty or nested deeper than {@link Limit#JOIN_DEPTH}. */
+        JOIN,
+        /** Unknown syntax, up to the next comma or join. */
+        OPAQUE
+    }
+
+    /**
+     * Whether Oracle's {@code TABLE (SELECT …)} or its old form {@code THE (SELECT …)}, a nested table, is at
+     * {@code at}.
+     */
+    public static boolean isCollection(TokenCursor code, int at) {
+        return code.isAny(at, "TABLE", "THE") && code.closing(at + 1) > 0 && code.is(at + 2, "SELECT");
+    }
+
+    /** Returns the name of a table that is fully known before run time. */
+    public Optional<ObjectName> table() {
+        return name.filter(known -> kind == Kind.TABLE && known.pattern().isEmpty());
+    }
+
+    /** Returns the name that qualifies the source's columns, in lower case: its alias, or else its table's name. */
+    public Optional<String> exposedName() {
+        return alias.or(() -> table().map(ObjectName::name));
+    }
+
+    /** Whether one of the words follows the name or subquery, as {@code UPDLOCK} does in {@code t WITH (UPDLOCK)}. */
+    public boolean hasHint(String... words) {
+        TokenCursor code = TokenCursor.of(tokens);
+        int from = code.rangeOf(kind == Kind.TABLE ? name.orElseThrow().tokens() : body)
+                .to();
+        for (int i = from; i < code.size(); i++) {
+            boolean isAlias = code.enclosing(i) < 0 && !code.is(i - 1, "WITH");
+            if (code.isAny(i, words) && !isAlias) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

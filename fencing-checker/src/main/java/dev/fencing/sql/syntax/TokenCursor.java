@@ -1,0 +1,243 @@
+package dev.fencing.sql.syntax;
+
+import dev.fencing.sql.Dialect;
+import dev.fencing.sql.Token;
+import dev.fencing.sql.TokenKind;
+import dev.fencing.sql.Tokens;
+import dev.fencing.sql.dialect.Dialects;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Supplier;
+
+/**
+ * Navigates tokens by index, one nesting level at a time. A <em>group</em> is a matched pair of parentheses, square
+ * brackets or braces, or a CASE expression; searches skip the inside of groups.
+ *
+ * <p>Creating a cursor over a slice of another cursor's tokens takes constant time. Tests such as {@link #is} accept
+ * any index, and are false outside the tokens.
+ */
+public final class TokenCursor {
+
+    private final Tokens tokens;
+    private final TokenList list;
+    private final Brackets brackets;
+    private final int offset;
+    private final int size;
+
+    private TokenCursor(Tokens tokens, TokenList list) {
+        this.tokens = tokens;
+        this.list = list;
+        this.brackets = list.brackets();
+        this.offset = list.offset();
+        this.size = list.size();
+    }
+
+    /** Returns a cursor with the dialect of the statement that the tokens belong to, or {@code auto} if unknown. */
+    public static TokenCursor of(Tokens tokens) {
+        Tokens lexed = tokens.list() instanceof TokenList ? tokens : tokens.lexed();
+        return lexed.list() instanceof TokenList list
+                ? new TokenCursor(lexed, list)
+                : of(lexed, Dialects.named("auto"));
+    }
+
+    public static TokenCursor of(Tokens tokens, Dialect dialect) {
+        Tokens lexed = tokens.list() instanceof TokenList ? tokens : tokens.lexed();
+        if (lexed.list() instanceof TokenList list && list.dialect() == dialect) {
+            return new TokenCursor(lexed, list);
+        }
+        TokenList list = TokenList.of(lexed.list(), dialect);
+        return new TokenCursor(new Tokens(tokens.text(), list, tokens.start(), tokens.end()), list);
+    }
+
+    public Dialect dialect() {
+        return list.dialect();
+    }
+
+    /** Returns the tokens. Their slices share this cursor's brackets. */
+    public Tokens tokens() {
+        return tokens;
+    }
+
+    public int size() {
+        return size;
+    }
+
+    public Token get(int i) {
+        return list.get(i);
+    }
+
+    public boolean has(int i) {
+        return i >= 0 && i < size;
+    }
+
+    public boolean is(int i, String keyword) {
+        return has(i) && list.get(i).is(keyword);
+    }
+
+    public boolean isAny(int i, String... keywords) {
+        if (!has(i)) {
+            return false;
+        }
+        Token token = list.get(i);
+        for (String keyword : keywords) {
+            if (token.is(keyword)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    public boolean isKind(int i, TokenKind kind) {
+        return has(i) && list.get(i).kind() == kind;
+    }
+
+    public boolean isName(int i) {
+        return has(i) && list.get(i).isName();
+    }
+
+    /** Whether the token is an unquoted word that may be a keyword. A word after a dot is always a name. */
+    public boolean mayBeKeyword(int i) {
+        return isKind(i, TokenKind.WORD) && !is(i - 1, ".");
+    }
+
+    /** Whether two tokens are adjacent, without white space between them. */
+    public boolean touches(int i, int next) {
+        return has(i) && has(next) && list.get(i).end() == list.get(next).start();
+    }
+
+    /** Returns the token's first character in the source text, such as the prefix of a parameter. */
+    public char firstCharacter(int i) {
+        return tokens.text().chars().charAt(list.get(i).start());
+    }
+
+    public String lowerCase(int i) {
+        return list.get(i).value().toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns the last token of the group that opens at {@code i}, or -1. */
+    public int groupEnd(int i) {
+        int partner = has(i) ? brackets.partner(offset + i) - offset : -1;
+        return partner > i && partner < size ? partner : -1;
+    }
+
+    /** Returns where the parenthesis or square bracket that opens at {@code i} closes, or -1. */
+    public int closing(int i) {
+        int end = groupEnd(i);
+        return end >= 0 && isAny(i, "(", "[") ? end : -1;
+    }
+
+    /** Returns where the innermost group around {@code i} opens, or -1. */
+    public int enclosing(int i) {
+        int open = has(i) ? brackets.enclosing(offset + i) - offset : -1;
+        return groupEnd(open) < 0 ? -1 : open;
+    }
+
+    /** Returns the index after the token at {@code i}, or after the group that opens there. */
+    public int next(int i) {
+        return Math.max(i, groupEnd(i)) + 1;
+    }
+
+    /** Whether every bracket and CASE is matched, and no string, quoted name or comment is unterminated. */
+    public boolean isBalanced() {
+        for (int i = 0; i < size; i = next(i)) {
+            if (brackets.partner(offset + i) != Brackets.NONE && groupEnd(i) < 0) {
+                return false;
+            }
+        }
+        return !brackets.hasUnmatched(offset, offset + size);
+    }
+
+    /** Returns the index of the first of the keywords or symbols outside groups, or {@code to}. */
+    public int find(int from, int to, String... keywords) {
+        for (int i = from; i < to; i = next(i)) {
+            if (isAny(i, keywords) && (mayBeKeyword(i) || isKind(i, TokenKind.SYMBOL))) {
+                return i;
+            }
+        }
+        return to;
+    }
+
+    /** Returns the index of the keyword or symbol outside groups, or -1. */
+    public int indexOf(int from, int to, String keyword) {
+        int found = find(from, to, keyword);
+        return found < to ? found : -1;
+    }
+
+    /** Returns the index of the first token of a kind outside groups, or -1. */
+    public int indexOf(int from, int to, TokenKind kind) {
+        for (int i = from; i < to; i = next(i)) {
+            if (isKind(i, kind)) {
+                return i;
+            }
+        }
+        return -1;
+    }
+
+    /** Returns the tokens from {@code from} up to {@code to}; none if {@code from} is past {@code to}. */
+    public Tokens part(int from, int to) {
+        return tokens.part(Math.min(from, to), to);
+    }
+
+    public Tokens part(Range range) {
+        return part(range.from(), range.to());
+    }
+
+    /** Returns the position of a slice of this cursor's tokens, such as a node that was parsed from them. */
+    public Range rangeOf(Tokens slice) {
+        if (!(slice.list() instanceof TokenList other) || !list.isOfSameStatement(other)) {
+            throw new IllegalArgumentException("Not a slice of this statement: " + slice);
+        }
+        return new Range(other.offset() - offset, other.offset() - offset + other.size());
+    }
+
+    /** Removes all parentheses that enclose the whole range. */
+    public Range withoutParentheses(Range range) {
+        int from = range.from();
+        int to = range.to();
+        while (from < to && closing(from) == to - 1 && is(from, "(")) {
+            from++;
+            to--;
+        }
+        return new Range(from, to);
+    }
+
+    /** Splits at the commas outside groups. An empty range has no elements. */
+    public List<Range> ranges(int from, int to) {
+        List<Range> elements = new ArrayList<>();
+        for (int start = from; from < to && start <= to; ) {
+            int comma = find(start, to, ",");
+            elements.add(new Range(start, comma));
+            start = comma + 1;
+        }
+        return elements;
+    }
+
+    /** Like {@link #ranges}, but returns the tokens of each element. */
+    public List<Tokens> split(int from, int to) {
+        List<Tokens> elements = new ArrayList<>();
+        for (Range range : ranges(from, to)) {
+            elements.add(part(range));
+        }
+        return elements;
+    }
+
+    /** Returns the names in the column list that opens at {@code open}, in lower case and without qualifiers. */
+    public List<String> columnNames(int open) {
+        List<String> names = new ArrayList<>();
+        for (Range column : ranges(open + 1, closing(open))) {
+            int name = column.from();
+            while (is(name + 1, ".") && isName(name + 2)) {
+                name += 2;
+            }
+            if (isName(column.from())) {
+                names.add(lowerCase(name));
+            }
+        }
+        return names;
+    }
+
+    <T> T parseOnce(Class<T> type, boolean variant, Supplier<T> parser) {
+        return list.parseOnce(type, variant, parser);
+    }
+}
