@@ -19,7 +19,7 @@
         <!-- Slow tests, and tests that need other programs, run in profiles. -->
         <test.groups/>
         <test.excludedGroups>long,browser,servers,audits,corpus,chaos,bench,gradle,pg-parser</test.excludedGroups>
-        <javac.fencing>-XepOpt:Fencing:Tables=inventory:writer_epoch -XepOpt:Fencing:ClaimTables=jobs:lease_epoch:status:claimed:lease_expires_at</javac.fencing>
+        <javac.fencing>-XepOpt:Fencing:CheckTests -XepOpt:Fencing:Tables=inventory:writer_epoch -XepOpt:Fencing:ClaimTables=jobs:lease_epoch:status:claimed:lease_expires_at</javac.fencing>
     </properties>
 
     <dependencies>

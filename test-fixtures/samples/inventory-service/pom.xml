@@ -42,7 +42,7 @@
                     <compilerArgs>
                         <arg>-XDcompilePolicy=simple</arg>
                         <arg>--should-stop=ifError=FLOW</arg>
-                        <arg>-Xplugin:ErrorProne</arg>
+                        <arg>-Xplugin:Fencing</arg>
                     </compilerArgs>
                     <annotationProcessorPaths>
                         <path>

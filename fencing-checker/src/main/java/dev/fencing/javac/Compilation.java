@@ -28,6 +28,7 @@ import dev.fencing.table.Declarations;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -40,6 +41,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import javax.lang.model.element.ModuleElement;
 import javax.tools.JavaFileManager;
+import javax.tools.StandardLocation;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One run of javac: the declared tables and the findings of each file, shared by all checks. It lives in javac's own
@@ -59,6 +62,7 @@ final class Compilation {
     private final IdentityHashMap<CompilationUnitTree, SourceFile> attributed = new IdentityHashMap<>();
     private Optional<JavaChecker> checker = Optional.empty();
     private CompilerBaseline baseline = CompilerBaseline.none();
+    private @Nullable List<Path> outputs;
 
     private Compilation(Context context) {
         this.context = context;
@@ -84,10 +88,26 @@ final class Compilation {
     List<Finding> findings(CompilationUnitTree unit, VisitorState state) {
         List<Finding> known = findings.get(unit);
         if (known == null) {
-            known = check(unit, state);
+            known = unlessItFails(unit, () -> isSkipped(unit, state)).orElse(true) ? List.of() : check(unit, state);
             findings.put(unit, known);
         }
         return known;
+    }
+
+    /** Tests may write fenced tables freely. */
+    private boolean isSkipped(CompilationUnitTree unit, VisitorState state) throws IOException {
+        if (Options.checksTests(state.errorProneOptions().getFlags())) {
+            return false;
+        } else if (state.errorProneOptions().isTestOnlyTarget()) {
+            return true;
+        }
+        if (outputs == null) {
+            outputs = new SearchPaths(context.get(JavaFileManager.class)).of(StandardLocation.CLASS_OUTPUT);
+        }
+        Optional<Path> source = Optional.of(unit.getSourceFile().toUri())
+                .filter(uri -> "file".equals(uri.getScheme()))
+                .map(uri -> Path.of(uri).normalize());
+        return outputs.stream().anyMatch(output -> TestCompilations.isTest(output, source));
     }
 
     private List<Finding> check(CompilationUnitTree unit, VisitorState state) {

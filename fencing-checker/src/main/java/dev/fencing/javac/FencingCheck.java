@@ -33,7 +33,7 @@ public abstract class FencingCheck extends BugChecker implements CompilationUnit
 
     @Override
     public final Description matchCompilationUnit(CompilationUnitTree unit, VisitorState state) {
-        if (state.errorProneOptions().isTestOnlyTarget() || isOff(state)) {
+        if (isOff(state)) {
             return Description.NO_MATCH;
         }
         List<Finding> findings = Compilation.of(state).findings(unit, state);

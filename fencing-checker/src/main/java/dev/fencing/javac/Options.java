@@ -14,11 +14,22 @@ final class Options {
     static final String BASELINE = "Fencing:Baseline";
     static final String ROOT = "Fencing:Root";
 
+    static final String CHECK_TESTS = "Fencing:CheckTests";
+
     private static final String OURS = "fencing:";
     private static final String TABLES = "Fencing:Tables";
     private static final String CLAIM_TABLES = "Fencing:ClaimTables";
 
     private Options() {}
+
+    /** Whether test code is checked too. */
+    static boolean checksTests(ErrorProneFlags flags) {
+        String value = flags.get(CHECK_TESTS).orElse("false");
+        if (!value.equals("true") && !value.equals("false")) {
+            throw new DeclarationException("-XepOpt:" + CHECK_TESTS + " is " + value + ". Use true or false.");
+        }
+        return value.equals("true");
+    }
 
     /**
      * Returns the tables that the options declare.
@@ -28,10 +39,10 @@ final class Options {
     static Declarations declared(ErrorProneFlags flags) {
         Set<String> unknown = new TreeSet<>(flags.getFlagsMap().keySet());
         unknown.removeIf(flag -> !flag.toLowerCase(Locale.ROOT).startsWith(OURS));
-        unknown.removeAll(Set.of(TABLES, CLAIM_TABLES, BASELINE, ROOT));
+        unknown.removeAll(Set.of(TABLES, CLAIM_TABLES, BASELINE, ROOT, CHECK_TESTS));
         if (!unknown.isEmpty()) {
             throw new DeclarationException("There is no option -XepOpt:" + String.join(", -XepOpt:", unknown) + ". Use "
-                    + TABLES + ", " + CLAIM_TABLES + ", " + BASELINE + " or " + ROOT + ".");
+                    + TABLES + ", " + CLAIM_TABLES + ", " + BASELINE + ", " + ROOT + " or " + CHECK_TESTS + ".");
         }
         return TableOptions.parse(
                 flags.get(TABLES).orElse(""), flags.get(CLAIM_TABLES).orElse(""));

@@ -69,8 +69,9 @@ final class CompilationTest {
     @ValueSource(strings = {"Fencing:Table=inventory", "Fencing:tables=inventory", "fencing:ClaimTable=jobs"})
     void anOptionThatIsMisspeltFailsTheCompilationWithOneSentence(String option) {
         assertThat(errors(List.of("-XepOpt:" + option), List.of(), new Source("A", "class A {}")))
-                .containsExactly("Fencing: There is no option -XepOpt:" + option.replaceAll("=.*", "")
-                        + ". Use Fencing:Tables, Fencing:ClaimTables, Fencing:Baseline or Fencing:Root.");
+                .containsExactly(
+                        "Fencing: There is no option -XepOpt:" + option.replaceAll("=.*", "")
+                                + ". Use Fencing:Tables, Fencing:ClaimTables, Fencing:Baseline, Fencing:Root or Fencing:CheckTests.");
     }
 
     @Test
