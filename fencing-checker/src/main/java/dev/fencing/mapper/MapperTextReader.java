@@ -21,7 +21,7 @@ final class MapperTextReader {
     private static final int MAX_DEPTH = 32;
     private static final int MAX_PARTS = 20_000;
     private static final Pattern PROPERTY = Pattern.compile("\\$\\{([^}]{1,200})}");
-    private static final Pattern OPTIONS = Pattern.compile("#\\{\\s*([\\w.\\[\\]]+)\\s*(,[^}]{0,1000})?}");
+    private static final Pattern OPTIONS = Pattern.compile("#\\{\\s*([\\w.\\[\\]]+)\\s*([,:][^}]{0,1000})?}");
 
     private final Function<String, List<Element>> fragments;
     private final Set<String> gaps = new LinkedHashSet<>();

@@ -304,7 +304,17 @@ final class AlterParser {
             action.takeName().ifPresent(parent -> into.add(new SchemaChange.AttachChild(at, parent, table)));
         } else if (action.take("NO", "INHERIT")) {
             action.takeName().ifPresent(parent -> into.add(new SchemaChange.DetachChild(at, parent, table)));
+        } else if (action.take("DISABLE", "TRIGGER") || action.take("ENABLE", "REPLICA", "TRIGGER")) {
+            into.add(switchTrigger(at, table, action, false));
+        } else if (action.take("ENABLE", "TRIGGER") || action.take("ENABLE", "ALWAYS", "TRIGGER")) {
+            into.add(switchTrigger(at, table, action, true));
         }
+    }
+
+    /** A computed name may be that of any trigger. */
+    private static SchemaChange switchTrigger(Tokens at, TableName table, Reader action, boolean fires) {
+        return new SchemaChange.SwitchTrigger(
+                at, table, action.takeOneOf("ALL", "USER") ? Optional.empty() : action.takeColumn(), fires);
     }
 
     private static SchemaChange rename(Tokens at, TableName from, TableName to) {

@@ -98,8 +98,8 @@ public final class SchemaBuilder {
             define(define.definition());
         } else if (change instanceof SchemaChange.Undefine drop) {
             undefine(drop);
-        } else if (!(change instanceof SchemaChange.ReplaceValues)) {
-            // ReplaceValues changes only rows; every other kind of change must be handled above.
+        } else if (!(change instanceof SchemaChange.ReplaceValues || change instanceof SchemaChange.SwitchTrigger)) {
+            // The schema holds neither row values nor whether a trigger is enabled.
             throw new AssertionError("unknown change: " + change);
         }
     }

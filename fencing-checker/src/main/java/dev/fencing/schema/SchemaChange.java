@@ -65,6 +65,14 @@ public sealed interface SchemaChange {
 
     record AddForeignKey(Tokens at, ForeignKey foreignKey) implements SchemaChange {}
 
+    /**
+     * PostgreSQL's {@code ENABLE TRIGGER} and {@code DISABLE TRIGGER}.
+     *
+     * @param trigger empty for {@code ALL} and {@code USER}
+     * @param fires whether it now fires in ordinary sessions, which it does not after {@code ENABLE REPLICA}
+     */
+    record SwitchTrigger(Tokens at, TableName table, Optional<String> trigger, boolean fires) implements SchemaChange {}
+
     record DropConstraint(Tokens at, TableName table, String constraint) implements SchemaChange {}
 
     record RenameConstraint(Tokens at, TableName table, String from, String to) implements SchemaChange {}

@@ -88,6 +88,7 @@ public final class ProtectionTimeline {
         protection.learnNames(units, known);
         protection.learnGivers(units, known);
         migrations.forEach(migration -> protection.timings.add(migration.timing()));
+        protection.postponeUntilGuarded(units);
         return protection;
     }
 
@@ -244,6 +245,27 @@ public final class ProtectionTimeline {
             }
         }
         settle(waiting, fold.schema(), migration);
+    }
+
+    /**
+     * A table without an epoch column was not fenced yet in the migrations before the one that installs its first
+     * guard.
+     */
+    private void postponeUntilGuarded(List<ParsedScript> scripts) {
+        Map<DeclaredTable, Integer> guardedIn = new HashMap<>();
+        for (ParsedScript script : scripts) {
+            script.schemaSteps().stream()
+                    .flatMap(step -> step.defines().stream())
+                    .map(SchemaChange.Define::definition)
+                    .filter(definition -> definition.name().name().contains("fencing_guard_"))
+                    .flatMap(definition -> definition.on().stream())
+                    .flatMap(table -> guards.named(table).stream())
+                    .filter(table -> !table.hasEpochColumn())
+                    .forEach(table -> guardedIn.putIfAbsent(table, script.migration()));
+        }
+        // A migration that can run late may run after the guards.
+        guardedIn.values().removeIf(at -> at > 0 && timings.get(at - 1) == Migration.Timing.OUT_OF_ORDER);
+        guardedIn.forEach((table, migration) -> givenIn.merge(table, migration - 1, Math::max));
     }
 
     /** The declared tables whose epoch column a statement changes that no migration has given: it was there before. */

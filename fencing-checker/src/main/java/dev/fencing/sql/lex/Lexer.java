@@ -130,7 +130,8 @@ public final class Lexer {
             to--;
         }
         String name = text.substring(from, to);
-        int comma = name.indexOf(',');
+        // MyBatis also accepts #{epoch:BIGINT}.
+        int comma = (text.startsWith("#{", start) ? name.replace(':', ',') : name).indexOf(',');
         return (comma < 0 ? name : name.substring(0, comma)).strip();
     }
 
