@@ -102,7 +102,8 @@ public final class CheckRun {
         progress.now("preparing the report");
         InputAccount account = new InputAccount(
                 inputs, analysed, sources.ofUnknownEntities(inputs.entityWrites(), declarations, today));
-        CheckResult result = UnreadPartCheck.addTo(analysed, account.toReport(), declarations, today);
+        CheckResult result = UnreadPartCheck.addTo(analysed, account.toReport(), declarations, today)
+                .and(BrokenGuards.in(inputs, declarations));
         Coverage coverage = account.coverage(
                 result,
                 names(declarations),
@@ -116,7 +117,7 @@ public final class CheckRun {
         return Report.of(result, inputs.texts(), coverage);
     }
 
-    private static Inputs inputs(CheckConfig config) {
+    static Inputs inputs(CheckConfig config) {
         return read(Locations.of(config), config.project(), config);
     }
 
@@ -153,7 +154,11 @@ public final class CheckRun {
 
     /** All tables that are declared: by options, by the index of other modules, by annotations in the sources. */
     static Declarations declarations(CheckConfig config) {
-        JavaSources sources = sources(config, inputs(config), Set.of(), new ProjectClassPath(List.of()));
+        return declarations(config, inputs(config));
+    }
+
+    static Declarations declarations(CheckConfig config, Inputs inputs) {
+        JavaSources sources = sources(config, inputs, Set.of(), new ProjectClassPath(List.of()));
         return declarations(config, declaredHere(config, sources));
     }
 

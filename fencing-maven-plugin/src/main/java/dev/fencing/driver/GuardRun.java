@@ -17,25 +17,26 @@ public final class GuardRun {
     private GuardRun() {}
 
     /**
-     * The guards of all tables that the configuration declares, in its dialect.
+     * Returns the guards of all declared tables in the configured dialect.
      *
-     * @throws ConfigurationException if no guards are written for the dialect, or no table is declared
+     * @throws ConfigurationException if the dialect has no guards, or no table is declared
      */
     public static GuardScript of(CheckConfig config) {
-        GuardDialect dialect = dialect(config.dialect());
+        return of(config, Dependencies.NONE);
+    }
+
+    /** Returns the same, for the database of the JDBC driver if no dialect is configured. */
+    public static GuardScript of(CheckConfig config, Dependencies dependencies) {
+        List<String> dialects = dependencies.dialects(config.dialect());
+        if (dialects.stream().filter(dialect -> !dialect.equals("h2")).count() > 1) {
+            throw new ConfigurationException("There are JDBC drivers for " + String.join(", ", dialects)
+                    + ". Choose one with -Dfencing.dialect, or run fencing:migration, which serves all.");
+        }
         List<GuardedTable> tables = GuardedTable.of(CheckRun.declarations(config));
         if (tables.isEmpty() && !config.allowEmpty()) {
             throw new ConfigurationException(CheckRun.NOTHING_DECLARED + ".");
         }
-        return dialect.scripts(tables);
-    }
-
-    private static GuardDialect dialect(String named) {
-        try {
-            return GuardDialect.named(named);
-        } catch (UnguardedDialectException wrong) {
-            throw new ConfigurationException(String.valueOf(wrong.getMessage()));
-        }
+        return GuardDialect.named(dialects.get(0)).scripts(tables);
     }
 
     /** Where what undoes a migration stands if nobody says: Flyway's name for it, or the same name with its purpose. */

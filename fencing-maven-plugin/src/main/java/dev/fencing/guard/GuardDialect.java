@@ -2,18 +2,21 @@ package dev.fencing.guard;
 
 import java.util.List;
 import java.util.Locale;
-
-/** A database that guards can be written for; each is one class. */
+import java.util.Optional;
+/** Generates the guards for one kind of database. */
 public sealed interface GuardDialect permits PostgreSqlGuards, MySqlGuards, H2Guards {
 
-    /** The SQLSTATE of every refusal. Class 45 is the standard's for what users define. */
+    /** The SQLSTATE of every refusal. The standard leaves class 45 to user-defined errors. */
     String SQL_STATE = "45FEN";
 
+    /** The dialects that have guards. */
+    List<String> IDS = List.of("postgresql", "mysql", "mariadb", "h2");
+
     /**
-     * The guards of a database.
+     * Returns the generator for a dialect.
      *
-     * @param id a dialect, as {@code fencing.dialect} names it
-     * @throws UnguardedDialectException if no guards are written for it
+     * @param id a value of {@code fencing.dialect}
+     * @throws UnguardedDialectException if the dialect has no guards
      */
     static GuardDialect named(String id) {
         return switch (id.strip().toLowerCase(Locale.ROOT)) {
@@ -24,8 +27,31 @@ public sealed interface GuardDialect permits PostgreSqlGuards, MySqlGuards, H2Gu
         };
     }
 
-    /** The scripts for these tables. */
+    /** Returns complete scripts for these tables. */
     GuardScript scripts(List<GuardedTable> tables);
+
+    /** Returns the statements that replace a table's guards, each ending with {@link #delimiter()}. */
+    String install(GuardedTable table, GuardVersion version);
+
+    /** Returns what ends a statement of {@link #install}. */
+    default String delimiter() {
+        return ";";
+    }
+
+    /** Returns the statements of {@link #install} in the form that Flyway and the database's client can split. */
+    default String asScript(String statements) {
+        return statements;
+    }
+
+    /** Returns a table's name as SQL. */
+    String tableName(GuardedTable table);
+
+    /**
+     * Returns a column's name as SQL.
+     *
+     * @param exact its spelling, if it was declared in quotes
+     */
+    String columnName(String column, Optional<String> exact);
 
     /** Returns the triggers that guard a table, for comparison with those in a database. */
     List<GuardTrigger> triggers(GuardedTable table, GuardVersion version);

@@ -5,7 +5,7 @@ import dev.fencing.table.TableName;
 /** Names for what belongs to a table's guards, short enough for the database. */
 final class GuardName {
 
-    private static final String PREFIX = "fencing_guard_";
+    static final String PREFIX = "fencing_guard_";
 
     private GuardName() {}
 

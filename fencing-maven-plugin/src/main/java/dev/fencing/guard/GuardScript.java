@@ -11,7 +11,7 @@ import dev.fencing.rule.Rule;
 public record GuardScript(String install, String undo) {
 
     /** How users read what guards do. */
-    static final String PAGE = Rule.EXPLAIN + "guards";
+    public static final String PAGE = Rule.EXPLAIN + "guards";
 
     static String header(String database) {
         return "-- Guards for the declared tables on " + database

@@ -1,5 +1,6 @@
 package dev.fencing.guard;
 
+import java.util.Optional;
 import dev.fencing.guard.GuardedTable.Order;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -75,11 +76,25 @@ final class H2Guards implements GuardDialect {
     @Override
     public GuardScript scripts(List<GuardedTable> tables) {
         StringBuilder install = new StringBuilder(GuardScript.header("H2"));
-        for (GuardedTable table : tables) {
-            install.append(TRIGGERS.install(
-                    table, triggers(table, GuardVersion.CURRENT), body -> " AS $$\n" + body + "$$", ";"));
-        }
+        tables.forEach(table -> install.append(install(table, GuardVersion.CURRENT)));
         return new GuardScript(install.toString(), TRIGGERS.undo(tables));
+    }
+
+    /** The source is an ordinary string, because Liquibase splits a dollar-quoted one at its semicolons. */
+    @Override
+    public String install(GuardedTable table, GuardVersion version) {
+        return TRIGGERS.install(
+                table, triggers(table, version), body -> " AS '\n" + body.replace("'", "''") + "'", delimiter());
+    }
+
+    @Override
+    public String tableName(GuardedTable table) {
+        return TRIGGERS.tableName(table);
+    }
+
+    @Override
+    public String columnName(String column, Optional<String> exact) {
+        return exact.map(H2Guards::quoted).orElseGet(() -> plain(column));
     }
 
     @Override
@@ -96,7 +111,7 @@ final class H2Guards implements GuardDialect {
                 .replace(
                         "{sequence}",
                         table.exactSequence().map(H2Guards::inJava).orElse(""))
-                .replace("{message}", inJava(new Refusal(table).of(event)))
+                .replace("{message}", inJava(new GuardMessage(table).of(event)))
                 .replace("{state}", SQL_STATE);
     }
 

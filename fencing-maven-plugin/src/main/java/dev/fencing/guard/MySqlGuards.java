@@ -1,5 +1,7 @@
 package dev.fencing.guard;
 
+import java.util.stream.Collectors;
+import java.util.Optional;
 import java.util.List;
 
 /**
@@ -31,13 +33,35 @@ final class MySqlGuards implements GuardDialect {
 
     @Override
     public GuardScript scripts(List<GuardedTable> tables) {
-        StringBuilder install = new StringBuilder(GuardScript.header("MySQL and MariaDB"))
-                .append(
-                        "-- Error 1419: run this as a user with SUPER, or set log_bin_trust_function_creators = 1 first.\n\nDELIMITER //\n");
-        for (GuardedTable table : tables) {
-            install.append(TRIGGERS.install(table, triggers(table, GuardVersion.CURRENT), body -> "\n" + body, "//"));
-        }
-        return new GuardScript(install.append("\nDELIMITER ;\n").toString(), TRIGGERS.undo(tables));
+        String statements =
+                tables.stream().map(table -> install(table, GuardVersion.CURRENT)).collect(Collectors.joining());
+        return new GuardScript(GuardScript.header("MySQL and MariaDB") + asScript(statements), TRIGGERS.undo(tables));
+    }
+
+    @Override
+    public String install(GuardedTable table, GuardVersion version) {
+        return TRIGGERS.install(table, triggers(table, version), body -> "\n" + body, delimiter());
+    }
+
+    @Override
+    public String delimiter() {
+        return "//";
+    }
+
+    @Override
+    public String asScript(String statements) {
+        return "-- Error 1419: run this as a user with SUPER, or set log_bin_trust_function_creators = 1 first.\n"
+                + "\nDELIMITER " + delimiter() + "\n" + statements + "\nDELIMITER ;\n";
+    }
+
+    @Override
+    public String tableName(GuardedTable table) {
+        return TRIGGERS.tableName(table);
+    }
+
+    @Override
+    public String columnName(String column, Optional<String> exact) {
+        return quoted(exact.orElse(column));
     }
 
     @Override
@@ -48,7 +72,7 @@ final class MySqlGuards implements GuardDialect {
                         table,
                         event,
                         BODY.replace("{refused}", comparison.refused(event))
-                                .replace("{message}", text(new Refusal(table).of(event)))
+                                .replace("{message}", text(new GuardMessage(table).of(event)))
                                 .replace("{state}", SQL_STATE)))
                 .toList();
     }

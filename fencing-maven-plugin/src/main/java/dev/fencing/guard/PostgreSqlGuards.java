@@ -1,5 +1,6 @@
 package dev.fencing.guard;
 
+import java.util.Optional;
 import dev.fencing.guard.GuardedTable.Order;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,7 +66,7 @@ final class PostgreSqlGuards implements GuardDialect {
         StringBuilder install = new StringBuilder(GuardScript.header("PostgreSQL"));
         StringBuilder undo = new StringBuilder("-- Removes the guards.\n");
         for (GuardedTable table : tables) {
-            install.append(install(table));
+            install.append(install(table, GuardVersion.CURRENT));
             undo.append('\n');
             SUFFIXES.forEach(suffix -> undo.append(drop(table, suffix)));
             for (Routine routine : Routine.values()) {
@@ -85,7 +86,7 @@ final class PostgreSqlGuards implements GuardDialect {
 
     private static List<Trigger> plan(GuardedTable table, GuardVersion version) {
         Comparison comparison = new Comparison(table, SYNTAX, version);
-        Refusal refusal = new Refusal(table);
+        GuardMessage message = new GuardMessage(table);
         List<Trigger> triggers = new ArrayList<>();
         for (RowEvent event : table.events()) {
             triggers.add(new Trigger(
@@ -93,7 +94,7 @@ final class PostgreSqlGuards implements GuardDialect {
                     "BEFORE " + event,
                     when(comparison.refused(event)),
                     Routine.REFUSE,
-                    refusal.of(event)));
+                    message.of(event)));
         }
         if (table.order() == Order.REENTRANT) {
             // An equal epoch is right if the statement stored it, and wrong if the statement left the column out.
@@ -101,17 +102,28 @@ final class PostgreSqlGuards implements GuardDialect {
             triggers.add(
                     new Trigger("_stored", "BEFORE UPDATE OF " + quoted(table.exactEpoch()), same, Routine.STORED, ""));
             triggers.add(
-                    new Trigger("_unstored", "BEFORE UPDATE", same, Routine.UNSTORED, refusal.of(RowEvent.UPDATE)));
+                    new Trigger("_unstored", "BEFORE UPDATE", same, Routine.UNSTORED, message.of(RowEvent.UPDATE)));
         }
         if (table.isFenced()) {
             triggers.add(new Trigger(
-                    "_truncate", "BEFORE TRUNCATE", "FOR EACH STATEMENT", Routine.REFUSE, refusal.truncate()));
+                    "_truncate", "BEFORE TRUNCATE", "FOR EACH STATEMENT", Routine.REFUSE, message.truncate()));
         }
         return triggers;
     }
 
-    private static String install(GuardedTable table) {
-        List<Trigger> triggers = plan(table, GuardVersion.CURRENT);
+    @Override
+    public String tableName(GuardedTable table) {
+        return inSchema(table, table.exactName());
+    }
+
+    @Override
+    public String columnName(String column, Optional<String> exact) {
+        return quoted(exact.orElse(column));
+    }
+
+    @Override
+    public String install(GuardedTable table, GuardVersion version) {
+        List<Trigger> triggers = plan(table, version);
         StringBuilder sql = new StringBuilder();
         for (Routine routine :
                 triggers.stream().map(Trigger::routine).distinct().toList()) {
@@ -152,7 +164,7 @@ final class PostgreSqlGuards implements GuardDialect {
         return table.exactSchema().map(schema -> quoted(schema) + ".").orElse("") + quoted(name);
     }
 
-    private static String quoted(String name) {
+    static String quoted(String name) {
         return '"' + name.replace("\"", "\"\"") + '"';
     }
 }

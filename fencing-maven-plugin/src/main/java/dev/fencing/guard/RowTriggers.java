@@ -24,11 +24,7 @@ record RowTriggers(int longestName, UnaryOperator<String> exact, UnaryOperator<S
      * @param body formats a trigger's body for {@code CREATE TRIGGER}
      */
     String install(GuardedTable table, List<GuardTrigger> triggers, UnaryOperator<String> body, String delimiter) {
-        String target = schema(table)
-                + table.spelling()
-                        .table()
-                        .map(exact)
-                        .orElseGet(() -> plain.apply(table.name().name()));
+        String target = tableName(table);
         StringBuilder sql = new StringBuilder();
         for (GuardTrigger trigger : triggers) {
             sql.append("\n" + drop(table, trigger.name()) + delimiter + "\n");
@@ -41,6 +37,14 @@ record RowTriggers(int longestName, UnaryOperator<String> exact, UnaryOperator<S
             }
         }
         return sql.toString();
+    }
+
+    String tableName(GuardedTable table) {
+        return schema(table)
+                + table.spelling()
+                        .table()
+                        .map(exact)
+                        .orElseGet(() -> plain.apply(table.name().name()));
     }
 
     String undo(List<GuardedTable> tables) {

@@ -1,5 +1,6 @@
 package dev.fencing.input;
 
+import dev.fencing.input.config.Settings;
 import dev.fencing.input.config.ConfigSources;
 import dev.fencing.input.config.ConfiguredLocations;
 import dev.fencing.input.config.Setting;
@@ -126,9 +127,13 @@ public final class InputReader {
         files.values()
                 .forEach(list -> list.removeIf(file -> liquibase.included().contains(file.path())));
         files.values().forEach(list -> list.forEach(ledger::analysed));
-        List<List<Step>> histories =
-                new ArrayList<>(flyway.histories(Stream.concat(of(FileKind.SQL).stream(), of(FileKind.JAVA).stream())
-                        .toList()));
+        List<TextFile> sqlAndJava =
+                Stream.concat(of(FileKind.SQL).stream(), of(FileKind.JAVA).stream()).toList();
+        List<List<Step>> histories = new ArrayList<>(flyway.histories(sqlAndJava));
+        MigrationTools tools = new MigrationTools(
+                flyway.layout(sqlAndJava, List.copyOf(histories)),
+                liquibase.roots(),
+                Settings.of("fencing.runtime", config).get(0).option("leaseTable"));
         histories.addAll(liquibase.histories());
         List<SqlSource> scripts = scripts(histories, flyway);
 
@@ -180,7 +185,8 @@ public final class InputReader {
                 ledger.analysedFiles().stream().map(TextFile::path).toList(),
                 ledger.exclusions(),
                 ledger.unreadParts(),
-                ledger.texts());
+                ledger.texts(),
+ tools);
     }
 
     private void classify(Path path, Origin origin, FlywayReader flyway) {

@@ -26,6 +26,7 @@ import java.util.Set;
  * @param excluded the files and parts that were skipped on purpose, each with the reason
  * @param unread the files and parts that could not be analysed
  * @param texts the text of each loaded file by its path
+ * @param tools how the migrations are organised
  */
 public record Inputs(
         List<List<Step>> histories,
@@ -39,7 +40,8 @@ public record Inputs(
         List<String> analysed,
         Map<String, String> excluded,
         List<UnreadPart> unread,
-        Map<String, Chars> texts) {
+        Map<String, Chars> texts,
+        MigrationTools tools) {
 
     public Inputs {
         histories = histories.stream().map(List::copyOf).toList();
@@ -81,6 +83,7 @@ public record Inputs(
                 analysed,
                 excluded,
                 unread,
-                texts);
+                texts,
+                tools);
     }
 }

@@ -1,5 +1,6 @@
 package dev.fencing.maven;
 
+import dev.fencing.driver.Dependencies;
 import dev.fencing.driver.CheckConfig;
 import dev.fencing.driver.CheckRun;
 import dev.fencing.driver.ConfigurationException;
@@ -248,6 +249,12 @@ abstract class AbstractFencingMojo extends AbstractMojo {
                 reactor.modules().size() <= 1,
                 allowEmpty || layout.isAggregator() || isDelegated(),
                 Controls.parse(given(severities), given(excludes)));
+    }
+
+    final Dependencies dependencies() {
+        Reactor reactor = Reactor.of(session, builder, searchModules);
+        DeclaringPlaces places = new DeclaringPlaces(project, session, resolver);
+        return ModuleDependencies.of(project, reactor.modules(), module -> places.libraries(module, reactor));
     }
 
     private TableIndexes declaredElsewhere(Reactor reactor, UsedModules used) {

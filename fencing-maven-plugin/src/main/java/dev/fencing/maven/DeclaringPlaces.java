@@ -1,5 +1,6 @@
 package dev.fencing.maven;
 
+import dev.fencing.driver.Dependencies;
 import dev.fencing.driver.ConfigurationException;
 import dev.fencing.driver.TableIndexes;
 import java.nio.file.Path;
@@ -57,6 +58,16 @@ final class DeclaringPlaces {
             }
         }
         return new TableIndexes(List.copyOf(built), List.copyOf(libraries));
+    }
+
+    /** Returns the libraries on a module's class path. */
+    List<Dependencies.Library> libraries(MavenProject module, Reactor reactor) {
+        return dependencies(module, reactor.modules().stream().map(Reactor::name).collect(Collectors.toSet()))
+                .getResolvedDependencies()
+                .stream()
+                .map(each -> new Dependencies.Library(
+                        each.getArtifact().getGroupId(), each.getArtifact().getArtifactId(), each.getScope().equals("test")))
+                .toList();
     }
 
     private static boolean isTransitive(Dependency dependency) {

@@ -10,8 +10,8 @@ import org.apache.maven.plugins.annotations.Parameter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Generates a migration with triggers that reject unfenced writes, and a script that removes them. Set
- * {@code fencing.dialect} to {@code postgresql}, {@code mysql}, {@code mariadb} or {@code h2}.
+ * Generates a script with triggers that reject unfenced writes, and a script that removes them. The dialect is that of
+ * the JDBC driver, unless {@code fencing.dialect} is set. With Flyway or Liquibase, use the goal {@code migration}.
  */
 @Mojo(name = "guards", threadSafe = true, requiresProject = false)
 final class GuardsMojo extends AbstractFencingMojo {
@@ -32,7 +32,7 @@ final class GuardsMojo extends AbstractFencingMojo {
 
     @Override
     void run() {
-        GuardScript script = GuardRun.of(config());
+        GuardScript script = GuardRun.of(config(), dependencies());
         Path install = output("fencing.guards", guards, "guards.sql");
         Path undo = Optional.ofNullable(guardsUndo)
                 .map(named -> output("fencing.guardsUndo", named, ""))

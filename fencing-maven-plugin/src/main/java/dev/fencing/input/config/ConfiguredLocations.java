@@ -28,19 +28,12 @@ public final class ConfiguredLocations {
 
     /** Returns the files. Wildcards are followed, and Spring Boot's {@code {vendor}} matches every database. */
     public static List<Path> files(Setting setting, InputLedger ledger) {
-        IncludedFiles resolver = new IncludedFiles(ledger, ledger.project().sourceRoots());
         List<Path> files = new ArrayList<>();
         List<String> missing = new ArrayList<>();
         for (String item : setting.items()) {
-            String location = item.replace("{vendor}", "*").replace("classpath*:", "classpath:");
-            String base = location.replaceFirst("[^/:]*[*?].*", "");
-            String wildcards = location.substring(base.length()).replaceFirst("/$", "");
+            String wildcards = pattern(item).substring(base(item).length()).replaceFirst("/$", "");
             Glob below = new Glob(wildcards.isEmpty() ? "**" : wildcards + "/**");
-            List<Path> found = resolver.configured(base);
-            if (found.isEmpty() && !base.contains("/")) {
-                // A class path location may be written as a package name.
-                found = resolver.configured(base.replace('.', '/'));
-            }
+            List<Path> found = folders(item, ledger);
             if (found.isEmpty() && !item.startsWith("optional:")) {
                 missing.add(item);
             }
@@ -54,5 +47,22 @@ public final class ConfiguredLocations {
             setting.recordMissing("The configured location " + String.join(", ", missing), ledger);
         }
         return files;
+    }
+
+    /** Returns the existing files and folders that a location refers to, up to its first wildcard. */
+    public static List<Path> folders(String location, InputLedger ledger) {
+        IncludedFiles resolver = new IncludedFiles(ledger, ledger.project().sourceRoots());
+        String base = base(location);
+        List<Path> found = resolver.configured(base);
+        // A class path location may be written as a package name.
+        return found.isEmpty() && !base.contains("/") ? resolver.configured(base.replace('.', '/')) : found;
+    }
+
+    private static String pattern(String location) {
+        return location.replace("{vendor}", "*").replace("classpath*:", "classpath:");
+    }
+
+    private static String base(String location) {
+        return pattern(location).replaceFirst("[^/:]*[*?].*", "");
     }
 }

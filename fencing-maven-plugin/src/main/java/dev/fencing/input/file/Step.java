@@ -1,5 +1,7 @@
 package dev.fencing.input.file;
 
+import java.util.Locale;
+import java.util.Optional;
 import dev.fencing.rule.Migration;
 import dev.fencing.sql.SqlSource;
 import java.util.HashSet;
@@ -13,9 +15,10 @@ import java.util.stream.Stream;
  * @param texts its SQL, in execution order
  * @param undoing the SQL that rolls it back
  * @param javaFiles the paths of the Java sources that it runs
+ * @param databases the databases that it is limited to, in the syntax of Liquibase's {@code dbms}
  */
 public record Step(
-        String name, List<SqlSource> texts, List<SqlSource> undoing, Migration.Timing timing, List<String> javaFiles) {
+        String name, List<SqlSource> texts, List<SqlSource> undoing, Migration.Timing timing, List<String> javaFiles, Optional<String> databases) {
 
     public Step {
         texts = List.copyOf(texts);
@@ -25,6 +28,19 @@ public record Step(
 
     public Migration migration() {
         return new Migration(name, texts, undoing, timing);
+    }
+
+    /** Returns the steps of a history that run on a database. */
+    public static List<Step> on(String dialect, List<Step> history) {
+        return history.stream().filter(step -> step.runsOn(dialect)).toList();
+    }
+
+    private boolean runsOn(String dialect) {
+        List<String> names = List.of(databases.orElse("all").toLowerCase(Locale.ROOT).split("\\s*,\\s*", -1));
+        return !names.contains("!" + dialect)
+                && (names.contains(dialect)
+                        || names.stream().anyMatch(name -> name.equals("all") || name.contains("${"))
+                        || names.stream().allMatch(name -> name.startsWith("!")));
     }
 
     /** Drops the histories that run the same SQL as an earlier one, as those of most profiles do. */

@@ -52,7 +52,7 @@ final class FlywayConfig {
 
     /** Parses a file name without its suffix. */
     Optional<FlywayName> name(String stem) {
-        String separator = settings.value("sqlMigrationSeparator").orElse("__");
+        String separator = separator();
         for (Map.Entry<Kind, String> prefix : prefixes.entrySet()) {
             if (!stem.startsWith(prefix.getValue())) {
                 continue;
@@ -63,10 +63,20 @@ final class FlywayConfig {
                 return Optional.of(new FlywayName(
                         prefix.getKey(),
                         repeatable ? new Version(List.of()) : Version.of(parts[0]),
+                        parts[0],
                         parts.length > 1 ? parts[1].replace('_', ' ') : ""));
             }
         }
         return Optional.empty();
+    }
+
+    /** Returns the name of a versioned migration. */
+    String fileName(String version, String description) {
+        return prefixes.get(Kind.VERSIONED) + version + separator() + description + (suffixes.isEmpty() ? ".sql" : suffixes.get(0));
+    }
+
+    private String separator() {
+        return settings.value("sqlMigrationSeparator").orElse("__");
     }
 
     boolean outOfOrder() {

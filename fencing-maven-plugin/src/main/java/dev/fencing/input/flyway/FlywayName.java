@@ -10,7 +10,7 @@ import java.util.List;
  * @param version empty for repeatable migrations
  * @see <a href="https://documentation.red-gate.com/flyway/flyway-concepts/migrations">Flyway: migrations</a>
  */
-record FlywayName(Kind kind, Version version, String description) {
+record FlywayName(Kind kind, Version version, String writtenVersion, String description) {
 
     /** What Flyway does with a file. */
     enum Kind {

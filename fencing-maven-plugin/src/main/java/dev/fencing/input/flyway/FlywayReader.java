@@ -1,5 +1,6 @@
 package dev.fencing.input.flyway;
 
+import java.util.TreeMap;
 import dev.fencing.input.config.ConfiguredLocations;
 import dev.fencing.input.config.Setting;
 import dev.fencing.input.config.Settings;
@@ -100,6 +101,23 @@ public final class FlywayReader {
                 .toList();
     }
 
+    /** Describes where the versioned migrations among some files are, and how they are named. */
+    public FlywayLayout layout(List<TextFile> files, List<List<Step>> histories) {
+        Map<Path, String> versions = new TreeMap<>();
+        FlywayConfig naming = locations.keySet().iterator().next();
+        for (FlywayConfig config : locations.keySet()) {
+            for (TextFile file : files) {
+                Optional<String> version = name(config, file)
+                        .filter(name -> name.kind() == FlywayName.Kind.VERSIONED || name.kind() == FlywayName.Kind.BASELINE)
+                        .map(FlywayName::writtenVersion);
+                if (version.isPresent() && versions.putIfAbsent(file.file(), version.get()) == null && !isJava(file)) {
+                    naming = config;
+                }
+            }
+        }
+        return FlywayLayout.of(naming, locations.keySet(), versions, histories, ledger);
+    }
+
     /** Returns the SQL that Flyway runs on each new connection. */
     public List<SqlSource> initSql() {
         return locations.keySet().stream()
@@ -155,7 +173,8 @@ public final class FlywayReader {
                         .map(file -> source(config, file))
                         .toList(),
                 config.outOfOrder() ? Migration.Timing.OUT_OF_ORDER : Migration.Timing.IN_ORDER,
-                java.map(TextFile::path).stream().toList());
+                java.map(TextFile::path).stream().toList(),
+                run.file().flatMap(file -> FlywayLayout.database(Path.of(file.folder()))));
     }
 
     /**

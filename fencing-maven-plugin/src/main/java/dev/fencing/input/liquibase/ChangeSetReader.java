@@ -74,7 +74,8 @@ final class ChangeSetReader {
                     modified(set, forward(set), false),
                     modified(set, rollback(set), true),
                     set.timing(),
-                    java));
+                    java,
+                    set.node().value("dbms")));
         }
         return steps;
     }

@@ -1,5 +1,7 @@
 package dev.fencing.input.liquibase;
 
+import dev.fencing.input.file.Step;
+import java.util.stream.Stream;
 import dev.fencing.input.config.Settings;
 import dev.fencing.input.file.FileTree;
 import dev.fencing.input.file.IncludedFiles;
@@ -42,6 +44,9 @@ final class ChangelogWalk {
     /** Kept from the ledger until it is known that no other changelog includes this root and defines its properties. */
     private final List<UnreadPart> unread = new ArrayList<>();
 
+    private final List<RootChangelog.Include> rootIncludes = new ArrayList<>();
+    private boolean rootEndsWithInclude;
+
     /** A changelog, and what it inherits from the includes that lead to it. */
     private record Scope(TextFile file, SqlText comments, boolean ignored, boolean ordered, int depth) {
 
@@ -77,6 +82,10 @@ final class ChangelogWalk {
 
     Set<String> changelogs() {
         return visited.keySet();
+    }
+
+    RootChangelog describe(TextFile root, boolean configured, List<List<Step>> histories) {
+        return new RootChangelog(root, configured, histories, List.copyOf(rootIncludes), rootEndsWithInclude);
     }
 
     List<UnreadPart> unread() {
@@ -144,6 +153,7 @@ final class ChangelogWalk {
     }
 
     private void add(DocumentNode node, Scope scope, ChangelogProperties properties) {
+        rootEndsWithInclude &= scope.depth() > 0;
         changeSets.add(new ChangeSet(
                 scope.file(),
                 node,
@@ -176,8 +186,21 @@ final class ChangelogWalk {
             }
         }
         boolean ordered = scope.ordered() && node.value("resourceComparator").isEmpty();
+        if (scope.depth() == 0 && !ignored) {
+            recordRootInclude(node, scope, targets);
+        }
         targets.forEach(target ->
                 ledger.load(target).ifPresent(file -> visit(file, properties, ignored, ordered, scope.depth() + 1)));
+    }
+
+    private void recordRootInclude(DocumentNode node, Scope scope, List<Path> targets) {
+        boolean selectsSql = ".sql".endsWith(node.value("endsWithFilter").orElse("").toLowerCase(Locale.ROOT));
+        rootIncludes.add(new RootChangelog.Include(
+                targets,
+                resolve(node, "path", scope).stream().filter(any -> selectsSql).findFirst(),
+                Stream.of("context", "contextFilter", "labels", "filter", "resourceFilter", "resourceComparator")
+                        .allMatch(name -> node.value(name).isEmpty())));
+        rootEndsWithInclude = true;
     }
 
     private List<Path> folder(DocumentNode node, Scope scope) {

@@ -37,7 +37,12 @@ public final class LiquibaseHistories {
      *
      * @param included the files that belong to a changelog, and so are not scripts of their own
      */
-    public record Result(List<List<Step>> histories, Set<String> included) {}
+    public record Result(List<RootChangelog> roots, Set<String> included) {
+
+        public List<List<Step>> histories() {
+            return roots.stream().flatMap(root -> root.histories().stream()).toList();
+        }
+    }
 
     public LiquibaseHistories(List<Map<String, Setting>> documents, InputLedger ledger, DialectChoice dialects) {
         this.ledger = ledger;
@@ -93,18 +98,17 @@ public final class LiquibaseHistories {
         }
         roots.values().forEach(root -> root.unread().forEach(ledger::unread));
         return new Result(
-                roots.values().stream()
-                        .flatMap(root -> root.histories().stream())
-                        .toList(),
+                roots.values().stream().map(Root::changelog).toList(),
                 roots.values().stream().flatMap(root -> root.files().stream()).collect(Collectors.toSet()));
     }
 
-    private record Root(List<List<Step>> histories, Set<String> files, List<UnreadPart> unread) {}
+    private record Root(RootChangelog changelog, Set<String> files, List<UnreadPart> unread) {}
 
     private Root root(TextFile file, List<TextFile> javaSources) {
         List<List<Step>> histories = new ArrayList<>();
         Set<String> files = new HashSet<>();
         List<UnreadPart> unread = new ArrayList<>();
+        List<ChangelogWalk> walks = new ArrayList<>();
         for (Settings settings : configurations) {
             Set<String> seen = new HashSet<>(Set.of(""));
             Deque<String> conditions = new ArrayDeque<>(seen);
@@ -112,6 +116,7 @@ public final class LiquibaseHistories {
                 Environment environment = new Environment(conditions.remove());
                 ChangelogWalk walk = new ChangelogWalk(file, settings, environment, parser, resolver, ledger);
                 ChangeSetReader reader = new ChangeSetReader(environment, resolver, ledger, dialects, javaSources);
+                walks.add(walk);
                 histories.add(reader.steps(walk.changeSets()));
                 files.addAll(walk.changelogs());
                 files.addAll(reader.files());
@@ -120,6 +125,6 @@ public final class LiquibaseHistories {
                 environment.conditions().stream().filter(seen::add).forEach(conditions::add);
             }
         }
-        return new Root(Step.distinct(histories), files, unread);
+        return new Root(walks.get(0).describe(file, configured.containsKey(file.path()), Step.distinct(histories)), files, unread);
     }
 }

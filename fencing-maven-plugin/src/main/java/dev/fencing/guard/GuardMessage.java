@@ -1,11 +1,11 @@
 package dev.fencing.guard;
 
 /** What a guard says when it refuses. */
-final class Refusal {
+final class GuardMessage {
 
     private final GuardedTable table;
 
-    Refusal(GuardedTable table) {
+    GuardMessage(GuardedTable table) {
         this.table = table;
     }
 

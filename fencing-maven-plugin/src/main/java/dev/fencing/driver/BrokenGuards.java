@@ -1,0 +1,117 @@
+package dev.fencing.driver;
+
+import java.util.ArrayList;
+import dev.fencing.rule.CheckResult;
+import dev.fencing.table.Declarations;
+import dev.fencing.rule.Finding;
+import dev.fencing.guard.GuardDialect;
+import dev.fencing.guard.GuardScript;
+import dev.fencing.guard.GuardState;
+import dev.fencing.guard.GuardVersion;
+import dev.fencing.guard.GuardedTable;
+import java.util.HashSet;
+import dev.fencing.input.Inputs;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import dev.fencing.rule.Rule;
+import dev.fencing.guard.ScriptedGuard;
+import java.util.Set;
+import dev.fencing.sql.SqlSource;
+import dev.fencing.sql.StatementDigest;
+import dev.fencing.input.file.Step;
+import java.util.stream.Stream;
+import dev.fencing.sql.Token;
+import dev.fencing.sql.Tokens;
+import dev.fencing.guard.ScriptedGuard.Cause;
+
+/** Reports the migrations that drop, disable or change a guard which no later migration restores. */
+final class BrokenGuards {
+
+    private static final String REMEDY =
+            "Restore the guards in a later migration: mvn fencing:migration writes one. See " + GuardScript.PAGE;
+
+    private BrokenGuards() {}
+
+    /** Checks each history as it runs on each database. Undo scripts and rollbacks are not part of it. */
+    static CheckResult in(Inputs inputs, Declarations declarations) {
+        // Flyway runs these callbacks after every deployment.
+        List<SqlSource> afterwards = inputs.scripts().stream()
+                .filter(script -> script.path().matches("(?:.*/)?afterMigrate(?:Applied)?(?:__[^/]*)?\\.\\w+"))
+                .toList();
+        Set<Finding> findings = new LinkedHashSet<>();
+        for (List<Step> history : inputs.histories()) {
+            boolean varies = history.stream().anyMatch(step -> step.databases().isPresent());
+            for (String dialect : varies ? GuardDialect.IDS : GuardDialect.IDS.subList(0, 1)) {
+                GuardState state = GuardState.after(Stream.concat(
+                                Step.on(dialect, history).stream().flatMap(step -> step.texts().stream()),
+                                afterwards.stream())
+                        .toList());
+                GuardedTable.of(declarations).stream()
+                        .filter(table -> !state.isRemoved(table.name()))
+                        .forEach(table -> findings.addAll(check(table, state)));
+            }
+        }
+        return new CheckResult(List.copyOf(findings), List.of());
+    }
+
+    private static List<Finding> check(GuardedTable table, GuardState state) {
+        List<ScriptedGuard> guards = state.guards().stream()
+                .filter(guard -> table.name().matches(guard.table()))
+                .toList();
+        if (guards.isEmpty()) {
+            return List.of();
+        }
+        List<GuardState> generated = GuardDialect.IDS.stream()
+                .flatMap(dialect -> Stream.of(GuardVersion.values())
+                        .map(version -> GuardState.generated(table, dialect, version)))
+                .toList();
+        Map<Cause, List<String>> broken = new LinkedHashMap<>();
+        for (ScriptedGuard guard : guards) {
+            cause(guard, state, generated)
+                    .ifPresent(cause -> broken.computeIfAbsent(cause, key -> new ArrayList<>())
+                            .add(guard.name().name()));
+        }
+        return broken.entrySet().stream()
+                .map(entry -> finding(table, entry.getKey(), entry.getValue()))
+                .toList();
+    }
+
+    private static Optional<Cause> cause(ScriptedGuard guard, GuardState state, List<GuardState> generated) {
+        Set<String> definitions = new HashSet<>();
+        Set<Optional<String>> functions = new HashSet<>();
+        for (GuardState expected : generated) {
+            expected.guards().stream().filter(guard::isSameTrigger).forEach(wanted -> {
+                definitions.add(wanted.definition());
+                functions.add(expected.functionDefinition(wanted));
+            });
+        }
+        if (definitions.isEmpty()) {
+            // Only an earlier declaration needed this trigger.
+            return Optional.empty();
+        }
+        return guard.lostBy()
+                .or(guard::disabledBy)
+                .or(() -> guard.replacedBy().filter(any -> !definitions.contains(guard.definition())))
+                .or(() -> state.functionReplacedBy(guard)
+                        .filter(any -> !functions.contains(state.functionDefinition(guard))));
+    }
+
+    private static Finding finding(GuardedTable table, Cause cause, List<String> triggers) {
+        Tokens at = cause.at();
+        int start = at.text().sourceOffset(at.start());
+        return new Finding(
+                        Rule.BrokenGuard,
+                        cause.path(),
+                        start,
+                        Math.max(start, at.text().sourceOffset(at.end() - 1) + 1),
+                        Optional.of(table.name().toString()),
+                        "This statement " + cause.action() + (triggers.size() == 1 ? " the guard " : " the guards ")
+                                + String.join(", ", triggers) + ". No later migration restores the guards that the"
+                                + " declaration of " + table.name() + " needs.",
+                        Optional.of(REMEDY))
+                .about(StatementDigest.of(at.list().stream().map(Token::value)));
+    }
+}

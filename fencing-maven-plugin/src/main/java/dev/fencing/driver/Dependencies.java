@@ -1,0 +1,94 @@
+package dev.fencing.driver;
+
+import dev.fencing.guard.GuardDialect;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import dev.fencing.guard.UnguardedDialectException;
+/**
+ * The libraries that a module runs with, which tell its databases and its migration tool.
+ *
+ * @param declared those that a POM names, in any profile
+ * @param resolved those on the class path, including transitive ones
+ */
+public record Dependencies(List<Library> declared, List<Library> resolved) {
+
+    public static final Dependencies NONE = new Dependencies(List.of(), List.of());
+
+    private static final String H2 = "h2";
+
+    /** The database of each JDBC driver, by artifact id. */
+    private static final Map<String, String> DRIVERS = Map.of(
+            "postgresql", "postgresql",
+            "mysql-connector-j(?:ava)?", "mysql",
+            "mariadb-java-client", "mariadb",
+            "h2", H2,
+            "ojdbc\\d+", "oracle",
+            "mssql-jdbc", "sqlserver",
+            "sqlite-jdbc", "sqlite",
+            "jcc", "db2");
+
+    /** A dependency. */
+    public record Library(String groupId, String artifactId, boolean testOnly) {}
+
+    /**
+     * Returns the dialects to generate guards for: those of production, then H2 if it is used beside them.
+     *
+     * @param option the value of {@code fencing.dialect}
+     * @throws ConfigurationException if the production database is unknown or has no guards
+     */
+    List<String> dialects(String option) {
+        Set<String> dialects = new LinkedHashSet<>(option.strip().equalsIgnoreCase("auto") ? production() : List.of(option.strip().toLowerCase(Locale.ROOT)));
+        try {
+            dialects.forEach(GuardDialect::named);
+        } catch (UnguardedDialectException unsupported) {
+            throw new ConfigurationException(String.valueOf(unsupported.getMessage()));
+        }
+        if (databases(all()).contains(H2)) {
+            dialects.add(H2);
+        }
+        return List.copyOf(dialects);
+    }
+
+    /** A driver that a POM names counts before one that a library brings along, and H2 counts last. */
+    private List<String> production() {
+        for (List<Library> libraries : List.of(declared, resolved)) {
+            List<String> found = databases(libraries.stream()).stream().filter(name -> !name.equals(H2)).toList();
+            List<String> guarded = found.stream().filter(GuardDialect.IDS::contains).toList();
+            if (!found.isEmpty()) {
+                return guarded.isEmpty() ? found : guarded;
+            }
+        }
+        if (databases(all().filter(library -> !library.testOnly())).contains(H2)) {
+            return List.of(H2);
+        }
+        throw new ConfigurationException("The production database is unknown, because no JDBC driver for it is among"
+                + " the dependencies. Set -Dfencing.dialect to postgresql, mysql, mariadb or h2.");
+    }
+
+    public boolean hasDriver() {
+        return !databases(all().filter(library -> !library.testOnly())).isEmpty();
+    }
+
+    boolean usesFlyway() {
+        return all().anyMatch(library -> library.groupId().equals("org.flywaydb"));
+    }
+
+    private Stream<Library> all() {
+        return Stream.concat(declared.stream(), resolved.stream());
+    }
+
+    private static List<String> databases(Stream<Library> libraries) {
+        // Testcontainers names its modules after the databases.
+        return libraries
+                .filter(library -> !library.groupId().equals("org.testcontainers"))
+                .flatMap(library -> DRIVERS.entrySet().stream().filter(driver -> library.artifactId().matches(driver.getKey())))
+                .map(Map.Entry::getValue)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+}

@@ -1,0 +1,192 @@
+package dev.fencing.guard;
+
+import java.util.ArrayList;
+import dev.fencing.sql.dialect.Dialects;
+import java.util.function.Function;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.function.Predicate;
+import dev.fencing.schema.SchemaChange;
+import dev.fencing.schema.SchemaChanges;
+import java.util.Set;
+import dev.fencing.sql.SqlSource;
+import dev.fencing.sql.SqlText;
+import dev.fencing.sql.script.Statements;
+import dev.fencing.table.TableName;
+import dev.fencing.guard.ScriptedGuard.Cause;
+import dev.fencing.schema.Definition;
+import dev.fencing.sql.script.Statement;
+
+/** The guards that a sequence of scripts leaves in a database. */
+public final class GuardState {
+
+    /** The names in a generated {@code CREATE TRIGGER}, as they are written. */
+    private static final Pattern NAMES =
+            Pattern.compile("(?is)TRIGGER\\s++(.{1,600}?)\\s++(?:BEFORE|AFTER)\\s.{0,300}?\\sON\\s++(.{1,600}?)\\s++FOR\\s");
+
+    /** Quoting and layout, which differ between releases and migration tools. */
+    private static final Pattern LAYOUT = Pattern.compile("(?i)\\$\\w*+\\$|[\\s'\"`;]++|\\bOR\\s++REPLACE\\b");
+
+    /** @param replacedBy the statement that defined it, if a guard called it at the time */
+    private record GuardFunction(TableName name, String definition, Optional<Cause> replacedBy) {}
+
+    private final List<ScriptedGuard> guards = new ArrayList<>();
+    private final List<GuardFunction> functions = new ArrayList<>();
+    private final Set<TableName> removedTables = new HashSet<>();
+
+    private GuardState() {}
+
+    /** Runs some scripts in order. Those before the first guard are not parsed. */
+    public static GuardState after(List<SqlSource> scripts) {
+        GuardState state = new GuardState();
+        scripts.stream().dropWhile(script -> !mentionsGuard(script)).forEach(state::run);
+        return state;
+    }
+
+    /** Returns the guards that are generated for a table. */
+    public static GuardState generated(GuardedTable table, String dialect, GuardVersion version) {
+        GuardDialect generator = GuardDialect.named(dialect);
+        SqlText script = SqlText.of(generator.asScript(generator.install(table, version)));
+        return after(List.of(new SqlSource("", script, Dialects.named(dialect))));
+    }
+
+    private static boolean mentionsGuard(SqlSource script) {
+        return script.text().chars().indexOf(GuardName.PREFIX, 0) >= 0;
+    }
+
+    /** Returns every guard that was created, including those that were lost since. */
+    public List<ScriptedGuard> guards() {
+        return List.copyOf(guards);
+    }
+
+    /** Whether a table was dropped or renamed, and no other has taken its name. */
+    public boolean isRemoved(TableName table) {
+        return removedTables.stream().anyMatch(table::matches);
+    }
+
+    /** Whether all guards of another state exist here, enabled and with the same definitions. */
+    public boolean includes(GuardState expected) {
+        return expected.guards.stream().allMatch(wanted -> guards.stream()
+                .anyMatch(guard -> guard.isSameTrigger(wanted)
+                        && guard.exists()
+                        && guard.disabledBy().isEmpty()
+                        && guard.definition().equals(wanted.definition())
+                        && functionDefinition(guard).equals(expected.functionDefinition(wanted))));
+    }
+
+    /** Returns the definition of the function that a guard calls, without layout. */
+    public Optional<String> functionDefinition(ScriptedGuard guard) {
+        return function(guard).map(GuardFunction::definition);
+    }
+
+    /** Returns the statement that last redefined the function of a guard. */
+    public Optional<Cause> functionReplacedBy(ScriptedGuard guard) {
+        return function(guard).flatMap(GuardFunction::replacedBy);
+    }
+
+    private Optional<GuardFunction> function(ScriptedGuard guard) {
+        return functions.stream()
+                .filter(function -> calls(guard, function.name()))
+                .findFirst();
+    }
+
+    private void run(SqlSource script) {
+        for (Statement statement : Statements.split(script.text(), script.dialect())) {
+            if (!statement.dataOnly()) {
+                SchemaChanges.in(statement, script.dialect())
+                        .forEach(change -> apply(change, action -> new Cause(script.path(), change.at(), action)));
+            }
+        }
+    }
+
+    private void apply(SchemaChange change, Function<String, Cause> cause) {
+        if (change instanceof SchemaChange.Define define) {
+            define(define, cause);
+        } else if (change instanceof SchemaChange.Undefine drop && drop.kind() == Definition.Kind.TRIGGER) {
+            lose(
+                    guard -> guard.name().matches(drop.name())
+                            && drop.on().map(guard.table()::matches).orElse(true),
+                    cause.apply("drops"));
+        } else if (change instanceof SchemaChange.Undefine drop && drop.kind() == Definition.Kind.ROUTINE) {
+            lose(guard -> calls(guard, drop.name()), cause.apply("drops the function of"));
+        } else if (change instanceof SchemaChange.SwitchTrigger toggle) {
+            guards.replaceAll(guard -> guard.table().matches(toggle.table())
+                            && toggle.trigger().map(guard.name().name()::equals).orElse(true)
+                    ? guard.disabled(toggle.fires() ? Optional.empty() : Optional.of(cause.apply("disables")))
+                    : guard);
+        } else if (change instanceof SchemaChange.DropTable drop) {
+            remove(drop.table(), cause.apply("drops the table, and with it"));
+        } else if (change instanceof SchemaChange.RenameTable rename) {
+            rename(rename, cause.apply("renames the table, which takes along"));
+        } else if (change instanceof SchemaChange.CreateTable create) {
+            removedTables.removeIf(create.table()::matches);
+        }
+    }
+
+    private void define(SchemaChange.Define define, Function<String, Cause> cause) {
+        Definition definition = define.definition();
+        if (!definition.name().name().contains(GuardName.PREFIX)) {
+            return;
+        }
+        String written = define.at().asWritten();
+        String text = LAYOUT.matcher(written).replaceAll("").toLowerCase(Locale.ROOT);
+        if (definition.kind() == Definition.Kind.ROUTINE) {
+            functions.removeIf(function -> function.name().matches(definition.name()));
+            boolean isCalled = guards.stream().anyMatch(guard -> guard.exists() && calls(guard, definition.name()));
+            functions.add(new GuardFunction(
+                    definition.name(),
+                    text,
+                    Optional.of(cause.apply("replaces the function of")).filter(any -> isCalled)));
+        } else if (definition.kind() == Definition.Kind.TRIGGER && definition.on().isPresent()) {
+            TableName table = definition.on().get();
+            boolean replaces = guards.removeIf(
+                    guard -> guard.table().matches(table) && guard.name().matches(definition.name()));
+            guards.add(new ScriptedGuard(
+                    table,
+                    definition.name(),
+                    text,
+                    definition.calls(),
+                    drop(definition, written),
+                    Optional.of(cause.apply("changes the definition of")).filter(any -> replaces),
+                    Optional.empty(),
+                    Optional.empty()));
+        }
+    }
+
+    /** Only PostgreSQL, whose triggers call functions, names the table in {@code DROP TRIGGER}. */
+    private static String drop(Definition trigger, String written) {
+        Matcher names = NAMES.matcher(written);
+        boolean found = names.find();
+        String table = found ? names.group(2) : trigger.on().orElseThrow().toString();
+        return "DROP TRIGGER IF EXISTS " + (found ? names.group(1) : trigger.name())
+                + (trigger.calls().isPresent() ? " ON " + table : "");
+    }
+
+    private void rename(SchemaChange.RenameTable rename, Cause cause) {
+        List<ScriptedGuard> moved = guards.stream()
+                .filter(guard -> guard.exists() && guard.table().matches(rename.from()))
+                .map(guard -> guard.movedTo(rename.to()))
+                .toList();
+        remove(rename.from(), cause);
+        guards.removeIf(guard -> moved.stream().anyMatch(guard::isSameTrigger));
+        guards.addAll(moved);
+        removedTables.removeIf(rename.to()::matches);
+    }
+
+    private void remove(TableName table, Cause cause) {
+        lose(guard -> guard.table().matches(table), cause);
+        removedTables.add(table);
+    }
+
+    private void lose(Predicate<ScriptedGuard> affected, Cause cause) {
+        guards.replaceAll(guard -> affected.test(guard) ? guard.lost(cause) : guard);
+    }
+
+    private static boolean calls(ScriptedGuard guard, TableName function) {
+        return guard.function().filter(function::matches).isPresent();
+    }
+}

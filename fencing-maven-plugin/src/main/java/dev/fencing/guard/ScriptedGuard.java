@@ -1,0 +1,63 @@
+package dev.fencing.guard;
+
+import java.util.Optional;
+import dev.fencing.table.TableName;
+import dev.fencing.sql.Tokens;
+/**
+ * A guard that a script has created, and what later statements did to it.
+ *
+ * @param table the table that it is on, after any renaming
+ * @param name the trigger's name
+ * @param definition its {@code CREATE TRIGGER}, without layout
+ * @param function the function that it calls, on PostgreSQL
+ * @param drop a statement that drops it, without a delimiter
+ * @param replacedBy the statement that created it, if it took the place of an earlier guard
+ * @param lostBy the statement that dropped it, or that took its table away
+ * @param disabledBy the statement that disabled it
+ */
+public record ScriptedGuard(
+        TableName table,
+        TableName name,
+        String definition,
+        Optional<TableName> function,
+        String drop,
+        Optional<Cause> replacedBy,
+        Optional<Cause> lostBy,
+        Optional<Cause> disabledBy) {
+
+    /**
+     * A statement that affects a guard.
+     *
+     * @param action what it does to the guard, as a verb phrase
+     */
+    public record Cause(String path, Tokens at, String action) {}
+
+    /** Whether the trigger exists, enabled or not. */
+    public boolean exists() {
+        return lostBy.isEmpty();
+    }
+
+    /** Whether another guard has the same name and table, whatever its definition. */
+    public boolean isSameTrigger(ScriptedGuard other) {
+        return table.matches(other.table) && name.name().equals(other.name.name());
+    }
+
+    /** Keeps the first cause, which is the statement to correct. */
+    ScriptedGuard lost(Cause cause) {
+        return new ScriptedGuard(
+                table, name, definition, function, drop, replacedBy, lostBy.or(() -> Optional.of(cause)), disabledBy);
+    }
+
+    ScriptedGuard disabled(Optional<Cause> cause) {
+        return new ScriptedGuard(table, name, definition, function, drop, replacedBy, lostBy, cause);
+    }
+
+    ScriptedGuard movedTo(TableName other) {
+        String moved = function.isEmpty()
+                ? drop
+                : "DROP TRIGGER IF EXISTS " + name.name() + " ON "
+                        + other.schema().map(schema -> PostgreSqlGuards.quoted(schema) + ".").orElse("")
+                        + PostgreSqlGuards.quoted(other.name());
+        return new ScriptedGuard(other, name, definition, function, moved, replacedBy, lostBy, disabledBy);
+    }
+}

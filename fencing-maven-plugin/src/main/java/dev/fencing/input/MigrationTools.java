@@ -1,0 +1,13 @@
+package dev.fencing.input;
+
+import dev.fencing.input.flyway.FlywayLayout;
+import java.util.List;
+import java.util.Optional;
+import dev.fencing.input.liquibase.RootChangelog;
+import dev.fencing.input.config.Setting;
+/**
+ * How a module's migrations are organised, for a goal that adds one.
+ *
+ * @param leaseTable the setting {@code fencing.runtime.lease-table}
+ */
+public record MigrationTools(FlywayLayout flyway, List<RootChangelog> changelogs, Optional<Setting> leaseTable) {}

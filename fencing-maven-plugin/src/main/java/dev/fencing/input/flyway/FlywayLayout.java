@@ -1,0 +1,116 @@
+package dev.fencing.input.flyway;
+
+import java.util.ArrayList;
+import java.util.function.BiFunction;
+import java.util.Collection;
+import dev.fencing.input.config.ConfiguredLocations;
+import dev.fencing.input.file.FileTree;
+import dev.fencing.input.file.InputLedger;
+import java.util.List;
+import java.util.Locale;
+import dev.fencing.input.file.Location;
+import java.util.Map;
+import java.util.Optional;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import dev.fencing.input.config.Setting;
+import dev.fencing.input.config.Settings;
+import dev.fencing.input.file.Step;
+import java.util.function.Supplier;
+/**
+ * Where a module keeps its Flyway migrations, for a goal that adds one.
+ *
+ * @param versions the version of each versioned or baseline migration, as its name writes it
+ * @param testVersions lists the versions that migrations in the test resources use
+ * @param locations the configured locations, or else the default one
+ * @param settings the settings that list locations
+ * @param baselineVersion the version up to which Flyway skips migrations on an existing database
+ * @param fileName makes a file name from a version and a description
+ */
+public record FlywayLayout(
+        Map<Path, String> versions,
+        Supplier<List<String>> testVersions,
+        List<List<Step>> histories,
+        List<Folders> locations,
+        List<Setting> settings,
+        Optional<String> baselineVersion,
+        BiFunction<String, String, String> fileName) {
+
+    /** Spring Boot replaces this in a location with the name of the database. */
+    public static final String VENDOR = "{vendor}";
+
+    /** The location that Flyway reads if none is configured. */
+    public static final String DEFAULT_LOCATION = "classpath:db/migration";
+
+    private static final Pattern DATABASE = Pattern.compile("postgres(?:ql)?|mysql|mariadb|h2|oracle|sqlserver|sqlite");
+
+    /**
+     * One location.
+     *
+     * @param name as it is configured
+     * @param folders the folders that it refers to, up to any wildcard or {@link #VENDOR}
+     * @param inEveryProfile whether all configurations list it
+     */
+    public record Folders(String name, List<Path> folders, boolean inEveryProfile) {
+
+        public boolean contains(Path file) {
+            return folders.stream().anyMatch(file::startsWith);
+        }
+    }
+
+    static FlywayLayout of(
+            FlywayConfig naming,
+            Collection<FlywayConfig> configs,
+            Map<Path, String> versions,
+            List<List<Step>> histories,
+            InputLedger ledger) {
+        List<Setting> settings = configs.stream()
+                .flatMap(config -> config.settings().option("locations").stream())
+                .distinct()
+                .toList();
+        List<List<String>> lists = new ArrayList<>(settings.stream().map(Setting::items).toList());
+        if (settings.stream().allMatch(setting -> setting.origin().file().name().startsWith("application-"))) {
+            lists.add(List.of(DEFAULT_LOCATION));
+        }
+        List<Folders> locations = lists.stream()
+                .flatMap(List::stream)
+                .distinct()
+                .map(name -> new Folders(
+                        name,
+                        ConfiguredLocations.folders(name, ledger),
+                        lists.stream().allMatch(list -> list.contains(name))))
+                .toList();
+        Settings own = naming.settings();
+        Optional<String> baseline = own.value("baselineOnMigrate")
+                .filter(value -> !value.equalsIgnoreCase("false"))
+                .map(any -> own.value("baselineVersion").orElse("1"))
+                .filter(version -> version.matches("[0-9]++(?:[._][0-9]++)*+"));
+        return new FlywayLayout(versions, () -> testVersions(naming, ledger), histories, locations, settings, baseline, naming::fileName);
+    }
+
+    private static List<String> testVersions(FlywayConfig naming, InputLedger ledger) {
+        Path folder = ledger.project().folder().resolve("src/test/resources");
+        return FileTree.of(new Location(folder, false), ledger.separate()).stream()
+                .flatMap(file -> naming.stem(String.valueOf(file.getFileName())).flatMap(naming::name).stream())
+                .filter(name -> name.kind() == FlywayName.Kind.VERSIONED)
+                .map(FlywayName::writtenVersion)
+                .toList();
+    }
+
+    /** Compares two versions as Flyway does. */
+    public static int compare(String one, String other) {
+        return FlywayName.Version.of(one).compareTo(FlywayName.Version.of(other));
+    }
+
+    /** Returns the database that a folder, or the nearest one above it, is named after. */
+    public static Optional<String> database(Path relativeFolder) {
+        Optional<String> nearest = Optional.empty();
+        for (Path name : relativeFolder) {
+            String word = name.toString().toLowerCase(Locale.ROOT);
+            if (DATABASE.matcher(word).matches()) {
+                nearest = Optional.of(word.startsWith("postgres") ? "postgresql" : word);
+            }
+        }
+        return nearest;
+    }
+}

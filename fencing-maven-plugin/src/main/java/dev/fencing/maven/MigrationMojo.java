@@ -1,0 +1,55 @@
+package dev.fencing.maven;
+
+import java.util.ArrayList;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.List;
+import java.time.LocalDateTime;
+import dev.fencing.driver.MigrationRun;
+import org.apache.maven.plugins.annotations.Mojo;
+import java.time.ZoneOffset;
+import dev.fencing.driver.MigrationRun.BuildModule;
+
+/**
+ * Writes the lease table, missing epoch columns and the guards as the next Flyway version or as a Liquibase changelog,
+ * and prints what remains to be done. The databases are those of the JDBC drivers, unless {@code fencing.dialect} is
+ * set. It writes only what the existing migrations lack, and never changes a file.
+ */
+@Mojo(name = "migration", threadSafe = true, requiresProject = false)
+final class MigrationMojo extends AbstractFencingMojo {
+
+    @Override
+    void run() {
+        BuildModule module = new BuildModule(config(), this::dependencies);
+        if (isDelegated() && pending().isEmpty()) {
+            // This module has its own plugin class loader, so the top module cannot use its configuration.
+            write(List.of(module));
+        } else {
+            pending().add(module);
+        }
+    }
+
+    /** Which module gets the migration depends on the migrations of all. */
+    @Override
+    void afterAllModules() {
+        List<BuildModule> modules = new ArrayList<>();
+        if (pending().drainTo(modules) > 0) {
+            write(modules);
+        }
+    }
+
+    private void write(List<BuildModule> modules) {
+        MigrationRun.Result result = MigrationRun.of(modules, LocalDateTime.now(ZoneOffset.UTC));
+        result.messages().forEach(getLog()::info);
+        if (result.steps().isEmpty()) {
+            getLog().info("Nothing remains to be done.");
+        } else {
+            getLog().warn("What remains to be done:");
+            result.steps().forEach(step -> ("- " + step.replace("\n", "\n    ")).lines().forEach(getLog()::warn));
+        }
+    }
+
+    private BlockingQueue<BuildModule> pending() {
+        return SessionState.of(session(), MigrationMojo.class, LinkedBlockingQueue::new);
+    }
+}

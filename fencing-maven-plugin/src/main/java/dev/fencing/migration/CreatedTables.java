@@ -1,0 +1,40 @@
+package dev.fencing.migration;
+
+import java.util.stream.Collectors;
+import dev.fencing.rule.FenceChecker;
+import java.util.List;
+import dev.fencing.schema.Schema;
+import dev.fencing.input.file.Step;
+import java.util.stream.Stream;
+import dev.fencing.table.TableName;
+import dev.fencing.table.TableOptions;
+import dev.fencing.schema.Table;
+
+/** Tells which of some tables the migrations create, and with which columns. */
+public record CreatedTables(List<Schema> schemas) {
+
+    /** Parses the migrations that concern these tables. */
+    public static CreatedTables in(List<List<Step>> histories, List<TableName> tables) {
+        String names = tables.stream().map(table -> '"' + table.name() + '"').distinct().collect(Collectors.joining(","));
+        FenceChecker checker = new FenceChecker(TableOptions.parse(names, ""));
+        return new CreatedTables(histories.stream()
+                .map(history -> checker.schemaAfter(history.stream().map(Step::migration).toList()))
+                .toList());
+    }
+
+    public boolean has(TableName table) {
+        return definitions(table).findAny().isPresent();
+    }
+
+    /** Whether a table is created, and certainly without this column. */
+    boolean lacks(TableName table, String column) {
+        return definitions(table).anyMatch(Table::columnsKnown)
+                && schemas.stream()
+                        .flatMap(schema -> schema.tables(table).stream())
+                        .allMatch(each -> each.column(column).isEmpty());
+    }
+
+    private Stream<Table> definitions(TableName table) {
+        return schemas.stream().flatMap(schema -> schema.tables(table).stream()).filter(Table::created);
+    }
+}

@@ -1,0 +1,5 @@
+/** Generates the Flyway or Liquibase migration that adds the lease table, the epoch columns and the guards. */
+@NullMarked
+package dev.fencing.migration;
+
+import org.jspecify.annotations.NullMarked;
