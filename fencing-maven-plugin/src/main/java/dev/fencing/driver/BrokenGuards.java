@@ -1,31 +1,31 @@
 package dev.fencing.driver;
 
-import java.util.ArrayList;
-import dev.fencing.rule.CheckResult;
-import dev.fencing.table.Declarations;
-import dev.fencing.rule.Finding;
 import dev.fencing.guard.GuardDialect;
 import dev.fencing.guard.GuardScript;
 import dev.fencing.guard.GuardState;
 import dev.fencing.guard.GuardVersion;
 import dev.fencing.guard.GuardedTable;
-import java.util.HashSet;
+import dev.fencing.guard.ScriptedGuard;
+import dev.fencing.guard.ScriptedGuard.Cause;
 import dev.fencing.input.Inputs;
+import dev.fencing.input.file.Step;
+import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.Rule;
+import dev.fencing.sql.SqlSource;
+import dev.fencing.sql.StatementDigest;
+import dev.fencing.sql.Token;
+import dev.fencing.sql.Tokens;
+import dev.fencing.table.Declarations;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import dev.fencing.rule.Rule;
-import dev.fencing.guard.ScriptedGuard;
 import java.util.Set;
-import dev.fencing.sql.SqlSource;
-import dev.fencing.sql.StatementDigest;
-import dev.fencing.input.file.Step;
 import java.util.stream.Stream;
-import dev.fencing.sql.Token;
-import dev.fencing.sql.Tokens;
-import dev.fencing.guard.ScriptedGuard.Cause;
 
 /** Reports the migrations that drop, disable or change a guard which no later migration restores. */
 final class BrokenGuards {
@@ -65,8 +65,8 @@ final class BrokenGuards {
             return List.of();
         }
         List<GuardState> generated = GuardDialect.IDS.stream()
-                .flatMap(dialect -> Stream.of(GuardVersion.values())
-                        .map(version -> GuardState.generated(table, dialect, version)))
+                .flatMap(dialect ->
+                        Stream.of(GuardVersion.values()).map(version -> GuardState.generated(table, dialect, version)))
                 .toList();
         Map<Cause, List<String>> broken = new LinkedHashMap<>();
         for (ScriptedGuard guard : guards) {

@@ -1,13 +1,14 @@
 package dev.fencing.driver;
 
 import dev.fencing.guard.GuardDialect;
+import dev.fencing.guard.UnguardedDialectException;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import dev.fencing.guard.UnguardedDialectException;
+
 /**
  * The libraries that a module runs with, which tell its databases and its migration tool.
  *
@@ -41,7 +42,10 @@ public record Dependencies(List<Library> declared, List<Library> resolved) {
      * @throws ConfigurationException if the production database is unknown or has no guards
      */
     List<String> dialects(String option) {
-        Set<String> dialects = new LinkedHashSet<>(option.strip().equalsIgnoreCase("auto") ? production() : List.of(option.strip().toLowerCase(Locale.ROOT)));
+        Set<String> dialects = new LinkedHashSet<>(
+                option.strip().equalsIgnoreCase("auto")
+                        ? production()
+                        : List.of(option.strip().toLowerCase(Locale.ROOT)));
         try {
             dialects.forEach(GuardDialect::named);
         } catch (UnguardedDialectException unsupported) {
@@ -56,8 +60,11 @@ public record Dependencies(List<Library> declared, List<Library> resolved) {
     /** A driver that a POM names counts before one that a library brings along, and H2 counts last. */
     private List<String> production() {
         for (List<Library> libraries : List.of(declared, resolved)) {
-            List<String> found = databases(libraries.stream()).stream().filter(name -> !name.equals(H2)).toList();
-            List<String> guarded = found.stream().filter(GuardDialect.IDS::contains).toList();
+            List<String> found = databases(libraries.stream()).stream()
+                    .filter(name -> !name.equals(H2))
+                    .toList();
+            List<String> guarded =
+                    found.stream().filter(GuardDialect.IDS::contains).toList();
             if (!found.isEmpty()) {
                 return guarded.isEmpty() ? found : guarded;
             }
@@ -85,7 +92,8 @@ public record Dependencies(List<Library> declared, List<Library> resolved) {
         // Testcontainers names its modules after the databases.
         return libraries
                 .filter(library -> !library.groupId().equals("org.testcontainers"))
-                .flatMap(library -> DRIVERS.entrySet().stream().filter(driver -> library.artifactId().matches(driver.getKey())))
+                .flatMap(library -> DRIVERS.entrySet().stream()
+                        .filter(driver -> library.artifactId().matches(driver.getKey())))
                 .map(Map.Entry::getValue)
                 .distinct()
                 .sorted()

@@ -3,7 +3,6 @@ package dev.fencing.driver;
 import dev.fencing.guard.GuardDialect;
 import dev.fencing.guard.GuardScript;
 import dev.fencing.guard.GuardedTable;
-import dev.fencing.guard.UnguardedDialectException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;

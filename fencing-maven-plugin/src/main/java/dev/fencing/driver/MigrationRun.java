@@ -1,34 +1,35 @@
 package dev.fencing.driver;
 
-import java.util.ArrayList;
-import dev.fencing.migration.Changes;
-import java.util.stream.Collectors;
-import dev.fencing.migration.CreatedTables;
-import java.nio.file.FileAlreadyExistsException;
-import dev.fencing.input.file.FileTree;
-import java.nio.file.Files;
-import dev.fencing.migration.FlywayTarget;
 import dev.fencing.guard.GuardedTable;
-import java.io.IOException;
 import dev.fencing.input.Inputs;
-import dev.fencing.migration.LeaseTable;
-import java.util.LinkedHashMap;
-import dev.fencing.migration.LiquibaseTarget;
-import java.util.List;
-import java.time.LocalDateTime;
-import java.util.Map;
-import dev.fencing.migration.MigrationTarget;
 import dev.fencing.input.MigrationTools;
-import java.util.Optional;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
-import java.util.function.Predicate;
-import dev.fencing.input.file.ReportPath;
 import dev.fencing.input.config.Setting;
-import java.nio.file.StandardOpenOption;
-import java.util.stream.Stream;
-import java.util.function.Supplier;
+import dev.fencing.input.file.FileTree;
+import dev.fencing.input.file.ReportPath;
+import dev.fencing.migration.Changes;
+import dev.fencing.migration.CreatedTables;
+import dev.fencing.migration.FlywayTarget;
+import dev.fencing.migration.LeaseTable;
+import dev.fencing.migration.LiquibaseTarget;
+import dev.fencing.migration.MigrationTarget;
 import dev.fencing.table.TableName;
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.LocalDateTime;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /** Writes the migrations that the declared tables of a build still need. */
 public final class MigrationRun {
 
@@ -67,11 +68,15 @@ public final class MigrationRun {
      * @throws ConfigurationException if no table is declared, or the database or the location is unknown
      */
     public static Result of(List<BuildModule> modules, LocalDateTime now) {
-        MigrationRun run = new MigrationRun(modules.stream().map(MigrationRun::load).toList());
+        MigrationRun run =
+                new MigrationRun(modules.stream().map(MigrationRun::load).toList());
         List<Candidate> targets = run.targets();
         targets.forEach(target -> run.plan(target, targets, now));
         run.files.forEach(MigrationRun::create);
-        return new Result(List.copyOf(run.files.keySet()), run.messages, run.steps.stream().distinct().toList());
+        return new Result(
+                List.copyOf(run.files.keySet()),
+                run.messages,
+                run.steps.stream().distinct().toList());
     }
 
     private static Loaded load(BuildModule module) {
@@ -80,21 +85,29 @@ public final class MigrationRun {
     }
 
     private List<Candidate> targets() {
-        List<Loaded> declaring = modules.stream().filter(module -> !module.declared().isEmpty()).toList();
+        List<Loaded> declaring =
+                modules.stream().filter(module -> !module.declared().isEmpty()).toList();
         if (declaring.isEmpty()) {
             throw new ConfigurationException(CheckRun.NOTHING_DECLARED + ".");
         }
-        List<Candidate> found = declaring.stream().flatMap(module -> candidates(module, false).stream()).toList();
+        List<Candidate> found = declaring.stream()
+                .flatMap(module -> candidates(module, false).stream())
+                .toList();
         if (found.isEmpty()) {
             found = declaring.stream()
-                    .filter(module -> Files.isDirectory(module.module().config().folder().resolve("src")))
-                    .flatMap(module -> candidates(module, module.module().dependencies().get().usesFlyway()).stream())
+                    .filter(module ->
+                            Files.isDirectory(module.module().config().folder().resolve("src")))
+                    .flatMap(module -> candidates(
+                            module, module.module().dependencies().get().usesFlyway())
+                            .stream())
                     .toList();
         }
         // A module may configure the migrations of another, and then knows more about them.
         Map<Path, Candidate> byPath = new LinkedHashMap<>();
-        found.forEach(each -> byPath.merge(each.target().path(), each, (one, other) -> one.target().isConfigured() ? one : other));
-        List<Candidate> targets = preferring(List.copyOf(byPath.values()), each -> !each.created().isEmpty());
+        found.forEach(each -> byPath.merge(
+                each.target().path(), each, (one, other) -> one.target().isConfigured() ? one : other));
+        List<Candidate> targets =
+                preferring(List.copyOf(byPath.values()), each -> !each.created().isEmpty());
         if (targets.isEmpty()) {
             throw new ConfigurationException("No Flyway migration or Liquibase changelog was found. Run the goal at the"
                     + " root of the build, or name their folder with -Dfencing.migrations. Without such a tool,"
@@ -102,7 +115,9 @@ public final class MigrationRun {
         }
         if (targets.size() > 1 && targets.get(0).created().isEmpty()) {
             throw new ConfigurationException("No migration creates a declared table, so it is unknown which of "
-                    + targets.stream().map(each -> shown(each, each.target().path())).collect(Collectors.joining(", "))
+                    + targets.stream()
+                            .map(each -> shown(each, each.target().path()))
+                            .collect(Collectors.joining(", "))
                     + " to extend. Create the table in a migration first, or select one module with -pl.");
         }
         return targets;
@@ -110,16 +125,25 @@ public final class MigrationRun {
 
     private static List<Candidate> candidates(Loaded module, boolean usesFlyway) {
         CheckConfig config = module.module().config();
-        List<TableName> names = module.declared().stream().map(GuardedTable::name).toList();
+        List<TableName> names =
+                module.declared().stream().map(GuardedTable::name).toList();
         List<Candidate> all = Stream.concat(
-                        FlywayTarget.find(module.tools().flyway(), config.project(), config.root(), names, usesFlyway).stream(),
+                        FlywayTarget.find(module.tools().flyway(), config.project(), config.root(), names, usesFlyway)
+                                .stream(),
                         LiquibaseTarget.find(module.tools().changelogs(), config.root()).stream())
                 .map(target -> {
                     CreatedTables created = CreatedTables.in(target.histories(), names);
-                    return new Candidate(module, target, module.declared().stream().filter(table -> created.has(table.name())).toList());
+                    return new Candidate(
+                            module,
+                            target,
+                            module.declared().stream()
+                                    .filter(table -> created.has(table.name()))
+                                    .toList());
                 })
                 .toList();
-        return preferring(preferring(all, each -> !each.created().isEmpty()), each -> each.target().isConfigured());
+        return preferring(
+                preferring(all, each -> !each.created().isEmpty()),
+                each -> each.target().isConfigured());
     }
 
     private static List<Candidate> preferring(List<Candidate> all, Predicate<Candidate> better) {
@@ -138,15 +162,24 @@ public final class MigrationRun {
             }
         }
         String leaseTable = leaseTable(target, all);
-        List<Changes> changes = module.dependencies().get().dialects(module.config().dialect()).stream()
-                .map(dialect -> Changes.of(dialect, tables, leaseTable, target.target().histories()))
+        List<Changes> changes = module
+                .dependencies()
+                .get()
+                .dialects(module.config().dialect())
+                .stream()
+                .map(dialect ->
+                        Changes.of(dialect, tables, leaseTable, target.target().histories()))
                 .toList();
         MigrationTarget.Plan plan = target.target().plan(changes, now);
         plan.files().keySet().forEach(file -> messages.add("Wrote " + shown(target, file)));
-        changes.forEach(each -> messages.add(each.isEmpty()
-                ? "The migrations for " + each.dialect() + " in " + shown(target, target.target().path()) + " are up to date."
-                : "On " + each.dialect() + " it " + String.join("; ", each.summary()) + "."));
-        if (changes.stream().anyMatch(each -> each.dialect().equals("mysql") && !each.guards().isEmpty())) {
+        changes.forEach(each -> messages.add(
+                each.isEmpty()
+                        ? "The migrations for " + each.dialect() + " in "
+                                + shown(target, target.target().path()) + " are up to date."
+                        : "On " + each.dialect() + " it " + String.join("; ", each.summary()) + "."));
+        if (changes.stream()
+                .anyMatch(
+                        each -> each.dialect().equals("mysql") && !each.guards().isEmpty())) {
             steps.add("With binary logging, MySQL creates triggers only for a user with SUPER, or after"
                     + " SET GLOBAL log_bin_trust_function_creators = 1.");
         }
@@ -158,14 +191,17 @@ public final class MigrationRun {
     private String leaseTable(Candidate target, List<Candidate> all) {
         Optional<Setting> setting = Stream.concat(
                         Stream.of(target.in()),
-                        modules.stream().filter(module -> all.stream().noneMatch(each -> each.in().module().equals(module.module()))))
+                        modules.stream()
+                                .filter(module -> all.stream()
+                                        .noneMatch(each -> each.in().module().equals(module.module()))))
                 .flatMap(module -> module.tools().leaseTable().stream())
                 .findFirst();
         String name = setting.map(Setting::withDefaults).orElse(LeaseTable.DEFAULT_NAME);
         if (!TABLE_NAME.matcher(name).matches()) {
-            throw new ConfigurationException(setting.orElseThrow().origin().file().path()
-                    + " sets fencing.runtime.lease-table to '" + Locations.shown(name)
-                    + "', which is not a plain table name: write one, or give the variable a default.");
+            throw new ConfigurationException(
+                    setting.orElseThrow().origin().file().path()
+                            + " sets fencing.runtime.lease-table to '" + Locations.shown(name)
+                            + "', which is not a plain table name: write one, or give the variable a default.");
         }
         return name;
     }
@@ -182,7 +218,8 @@ public final class MigrationRun {
             throw new ConfigurationException("Cannot write " + file + ": " + e.getFile()
                     + " exists and is never overwritten. Move it away, and run the goal again.");
         } catch (IOException e) {
-            throw new ConfigurationException("Cannot write " + file + ": " + FileTree.reason(e) + ". Check the path and its permissions.");
+            throw new ConfigurationException(
+                    "Cannot write " + file + ": " + FileTree.reason(e) + ". Check the path and its permissions.");
         }
     }
 }

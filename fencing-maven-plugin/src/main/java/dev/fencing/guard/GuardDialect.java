@@ -3,6 +3,7 @@ package dev.fencing.guard;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+
 /** Generates the guards for one kind of database. */
 public sealed interface GuardDialect permits PostgreSqlGuards, MySqlGuards, H2Guards {
 

@@ -1,32 +1,32 @@
 package dev.fencing.guard;
 
-import java.util.ArrayList;
+import dev.fencing.guard.ScriptedGuard.Cause;
+import dev.fencing.schema.Definition;
+import dev.fencing.schema.SchemaChange;
+import dev.fencing.schema.SchemaChanges;
+import dev.fencing.sql.SqlSource;
+import dev.fencing.sql.SqlText;
 import dev.fencing.sql.dialect.Dialects;
-import java.util.function.Function;
+import dev.fencing.sql.script.Statement;
+import dev.fencing.sql.script.Statements;
+import dev.fencing.table.TableName;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Matcher;
 import java.util.Optional;
-import java.util.regex.Pattern;
-import java.util.function.Predicate;
-import dev.fencing.schema.SchemaChange;
-import dev.fencing.schema.SchemaChanges;
 import java.util.Set;
-import dev.fencing.sql.SqlSource;
-import dev.fencing.sql.SqlText;
-import dev.fencing.sql.script.Statements;
-import dev.fencing.table.TableName;
-import dev.fencing.guard.ScriptedGuard.Cause;
-import dev.fencing.schema.Definition;
-import dev.fencing.sql.script.Statement;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The guards that a sequence of scripts leaves in a database. */
 public final class GuardState {
 
     /** The names in a generated {@code CREATE TRIGGER}, as they are written. */
-    private static final Pattern NAMES =
-            Pattern.compile("(?is)TRIGGER\\s++(.{1,600}?)\\s++(?:BEFORE|AFTER)\\s.{0,300}?\\sON\\s++(.{1,600}?)\\s++FOR\\s");
+    private static final Pattern NAMES = Pattern.compile(
+            "(?is)TRIGGER\\s++(.{1,600}?)\\s++(?:BEFORE|AFTER)\\s.{0,300}?\\sON\\s++(.{1,600}?)\\s++FOR\\s");
 
     /** Quoting and layout, which differ between releases and migration tools. */
     private static final Pattern LAYOUT = Pattern.compile("(?i)\\$\\w*+\\$|[\\s'\"`;]++|\\bOR\\s++REPLACE\\b");
@@ -70,12 +70,13 @@ public final class GuardState {
 
     /** Whether all guards of another state exist here, enabled and with the same definitions. */
     public boolean includes(GuardState expected) {
-        return expected.guards.stream().allMatch(wanted -> guards.stream()
-                .anyMatch(guard -> guard.isSameTrigger(wanted)
-                        && guard.exists()
-                        && guard.disabledBy().isEmpty()
-                        && guard.definition().equals(wanted.definition())
-                        && functionDefinition(guard).equals(expected.functionDefinition(wanted))));
+        return expected.guards.stream()
+                .allMatch(wanted -> guards.stream()
+                        .anyMatch(guard -> guard.isSameTrigger(wanted)
+                                && guard.exists()
+                                && guard.disabledBy().isEmpty()
+                                && guard.definition().equals(wanted.definition())
+                                && functionDefinition(guard).equals(expected.functionDefinition(wanted))));
     }
 
     /** Returns the definition of the function that a guard calls, without layout. */
@@ -141,7 +142,8 @@ public final class GuardState {
                     definition.name(),
                     text,
                     Optional.of(cause.apply("replaces the function of")).filter(any -> isCalled)));
-        } else if (definition.kind() == Definition.Kind.TRIGGER && definition.on().isPresent()) {
+        } else if (definition.kind() == Definition.Kind.TRIGGER
+                && definition.on().isPresent()) {
             TableName table = definition.on().get();
             boolean replaces = guards.removeIf(
                     guard -> guard.table().matches(table) && guard.name().matches(definition.name()));

@@ -1,8 +1,8 @@
 package dev.fencing.guard;
 
-import java.util.Optional;
 import dev.fencing.guard.GuardedTable.Order;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**

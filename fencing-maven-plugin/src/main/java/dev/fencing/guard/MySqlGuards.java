@@ -1,8 +1,8 @@
 package dev.fencing.guard;
 
-import java.util.stream.Collectors;
-import java.util.Optional;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Guards for MySQL, from version 8.0, and MariaDB.
@@ -33,8 +33,9 @@ final class MySqlGuards implements GuardDialect {
 
     @Override
     public GuardScript scripts(List<GuardedTable> tables) {
-        String statements =
-                tables.stream().map(table -> install(table, GuardVersion.CURRENT)).collect(Collectors.joining());
+        String statements = tables.stream()
+                .map(table -> install(table, GuardVersion.CURRENT))
+                .collect(Collectors.joining());
         return new GuardScript(GuardScript.header("MySQL and MariaDB") + asScript(statements), TRIGGERS.undo(tables));
     }
 

@@ -1,9 +1,9 @@
 package dev.fencing.guard;
 
-import java.util.Optional;
 import dev.fencing.guard.GuardedTable.Order;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Guards for PostgreSQL, from version 13.

@@ -1,8 +1,9 @@
 package dev.fencing.guard;
 
-import java.util.Optional;
-import dev.fencing.table.TableName;
 import dev.fencing.sql.Tokens;
+import dev.fencing.table.TableName;
+import java.util.Optional;
+
 /**
  * A guard that a script has created, and what later statements did to it.
  *
@@ -56,7 +57,9 @@ public record ScriptedGuard(
         String moved = function.isEmpty()
                 ? drop
                 : "DROP TRIGGER IF EXISTS " + name.name() + " ON "
-                        + other.schema().map(schema -> PostgreSqlGuards.quoted(schema) + ".").orElse("")
+                        + other.schema()
+                                .map(schema -> PostgreSqlGuards.quoted(schema) + ".")
+                                .orElse("")
                         + PostgreSqlGuards.quoted(other.name());
         return new ScriptedGuard(other, name, definition, function, moved, replacedBy, lostBy, disabledBy);
     }

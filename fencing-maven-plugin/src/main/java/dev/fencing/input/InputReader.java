@@ -1,9 +1,9 @@
 package dev.fencing.input;
 
-import dev.fencing.input.config.Settings;
 import dev.fencing.input.config.ConfigSources;
 import dev.fencing.input.config.ConfiguredLocations;
 import dev.fencing.input.config.Setting;
+import dev.fencing.input.config.Settings;
 import dev.fencing.input.file.FileTree;
 import dev.fencing.input.file.InputLedger;
 import dev.fencing.input.file.Location;
@@ -127,8 +127,8 @@ public final class InputReader {
         files.values()
                 .forEach(list -> list.removeIf(file -> liquibase.included().contains(file.path())));
         files.values().forEach(list -> list.forEach(ledger::analysed));
-        List<TextFile> sqlAndJava =
-                Stream.concat(of(FileKind.SQL).stream(), of(FileKind.JAVA).stream()).toList();
+        List<TextFile> sqlAndJava = Stream.concat(of(FileKind.SQL).stream(), of(FileKind.JAVA).stream())
+                .toList();
         List<List<Step>> histories = new ArrayList<>(flyway.histories(sqlAndJava));
         MigrationTools tools = new MigrationTools(
                 flyway.layout(sqlAndJava, List.copyOf(histories)),
@@ -186,7 +186,7 @@ public final class InputReader {
                 ledger.exclusions(),
                 ledger.unreadParts(),
                 ledger.texts(),
- tools);
+                tools);
     }
 
     private void classify(Path path, Origin origin, FlywayReader flyway) {

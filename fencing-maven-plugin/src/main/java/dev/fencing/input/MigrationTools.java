@@ -1,10 +1,11 @@
 package dev.fencing.input;
 
+import dev.fencing.input.config.Setting;
 import dev.fencing.input.flyway.FlywayLayout;
+import dev.fencing.input.liquibase.RootChangelog;
 import java.util.List;
 import java.util.Optional;
-import dev.fencing.input.liquibase.RootChangelog;
-import dev.fencing.input.config.Setting;
+
 /**
  * How a module's migrations are organised, for a goal that adds one.
  *

@@ -1,10 +1,10 @@
 package dev.fencing.maven;
 
-import dev.fencing.driver.Dependencies;
 import dev.fencing.driver.CheckConfig;
 import dev.fencing.driver.CheckRun;
 import dev.fencing.driver.ConfigurationException;
 import dev.fencing.driver.Controls;
+import dev.fencing.driver.Dependencies;
 import dev.fencing.driver.FailOn;
 import dev.fencing.driver.Locations;
 import dev.fencing.driver.Outputs;

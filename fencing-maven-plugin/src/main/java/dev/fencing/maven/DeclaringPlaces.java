@@ -1,7 +1,7 @@
 package dev.fencing.maven;
 
-import dev.fencing.driver.Dependencies;
 import dev.fencing.driver.ConfigurationException;
+import dev.fencing.driver.Dependencies;
 import dev.fencing.driver.TableIndexes;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
@@ -62,11 +62,14 @@ final class DeclaringPlaces {
 
     /** Returns the libraries on a module's class path. */
     List<Dependencies.Library> libraries(MavenProject module, Reactor reactor) {
-        return dependencies(module, reactor.modules().stream().map(Reactor::name).collect(Collectors.toSet()))
+        return dependencies(
+                        module, reactor.modules().stream().map(Reactor::name).collect(Collectors.toSet()))
                 .getResolvedDependencies()
                 .stream()
                 .map(each -> new Dependencies.Library(
-                        each.getArtifact().getGroupId(), each.getArtifact().getArtifactId(), each.getScope().equals("test")))
+                        each.getArtifact().getGroupId(),
+                        each.getArtifact().getArtifactId(),
+                        each.getScope().equals("test")))
                 .toList();
     }
 

@@ -1,14 +1,14 @@
 package dev.fencing.maven;
 
+import dev.fencing.driver.MigrationRun;
+import dev.fencing.driver.MigrationRun.BuildModule;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.List;
-import java.time.LocalDateTime;
-import dev.fencing.driver.MigrationRun;
 import org.apache.maven.plugins.annotations.Mojo;
-import java.time.ZoneOffset;
-import dev.fencing.driver.MigrationRun.BuildModule;
 
 /**
  * Writes the lease table, missing epoch columns and the guards as the next Flyway version or as a Liquibase changelog,
@@ -45,7 +45,9 @@ final class MigrationMojo extends AbstractFencingMojo {
             getLog().info("Nothing remains to be done.");
         } else {
             getLog().warn("What remains to be done:");
-            result.steps().forEach(step -> ("- " + step.replace("\n", "\n    ")).lines().forEach(getLog()::warn));
+            result.steps()
+                    .forEach(step ->
+                            ("- " + step.replace("\n", "\n    ")).lines().forEach(getLog()::warn));
         }
     }
 

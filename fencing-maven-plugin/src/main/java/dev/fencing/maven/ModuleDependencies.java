@@ -1,17 +1,17 @@
 package dev.fencing.maven;
 
-import java.util.Collection;
 import dev.fencing.driver.Dependencies;
-import java.util.function.Function;
+import dev.fencing.driver.Dependencies.Library;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
-import org.apache.maven.project.MavenProject;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
-import dev.fencing.driver.Dependencies.Library;
 import org.apache.maven.model.Dependency;
 import org.apache.maven.model.Model;
+import org.apache.maven.project.MavenProject;
 
 /** Lists the libraries that a module runs with: its own, and those of the modules that it uses or that use it. */
 public final class ModuleDependencies {
@@ -19,7 +19,8 @@ public final class ModuleDependencies {
     private ModuleDependencies() {}
 
     /** @param resolver returns the resolved dependencies of a module */
-    static Dependencies of(MavenProject project, List<MavenProject> all, Function<MavenProject, List<Library>> resolver) {
+    static Dependencies of(
+            MavenProject project, List<MavenProject> all, Function<MavenProject, List<Library>> resolver) {
         Set<MavenProject> related = new LinkedHashSet<>(List.of(project));
         for (MavenProject module : all) {
             Set<MavenProject> used = UsedModules.of(module, all).modules();
@@ -33,7 +34,8 @@ public final class ModuleDependencies {
         return own.hasDriver() ? own : collect(all, resolver);
     }
 
-    private static Dependencies collect(Collection<MavenProject> modules, Function<MavenProject, List<Library>> resolver) {
+    private static Dependencies collect(
+            Collection<MavenProject> modules, Function<MavenProject, List<Library>> resolver) {
         return new Dependencies(
                 modules.stream()
                         // The effective POM does not inherit the inactive profiles of its parents.

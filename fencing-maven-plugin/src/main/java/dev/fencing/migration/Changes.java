@@ -1,18 +1,20 @@
 package dev.fencing.migration;
 
-import java.util.ArrayList;
 import dev.fencing.guard.GuardDialect;
 import dev.fencing.guard.GuardState;
 import dev.fencing.guard.GuardVersion;
 import dev.fencing.guard.GuardedTable;
+import dev.fencing.guard.ScriptedGuard;
+import dev.fencing.input.file.Step;
+import dev.fencing.table.TableName;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import dev.fencing.guard.ScriptedGuard;
-import dev.fencing.input.file.Step;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import dev.fencing.table.TableName;
+
 /**
  * What one database lacks after the existing migrations.
  *
@@ -28,14 +30,18 @@ public record Changes(String dialect, String tables, String guards, List<String>
      * @param declared the tables to guard
      * @param histories the alternative sequences of migrations; what one of them does counts as done
      */
-    public static Changes of(String dialect, List<GuardedTable> declared, String leaseTable, List<List<Step>> histories) {
+    public static Changes of(
+            String dialect, List<GuardedTable> declared, String leaseTable, List<List<Step>> histories) {
         GuardDialect generator = GuardDialect.named(dialect);
-        List<List<Step>> own = histories.stream().map(history -> Step.on(dialect, history)).toList();
+        List<List<Step>> own =
+                histories.stream().map(history -> Step.on(dialect, history)).toList();
         List<String> summary = new ArrayList<>();
         StringBuilder tables = new StringBuilder();
         TableName lease = TableName.parse(leaseTable).orElseThrow();
         CreatedTables created = CreatedTables.in(
-                own, Stream.concat(Stream.of(lease), declared.stream().map(GuardedTable::name)).toList());
+                own,
+                Stream.concat(Stream.of(lease), declared.stream().map(GuardedTable::name))
+                        .toList());
         if (!created.has(lease)) {
             tables.append("\n-- Never delete a row: it holds the lease's epoch.\n")
                     .append(LeaseTable.create(leaseTable, dialect) + ";\n");
@@ -62,12 +68,14 @@ public record Changes(String dialect, String tables, String guards, List<String>
         Map<String, Optional<String>> columns = new LinkedHashMap<>();
         if (table.order() != GuardedTable.Order.TRANSACTION) {
             columns.put(table.epoch(), table.spelling().epochColumn());
-            table.sequence().ifPresent(column -> columns.put(column, table.spelling().sequenceColumn()));
+            table.sequence()
+                    .ifPresent(column -> columns.put(column, table.spelling().sequenceColumn()));
         }
         return columns;
     }
 
-    private static String guards(String dialect, List<GuardedTable> declared, List<List<Step>> histories, List<String> summary) {
+    private static String guards(
+            String dialect, List<GuardedTable> declared, List<List<Step>> histories, List<String> summary) {
         GuardDialect generator = GuardDialect.named(dialect);
         List<GuardState> states = histories.stream()
                 .map(history -> GuardState.after(
@@ -90,10 +98,13 @@ public record Changes(String dialect, String tables, String guards, List<String>
                         && guard.function().isPresent() == dialect.equals("postgresql")
                         && needed.stream().noneMatch(guard::isSameTrigger))
                 .toList();
-        obsolete.stream()
-                .map(guard -> "\n" + guard.drop() + generator.delimiter() + "\n")
-                .distinct()
-                .forEach(sql::append);
+        // They are dropped first, because one on a renamed table may have the name of a new guard.
+        sql.insert(
+                0,
+                obsolete.stream()
+                        .map(guard -> "\n" + guard.drop() + generator.delimiter() + "\n")
+                        .distinct()
+                        .collect(Collectors.joining()));
         obsolete.stream()
                 .map(ScriptedGuard::table)
                 .distinct()

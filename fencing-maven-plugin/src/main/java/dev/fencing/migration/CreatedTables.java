@@ -1,24 +1,28 @@
 package dev.fencing.migration;
 
-import java.util.stream.Collectors;
-import dev.fencing.rule.FenceChecker;
-import java.util.List;
-import dev.fencing.schema.Schema;
 import dev.fencing.input.file.Step;
-import java.util.stream.Stream;
+import dev.fencing.rule.FenceChecker;
+import dev.fencing.schema.Schema;
+import dev.fencing.schema.Table;
 import dev.fencing.table.TableName;
 import dev.fencing.table.TableOptions;
-import dev.fencing.schema.Table;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Tells which of some tables the migrations create, and with which columns. */
 public record CreatedTables(List<Schema> schemas) {
 
     /** Parses the migrations that concern these tables. */
     public static CreatedTables in(List<List<Step>> histories, List<TableName> tables) {
-        String names = tables.stream().map(table -> '"' + table.name() + '"').distinct().collect(Collectors.joining(","));
+        String names = tables.stream()
+                .map(table -> '"' + table.name() + '"')
+                .distinct()
+                .collect(Collectors.joining(","));
         FenceChecker checker = new FenceChecker(TableOptions.parse(names, ""));
         return new CreatedTables(histories.stream()
-                .map(history -> checker.schemaAfter(history.stream().map(Step::migration).toList()))
+                .map(history -> checker.schemaAfter(
+                        history.stream().map(Step::migration).toList()))
                 .toList());
     }
 

@@ -1,27 +1,27 @@
 package dev.fencing.migration;
 
-import java.util.Collection;
-import java.util.Comparator;
-import dev.fencing.input.flyway.FlywayLayout;
 import dev.fencing.guard.GuardDialect;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.time.LocalDateTime;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.nio.file.Path;
+import dev.fencing.input.config.Setting;
 import dev.fencing.input.file.Project;
 import dev.fencing.input.file.ReportPath;
 import dev.fencing.input.file.ResourceDirectory;
-import java.util.Set;
-import dev.fencing.input.config.Setting;
 import dev.fencing.input.file.Step;
-import java.util.stream.Stream;
-import dev.fencing.table.TableName;
-import java.util.TreeSet;
+import dev.fencing.input.flyway.FlywayLayout;
 import dev.fencing.input.flyway.FlywayLayout.Folders;
+import dev.fencing.table.TableName;
+import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Adds the next version to a Flyway location.
@@ -61,20 +61,31 @@ public final class FlywayTarget implements MigrationTarget {
             FlywayLayout layout, Project project, Path root, List<TableName> declared, boolean usesFlyway) {
         List<Path> files = layout.versions().keySet().stream()
                 .filter(file -> !isGeneratedFolder(file))
-                .sorted(Comparator.comparing((Path file) -> layout.locations().stream().noneMatch(each -> each.contains(file)))
+                .sorted(Comparator.comparing(
+                                (Path file) -> layout.locations().stream().noneMatch(each -> each.contains(file)))
                         .thenComparing(file -> version(layout, file), FlywayLayout::compare))
                 .toList();
         if (files.isEmpty()) {
-            Optional<Folders> first = layout.locations().stream().findFirst().filter(any -> usesFlyway && project.exists());
+            Optional<Folders> first =
+                    layout.locations().stream().findFirst().filter(any -> usesFlyway && project.exists());
             return first.map(each -> new FlywayTarget(
-                    layout, project, root, List.of(each.folders().stream().findFirst().orElseGet(() -> resolve(each.name().replace(FlywayLayout.VENDOR, ""), project)))));
+                    layout,
+                    project,
+                    root,
+                    List.of(each.folders().stream()
+                            .findFirst()
+                            .orElseGet(() -> resolve(each.name().replace(FlywayLayout.VENDOR, ""), project)))));
         }
         Map<String, Step> steps = new HashMap<>();
-        layout.histories().forEach(history -> history.forEach(step -> step.texts().forEach(text -> steps.put(text.path(), step))));
+        layout.histories()
+                .forEach(history ->
+                        history.forEach(step -> step.texts().forEach(text -> steps.put(text.path(), step))));
         Path anchor = files.stream()
                 .filter(file -> {
                     CreatedTables created = CreatedTables.in(
-                            List.of(Stream.ofNullable(steps.get(ReportPath.of(root, file))).toList()), declared);
+                            List.of(Stream.ofNullable(steps.get(ReportPath.of(root, file)))
+                                    .toList()),
+                            declared);
                     return declared.stream().anyMatch(created::has);
                 })
                 .findFirst()
@@ -110,8 +121,15 @@ public final class FlywayTarget implements MigrationTarget {
         Map<Path, String> files = new LinkedHashMap<>();
         for (Changes each : changes) {
             if (!each.isEmpty()) {
-                String guards = each.guards().isEmpty() ? "" : "\n" + GuardDialect.named(each.dialect()).asScript(each.guards()).stripLeading();
-                files.put(Objects.requireNonNull(folders.get(each.dialect())).resolve(name), HEADER + each.tables() + guards);
+                String guards = each.guards().isEmpty()
+                        ? ""
+                        : "\n"
+                                + GuardDialect.named(each.dialect())
+                                        .asScript(each.guards())
+                                        .stripLeading();
+                files.put(
+                        Objects.requireNonNull(folders.get(each.dialect())).resolve(name),
+                        HEADER + each.tables() + guards);
             }
         }
         boolean needsLocation = folders.values().stream().anyMatch(FlywayTarget::isGeneratedFolder)
@@ -178,10 +196,8 @@ public final class FlywayTarget implements MigrationTarget {
 
     private String locationStep() {
         String added = (project.exists() ? "classpath:" : "filesystem:") + VENDOR_FOLDERS + "/";
-        String existing = layout.settings().stream()
-                .findFirst()
-                .map(Setting::value)
-                .orElse(FlywayLayout.DEFAULT_LOCATION);
+        String existing =
+                layout.settings().stream().findFirst().map(Setting::value).orElse(FlywayLayout.DEFAULT_LOCATION);
         return "Flyway needs a folder for each database. Add it wherever Flyway's locations are set, also in tests:\n"
                 + "spring.flyway.locations=" + existing + "," + added + FlywayLayout.VENDOR + "\n"
                 + "Without Spring Boot, write the database's name for " + FlywayLayout.VENDOR + ".";
@@ -189,7 +205,8 @@ public final class FlywayTarget implements MigrationTarget {
 
     /** Returns the resource directory that holds the location, which may belong to another module. */
     private Path resources() {
-        return Stream.concat(project.resources().stream().map(ResourceDirectory::path), project.otherResources().stream())
+        return Stream.concat(
+                        project.resources().stream().map(ResourceDirectory::path), project.otherResources().stream())
                 .filter(directory -> main.stream().anyMatch(file -> file.startsWith(directory)))
                 .findFirst()
                 .orElseGet(() -> resolve("", project));
@@ -199,7 +216,8 @@ public final class FlywayTarget implements MigrationTarget {
         Path base = location.startsWith("file") || !project.exists()
                 ? project.folder()
                 : project.resources().get(0).path();
-        return base.resolve(location.replaceFirst("^classpath\\*?:/*|^file(?:system)?:", "")).normalize();
+        return base.resolve(location.replaceFirst("^classpath\\*?:/*|^file(?:system)?:", ""))
+                .normalize();
     }
 
     private Optional<String> database(Path file) {
@@ -207,7 +225,8 @@ public final class FlywayTarget implements MigrationTarget {
     }
 
     private boolean isJavaSource(Path path) {
-        return project.sourceRoots().stream().anyMatch(path::startsWith) || path.toString().endsWith(".java");
+        return project.sourceRoots().stream().anyMatch(path::startsWith)
+                || path.toString().endsWith(".java");
     }
 
     private static boolean isGeneratedFolder(Path path) {

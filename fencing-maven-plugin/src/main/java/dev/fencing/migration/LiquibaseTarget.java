@@ -1,24 +1,24 @@
 package dev.fencing.migration;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import java.nio.file.Files;
-import dev.fencing.input.flyway.FlywayLayout;
 import dev.fencing.guard.GuardDialect;
+import dev.fencing.input.file.ReportPath;
+import dev.fencing.input.file.Step;
+import dev.fencing.input.flyway.FlywayLayout;
+import dev.fencing.input.liquibase.RootChangelog;
+import dev.fencing.input.liquibase.RootChangelog.Include;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.time.LocalDateTime;
 import java.util.Map;
-import java.util.regex.Matcher;
 import java.util.Optional;
-import java.nio.file.Path;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import dev.fencing.input.file.ReportPath;
-import dev.fencing.input.liquibase.RootChangelog;
-import dev.fencing.input.file.Step;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import dev.fencing.input.liquibase.RootChangelog.Include;
 
 /**
  * Adds a changelog to a Liquibase master changelog. It is written in formatted SQL, which masters of every format can
@@ -53,11 +53,14 @@ public final class LiquibaseTarget implements MigrationTarget {
         return masters.stream()
                 .filter(master -> master.includes().stream()
                         .flatMap(include -> include.files().stream())
-                        .noneMatch(file -> masters.stream().anyMatch(other -> other.file().file().equals(file))))
+                        .noneMatch(file -> masters.stream()
+                                .anyMatch(other -> other.file().file().equals(file))))
                 .<MigrationTarget>map(master -> new LiquibaseTarget(
                         master,
                         byOrigin.getOrDefault(true, List.of()).stream()
-                                .filter(each -> each.file().file().startsWith(folder(master.file().file())))
+                                .filter(each -> each.file()
+                                        .file()
+                                        .startsWith(folder(master.file().file())))
                                 .toList(),
                         root))
                 .toList();
@@ -84,12 +87,15 @@ public final class LiquibaseTarget implements MigrationTarget {
 
     @Override
     public Plan plan(List<Changes> changes, LocalDateTime now) {
-        List<Path> toInclude = new ArrayList<>(pending.stream().map(each -> each.file().file()).toList());
+        List<Path> toInclude =
+                new ArrayList<>(pending.stream().map(each -> each.file().file()).toList());
         Map<Path, String> files = new LinkedHashMap<>();
         if (!changes.stream().allMatch(Changes::isEmpty)) {
             Optional<Include> scanning = master.includes().stream()
                     .reduce((one, next) -> next)
-                    .filter(last -> master.endsWithInclude() && last.unconditional() && last.folder().isPresent());
+                    .filter(last -> master.endsWithInclude()
+                            && last.unconditional()
+                            && last.folder().isPresent());
             Path file = scanning.map(include -> lastInScan(include, now)).orElseGet(() -> outsideScans(toInclude, now));
             files.put(file, text(changes));
             if (scanning.isEmpty()) {
@@ -116,7 +122,8 @@ public final class LiquibaseTarget implements MigrationTarget {
                         master.includes().stream().flatMap(include -> include.files().stream()), generated.stream())
                 .filter(file -> file.startsWith(masterFolder))
                 .filter(file -> master.includes().stream()
-                        .noneMatch(include -> include.folder().filter(file::startsWith).isPresent()))
+                        .noneMatch(include ->
+                                include.folder().filter(file::startsWith).isPresent()))
                 .toList();
         Path folder = earlier.isEmpty() ? masterFolder : folder(earlier.get(earlier.size() - 1));
         return unused(folder.resolve(nameAfter(
@@ -146,15 +153,18 @@ public final class LiquibaseTarget implements MigrationTarget {
         int number = histories().get(0).size() + 1;
         StringBuilder text = new StringBuilder(FIRST_LINES);
         for (Changes each : changes) {
-            String changeSet = "\n--changeset fencing:" + number + "-%s-" + each.dialect() + " dbms:" + each.dialect() + " %s\n";
+            String changeSet =
+                    "\n--changeset fencing:" + number + "-%s-" + each.dialect() + " dbms:" + each.dialect() + " %s\n";
             if (!each.tables().isEmpty()) {
-                text.append(changeSet.formatted("tables", "splitStatements:true")).append(each.tables().stripLeading());
+                text.append(changeSet.formatted("tables", "splitStatements:true"))
+                        .append(each.tables().stripLeading());
             }
             if (!each.guards().isEmpty()) {
                 // The drivers of PostgreSQL and H2 split statements themselves, and know where a body ends.
                 String delimiter = GuardDialect.named(each.dialect()).delimiter();
                 String splitting = delimiter.equals(";") ? "splitStatements:false" : "endDelimiter:" + delimiter;
-                text.append(changeSet.formatted("guards", splitting)).append(each.guards().stripLeading());
+                text.append(changeSet.formatted("guards", splitting))
+                        .append(each.guards().stripLeading());
             }
         }
         return text.toString();
@@ -165,12 +175,14 @@ public final class LiquibaseTarget implements MigrationTarget {
         String where = ReportPath.of(root, path());
         String add = "Add this as the last entry of " + where + ":\n";
         return switch (master.file().extension()) {
-            case "xml" -> add + "<include file=\"" + name.replace("&", "&amp;") + "\" relativeToChangelogFile=\"true\"/>";
+            case "xml" ->
+                add + "<include file=\"" + name.replace("&", "&amp;") + "\" relativeToChangelogFile=\"true\"/>";
             case "yaml", "yml" -> add + "- include: {file: \"" + name + "\", relativeToChangelogFile: true}";
             case "json" -> add + "{\"include\": {\"file\": \"" + name + "\", \"relativeToChangelogFile\": true}}";
             // Only commercial editions of Liquibase can include a file in an SQL changelog.
-            default -> "Append " + ReportPath.of(root, file) + ", from its first --changeset line on, to " + where
-                    + ". Then delete it.";
+            default ->
+                "Append " + ReportPath.of(root, file) + ", from its first --changeset line on, to " + where
+                        + ". Then delete it.";
         };
     }
 

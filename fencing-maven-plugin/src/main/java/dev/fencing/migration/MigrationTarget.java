@@ -1,10 +1,11 @@
 package dev.fencing.migration;
 
-import java.util.List;
-import java.time.LocalDateTime;
-import java.util.Map;
-import java.nio.file.Path;
 import dev.fencing.input.file.Step;
+import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.util.List;
+import java.util.Map;
+
 /** A Flyway location or a Liquibase master changelog, to which a migration can be added. */
 public sealed interface MigrationTarget permits FlywayTarget, LiquibaseTarget {
 
@@ -28,6 +29,6 @@ public sealed interface MigrationTarget permits FlywayTarget, LiquibaseTarget {
     /** Returns the existing migrations, including generated ones that the tool does not find yet. */
     List<List<Step>> histories();
 
-    /** @param changes one for each database, also if it is empty */
+    /** Places the changes, of which there is one entry for each database, even if it is empty. */
     Plan plan(List<Changes> changes, LocalDateTime now);
 }

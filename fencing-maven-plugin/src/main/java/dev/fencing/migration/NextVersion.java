@@ -1,11 +1,12 @@
 package dev.fencing.migration;
 
 import java.math.BigInteger;
-import java.time.format.DateTimeFormatter;
 import java.time.LocalDateTime;
+import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+
 /** Continues a project's numbering of migrations, with the same separators and leading zeros. */
 final class NextVersion {
 
@@ -44,7 +45,8 @@ final class NextVersion {
 
     /** Adds one to the last number. */
     static String increment(String version) {
-        MatchResult last = NUMBER.matcher(version).results().reduce((one, next) -> next).orElseThrow();
+        MatchResult last =
+                NUMBER.matcher(version).results().reduce((one, next) -> next).orElseThrow();
         String number = new BigInteger(last.group()).add(BigInteger.ONE).toString();
         return version.substring(0, last.start())
                 + "0".repeat(Math.max(0, last.group().length() - number.length()))

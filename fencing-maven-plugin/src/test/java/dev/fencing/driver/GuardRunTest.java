@@ -28,11 +28,23 @@ class GuardRunTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"auto", "oracle", "sqlserver", "sqlite", "postgres"})
+    @ValueSource(strings = {"oracle", "sqlserver", "sqlite", "postgres"})
     void aDialectWithoutGuardsIsRefusedInOneSentence(String dialect) {
         assertThatThrownBy(() -> GuardRun.of(HERE.withTables("inventory", "").withDialect(dialect)))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessageContaining("'" + dialect + "'. Set -Dfencing.dialect");
+    }
+
+    @Test
+    void theDialectIsThatOfTheProductionDriver() {
+        CheckConfig config = HERE.withTables("inventory", "");
+
+        assertThat(GuardRun.of(config, MigratedProject.drivers("h2", "postgresql"))
+                        .install())
+                .contains("on PostgreSQL");
+        assertThatThrownBy(() -> GuardRun.of(config, MigratedProject.drivers("mysql-connector-j", "postgresql")))
+                .hasMessageContaining("mysql, postgresql. Choose one with -Dfencing.dialect");
+        assertThatThrownBy(() -> GuardRun.of(config)).hasMessageContaining("Set -Dfencing.dialect");
     }
 
     @Test

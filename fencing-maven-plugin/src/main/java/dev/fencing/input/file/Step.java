@@ -1,11 +1,11 @@
 package dev.fencing.input.file;
 
-import java.util.Locale;
-import java.util.Optional;
 import dev.fencing.rule.Migration;
 import dev.fencing.sql.SqlSource;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -18,7 +18,12 @@ import java.util.stream.Stream;
  * @param databases the databases that it is limited to, in the syntax of Liquibase's {@code dbms}
  */
 public record Step(
-        String name, List<SqlSource> texts, List<SqlSource> undoing, Migration.Timing timing, List<String> javaFiles, Optional<String> databases) {
+        String name,
+        List<SqlSource> texts,
+        List<SqlSource> undoing,
+        Migration.Timing timing,
+        List<String> javaFiles,
+        Optional<String> databases) {
 
     public Step {
         texts = List.copyOf(texts);
@@ -36,7 +41,8 @@ public record Step(
     }
 
     private boolean runsOn(String dialect) {
-        List<String> names = List.of(databases.orElse("all").toLowerCase(Locale.ROOT).split("\\s*,\\s*", -1));
+        List<String> names =
+                List.of(databases.orElse("all").toLowerCase(Locale.ROOT).split("\\s*,\\s*", -1));
         return !names.contains("!" + dialect)
                 && (names.contains(dialect)
                         || names.stream().anyMatch(name -> name.equals("all") || name.contains("${"))

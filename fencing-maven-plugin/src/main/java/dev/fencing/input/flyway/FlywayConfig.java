@@ -72,7 +72,11 @@ final class FlywayConfig {
 
     /** Returns the name of a versioned migration. */
     String fileName(String version, String description) {
-        return prefixes.get(Kind.VERSIONED) + version + separator() + description + (suffixes.isEmpty() ? ".sql" : suffixes.get(0));
+        return prefixes.get(Kind.VERSIONED)
+                + version
+                + separator()
+                + description
+                + (suffixes.isEmpty() ? ".sql" : suffixes.get(0));
     }
 
     private String separator() {

@@ -1,22 +1,23 @@
 package dev.fencing.input.flyway;
 
-import java.util.ArrayList;
-import java.util.function.BiFunction;
-import java.util.Collection;
 import dev.fencing.input.config.ConfiguredLocations;
-import dev.fencing.input.file.FileTree;
-import dev.fencing.input.file.InputLedger;
-import java.util.List;
-import java.util.Locale;
-import dev.fencing.input.file.Location;
-import java.util.Map;
-import java.util.Optional;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
 import dev.fencing.input.config.Setting;
 import dev.fencing.input.config.Settings;
+import dev.fencing.input.file.FileTree;
+import dev.fencing.input.file.InputLedger;
+import dev.fencing.input.file.Location;
 import dev.fencing.input.file.Step;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
 /**
  * Where a module keeps its Flyway migrations, for a goal that adds one.
  *
@@ -68,7 +69,8 @@ public record FlywayLayout(
                 .flatMap(config -> config.settings().option("locations").stream())
                 .distinct()
                 .toList();
-        List<List<String>> lists = new ArrayList<>(settings.stream().map(Setting::items).toList());
+        List<List<String>> lists =
+                new ArrayList<>(settings.stream().map(Setting::items).toList());
         if (settings.stream().allMatch(setting -> setting.origin().file().name().startsWith("application-"))) {
             lists.add(List.of(DEFAULT_LOCATION));
         }
@@ -85,7 +87,14 @@ public record FlywayLayout(
                 .filter(value -> !value.equalsIgnoreCase("false"))
                 .map(any -> own.value("baselineVersion").orElse("1"))
                 .filter(version -> version.matches("[0-9]++(?:[._][0-9]++)*+"));
-        return new FlywayLayout(versions, () -> testVersions(naming, ledger), histories, locations, settings, baseline, naming::fileName);
+        return new FlywayLayout(
+                versions,
+                () -> testVersions(naming, ledger),
+                histories,
+                locations,
+                settings,
+                baseline,
+                naming::fileName);
     }
 
     private static List<String> testVersions(FlywayConfig naming, InputLedger ledger) {

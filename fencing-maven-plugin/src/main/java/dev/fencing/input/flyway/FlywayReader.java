@@ -1,6 +1,5 @@
 package dev.fencing.input.flyway;
 
-import java.util.TreeMap;
 import dev.fencing.input.config.ConfiguredLocations;
 import dev.fencing.input.config.Setting;
 import dev.fencing.input.config.Settings;
@@ -27,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -108,7 +108,8 @@ public final class FlywayReader {
         for (FlywayConfig config : locations.keySet()) {
             for (TextFile file : files) {
                 Optional<String> version = name(config, file)
-                        .filter(name -> name.kind() == FlywayName.Kind.VERSIONED || name.kind() == FlywayName.Kind.BASELINE)
+                        .filter(name ->
+                                name.kind() == FlywayName.Kind.VERSIONED || name.kind() == FlywayName.Kind.BASELINE)
                         .map(FlywayName::writtenVersion);
                 if (version.isPresent() && versions.putIfAbsent(file.file(), version.get()) == null && !isJava(file)) {
                     naming = config;

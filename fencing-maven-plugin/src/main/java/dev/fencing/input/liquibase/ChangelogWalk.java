@@ -1,7 +1,5 @@
 package dev.fencing.input.liquibase;
 
-import dev.fencing.input.file.Step;
-import java.util.stream.Stream;
 import dev.fencing.input.config.Settings;
 import dev.fencing.input.file.FileTree;
 import dev.fencing.input.file.IncludedFiles;
@@ -9,6 +7,7 @@ import dev.fencing.input.file.InputLedger;
 import dev.fencing.input.file.Location;
 import dev.fencing.input.file.Region;
 import dev.fencing.input.file.ReportPath;
+import dev.fencing.input.file.Step;
 import dev.fencing.input.format.DocumentNode;
 import dev.fencing.input.format.PropertiesFile;
 import dev.fencing.input.format.StatementText;
@@ -26,6 +25,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Follows the includes of one root changelog and collects its changeSets. */
 final class ChangelogWalk {
@@ -194,7 +194,8 @@ final class ChangelogWalk {
     }
 
     private void recordRootInclude(DocumentNode node, Scope scope, List<Path> targets) {
-        boolean selectsSql = ".sql".endsWith(node.value("endsWithFilter").orElse("").toLowerCase(Locale.ROOT));
+        boolean selectsSql =
+                ".sql".endsWith(node.value("endsWithFilter").orElse("").toLowerCase(Locale.ROOT));
         rootIncludes.add(new RootChangelog.Include(
                 targets,
                 resolve(node, "path", scope).stream().filter(any -> selectsSql).findFirst(),

@@ -125,6 +125,9 @@ public final class LiquibaseHistories {
                 environment.conditions().stream().filter(seen::add).forEach(conditions::add);
             }
         }
-        return new Root(walks.get(0).describe(file, configured.containsKey(file.path()), Step.distinct(histories)), files, unread);
+        return new Root(
+                walks.get(0).describe(file, configured.containsKey(file.path()), Step.distinct(histories)),
+                files,
+                unread);
     }
 }

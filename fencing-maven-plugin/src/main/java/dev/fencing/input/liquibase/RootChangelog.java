@@ -1,19 +1,24 @@
 package dev.fencing.input.liquibase;
 
-import java.util.List;
-import java.util.Optional;
-import java.nio.file.Path;
 import dev.fencing.input.file.Step;
 import dev.fencing.input.format.TextFile;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
 /**
  * A changelog that is configured, or that no other includes.
  *
  * @param histories its changeSets, under each set of properties
- * @param includes its own {@code include} and {@code includeAll} entries, in order
+ * @param includes the entries by which it includes files and folders, in order
  * @param endsWithInclude whether no changeSet follows the last of them
  */
 public record RootChangelog(
-        TextFile file, boolean configured, List<List<Step>> histories, List<Include> includes, boolean endsWithInclude) {
+        TextFile file,
+        boolean configured,
+        List<List<Step>> histories,
+        List<Include> includes,
+        boolean endsWithInclude) {
 
     /**
      * An {@code include} or {@code includeAll}.

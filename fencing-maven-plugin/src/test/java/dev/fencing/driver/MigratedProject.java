@@ -1,0 +1,77 @@
+package dev.fencing.driver;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fencing.driver.Dependencies.Library;
+import dev.fencing.driver.MigrationRun.BuildModule;
+import dev.fencing.input.file.Project;
+import dev.fencing.input.file.ReportPath;
+import dev.fencing.input.file.ResourceDirectory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** A temporary Maven project whose table {@code account} is fenced by transactions. */
+abstract class MigratedProject extends CheckedFolder {
+
+    static final String RESOURCES = "src/main/resources/";
+    static final String CREATE = "CREATE TABLE account (id BIGINT PRIMARY KEY, balance INT);\n";
+    static final LocalDateTime NOW = LocalDateTime.of(2030, 2, 3, 4, 5, 6);
+
+    String tables = "account:-:TRANSACTION";
+    String dialect = "auto";
+
+    static Dependencies drivers(String... artifactIds) {
+        return new Dependencies(
+                Stream.of(artifactIds)
+                        .map(id -> new Library("example", id, false))
+                        .toList(),
+                List.of());
+    }
+
+    CheckConfig project() {
+        return module("");
+    }
+
+    CheckConfig module(String name) {
+        Path base = folder.resolve(name);
+        ResourceDirectory resources =
+                new ResourceDirectory(base.resolve(RESOURCES), "", List.of(), List.of(), Optional.empty());
+        Path java = base.resolve("src/main/java");
+        return CheckConfig.in(folder)
+                .withTables(tables, "")
+                .withDialect(dialect)
+                .withProject(
+                        new Project(base, List.of(resources), List.of(java), List.of(), Map.of(), List.of()),
+                        List.of(java));
+    }
+
+    void resource(String path, String text) throws IOException {
+        write(RESOURCES + path, text);
+    }
+
+    String read(String path) throws IOException {
+        return Files.readString(folder.resolve(RESOURCES + path));
+    }
+
+    MigrationRun.Result migrate(String... drivers) {
+        return MigrationRun.of(List.of(new BuildModule(project(), () -> drivers(drivers))), NOW);
+    }
+
+    /** Returns the new files, relative to the resources. */
+    List<String> written(MigrationRun.Result result) {
+        return result.written().stream()
+                .map(file -> ReportPath.of(folder.resolve(RESOURCES), file))
+                .toList();
+    }
+
+    void assertSettled(String... drivers) {
+        assertThat(findings(project())).isEmpty();
+        assertThat(migrate(drivers).written()).isEmpty();
+    }
+}
