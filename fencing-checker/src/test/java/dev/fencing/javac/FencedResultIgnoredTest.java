@@ -11,7 +11,7 @@ final class FencedResultIgnoredTest {
                 .addSourceLines("A.java", Compiling.inA("""
                         @FencedWrite("inventory")
                         void dropped(FencingToken token) {
-                          // BUG: Diagnostic contains: update count is not reliably tested
+                          // BUG: Diagnostic contains: this write is never tested
                           jdbc.update("DELETE FROM inventory WHERE writer_epoch < ?", token.epoch());
                         }
 
@@ -26,7 +26,7 @@ final class FencedResultIgnoredTest {
                         }
 
                         void acknowledgement(long job, FencingToken token) {
-                          // BUG: Diagnostic contains: update count is not reliably tested
+                          // BUG: Diagnostic contains: this write is never tested
                           jdbc.update("UPDATE jobs SET status = 'done' WHERE id = ? AND lease_epoch = ?", job, token.epoch());
                         }
                         """))

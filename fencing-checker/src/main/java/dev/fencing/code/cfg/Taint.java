@@ -20,14 +20,24 @@ public final class Taint implements Analysis<Set<String>> {
     private final Set<Span> tainted;
     private final Set<List<?>> solved = new HashSet<>();
 
+    private final Set<Span> clean;
+
     public Taint(Statement body, Set<String> variables, Set<Span> calls) {
+        this(body, variables, calls, Set.of());
+    }
+
+    /** The values of the expressions at {@code clean} are not tainted, whatever they contain. */
+    public Taint(Statement body, Set<String> variables, Set<Span> calls, Set<Span> clean) {
+        this.clean = clean;
         this.tainted = new HashSet<>(calls);
         Solver.solve(ControlFlowGraph.of(body), variables, this);
     }
 
     /** Whether the code contains a tainted expression. */
     public boolean reaches(Span code) {
-        return tainted.stream().anyMatch(code::contains);
+        return tainted.stream()
+                .anyMatch(each -> code.contains(each)
+                        && clean.stream().noneMatch(outer -> code.contains(outer) && outer.contains(each)));
     }
 
     @Override

@@ -104,7 +104,7 @@ record AnnotationSql(ProgramIndex module, ExpressionEvaluator evaluator) {
     private void provided(Annotation annotation, Method method) {
         boolean writes = evaluator.body().place().permission() instanceof Permission.FencedWrite;
         if (writes && method.isVoid()) {
-            evaluator.body().problems().add(Problem.resultIgnored(annotation.span(), method.name()));
+            evaluator.body().problems().add(Problem.returnsNoCount(annotation.span(), method.name()));
         }
     }
 

@@ -149,7 +149,7 @@ public final class FileEvaluator {
                 annotations(evaluator, method.annotations(), Optional.of(method));
                 method.parameters().forEach(each -> annotations(evaluator, each.annotations(), Optional.empty()));
                 if (method.isVoid() && answering.contains(type.qualifiedName() + "." + method.name())) {
-                    evaluator.body().problems().add(Problem.resultIgnored(method.span(), method.name()));
+                    evaluator.body().problems().add(Problem.returnsNoCount(method.span(), method.name()));
                 }
 
                 evaluator.code().method(method, Invocation.parameters(module, place));

@@ -59,6 +59,7 @@ public final class MemberChecker {
     private final MethodSummaries summaries;
     private final ClaimMethodCheck claimMethods;
     private final UnlockedReadCheck unlockedReads;
+    private final StaleInputCheck staleInputs;
     private final TemplateSites templates;
     private final FileFindings inFile;
     private final MessageStrings messages;
@@ -94,6 +95,7 @@ public final class MemberChecker {
         this.summaries = summaries;
         this.claimMethods = new ClaimMethodCheck(module, declarations, summaries);
         this.unlockedReads = new UnlockedReadCheck(declarations, summaries);
+        this.staleInputs = new StaleInputCheck(module, declarations, summaries);
         this.classifier = summaries.sql();
     }
 
@@ -142,6 +144,8 @@ public final class MemberChecker {
         claimMethods.check(body, inFile);
         body.problems().addAll(unlockedReads.check(body));
         EpochCheck.check(body, summaries);
+        staleInputs.check(body);
+        new SharedClaimCheck(body, summaries).check();
         body.problems()
                 .addAll(ResultCheck.check(
                         body, new BodyCalls(body, summaries, counted::contains, this::isFencedByTransaction)));
@@ -249,7 +253,7 @@ public final class MemberChecker {
                     Expansion.of(TextExpression.hole(use.at().start())).get(0));
         }
         if (accepted && counts) {
-            use.discardedCounts().forEach(at -> body.problems().add(Problem.resultIgnored(at, "")));
+            use.discardedCounts().forEach(at -> body.problems().add(ResultCheck.discarded(at, body)));
         }
         return accepted && counts;
     }

@@ -4,6 +4,7 @@ import dev.fencing.code.library.Operation.Returns;
 import dev.fencing.code.library.Operation.Sends;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Effects outside the database (requests, messages, mail and object stores) and their deduplication keys. */
 public final class Effects {
@@ -24,6 +25,9 @@ public final class Effects {
             .types(WEB + "client.RestTemplate", WEB + "client.RestOperations")
             .method(new Sends(), "postFor*", "put", "delete", "patchFor*")
             .method(new Sends(1), "exchange", "execute")
+            .method(new Operation.Fetches(), "getFor*")
+            .types(WEB + "client.RestClient", WEB + "reactive.function.client.WebClient")
+            .method(new Operation.Fetches(), "get")
             .types(
                     WEB + "client.RestClient",
                     WEB + "reactive.function.client.WebClient",
@@ -106,7 +110,14 @@ public final class Effects {
             "currentTimeMillis",
             "now");
 
+    private static final Pattern DECLARED_REQUEST = Pattern.compile("(Post|Put|Patch|Delete)(Exchange|Mapping)");
+
     private Effects() {}
+
+    /** Whether an annotation, by its simple name, makes a method of a client interface send a request. */
+    public static boolean declaresRequest(String annotation) {
+        return DECLARED_REQUEST.matcher(annotation).matches();
+    }
 
     /** Whether a header, property or method of this name carries a deduplication key or a precondition. */
     public static boolean isKey(String name) {

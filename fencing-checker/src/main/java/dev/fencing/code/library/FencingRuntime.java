@@ -95,6 +95,18 @@ public final class FencingRuntime {
             .method(new Passes(TRANSACTION), "inTransaction", "runInTransaction")
             .types(EXECUTION)
             .method(new Passes(TRANSACTION), "joinTransaction")
+            .method(
+                    new Operation.ChecksClaim(),
+                    "joinTransaction",
+                    "throwIfCancelled",
+                    "confirm",
+                    "completeAndClaimNext")
+            .method(new Operation.ChecksClaim(), "complete", "fail", "retryLater", "release")
+            .method(new Operation.ReportsCancellation(), "isCancelled")
+            .types(EXECUTION, "dev.fencing.runtime.Arbiter", TRANSACTIONS)
+            .method(new Operation.ChecksClaim(), "inTransaction", "runInTransaction")
+            .types("dev.fencing.runtime.NamedLeases", JOBS)
+            .method(new Operation.TakesLease(), "tryAcquire", "runIfFree", "executeIfFree")
             .build();
 
     private FencingRuntime() {}

@@ -15,6 +15,7 @@ public sealed interface Operation {
                 || this instanceof ReturnsOutcome
                 || this instanceof Fences
                 || this instanceof BeginsExecution
+                || this instanceof ChecksClaim
                 || this instanceof Builds
                 || this instanceof CreatesWrapper
                 || this instanceof BeginsClauses
@@ -68,6 +69,18 @@ public sealed interface Operation {
 
     /** Runs a whole execution, so a lost claim does not concern its caller. */
     record BeginsExecution() implements Operation {}
+
+    /** Takes the lease that its first argument names. */
+    record TakesLease() implements Operation {}
+
+    /** Throws if the claim was lost. */
+    record ChecksClaim() implements Operation {}
+
+    /** Returns whether the execution has been cancelled. */
+    record ReportsCancellation() implements Operation {}
+
+    /** Reads from another service. */
+    record Fetches() implements Operation {}
 
     /** Binds values to a prepared statement and returns the statement. */
     record Binds(Values values) implements Operation {}

@@ -14,6 +14,12 @@ public interface CallFacts {
     /** Whether the call writes a fenced table or has an effect outside the database. */
     boolean hasEffect(Expression call);
 
+    /** Whether a method of the application that the call reaches sends a request. */
+    boolean sendsRequest(Expression call);
+
+    /** Whether the call does nothing but find out, or throw if, the execution has lost its claim. */
+    boolean checksClaim(Expression call);
+
     /** Whether the call only logs or records a metric. */
     boolean logs(Expression call);
 
@@ -40,6 +46,9 @@ public interface CallFacts {
 
     /** Whether the code runs an execution from start to end. */
     boolean runsExecution(Span code);
+
+    /** Whether {@code part} belongs to an execution that begins and ends within {@code code}. */
+    boolean isInOwnExecution(Span part, Span code);
 
     /** Analyses a callee with source code, assuming that the callback passed at {@code index} throws. */
     Optional<ResultAnalysis> withFailingCallback(Expression call, int index, Set<String> thrown);

@@ -55,10 +55,14 @@ final class CallTransfer {
         if (path.rejects && path.phase == Phase.BEFORE && call.span().equals(rejection.origin)) {
             Optional<Fact> returned = calls.summary(call).result();
             rejection.reached = true;
+            if (returned.filter(Fact.EXECUTED::equals).isPresent()) {
+                path.advance(Phase.UNTESTED);
+                return path.mistaken(Mistake.FLAG);
+            }
             path.advance(returned.isPresent() ? Phase.UNTESTED : Phase.NOTICED);
             return returned.orElse(Fact.UNRELATED);
         }
-        if (path.phase.isUntested() && calls.hasEffect(call)) {
+        if (path.phase.isUntested() && (calls.hasEffect(call) || calls.sendsRequest(call))) {
             path.set(RejectionFlow.EFFECT, Fact.UNRELATED);
             path.advance(call.span().equals(rejection.origin) ? Phase.REPEATED : Phase.UNTESTED);
         }
@@ -68,16 +72,34 @@ final class CallTransfer {
         if (call.span().equals(rejection.origin) || (path.reacting && calls.retries(call, rejection.write()))) {
             rejection.continues = true;
             rejection.retried = true;
+        } else if (calls.checksClaim(call) && rejection.attempt.isPresent()) {
+            // The execution remembers that it was superseded.
+            path.advance(Phase.HANDLED);
         } else if (path.reacting && (calls.hasEffect(call) || calls.mayStop(call))) {
             // A fallback such as "insert if no row was updated" is a deliberate reaction.
             path.advance(Phase.HANDLED);
-        } else if (calls.hasEffect(call)) {
+        } else if (calls.hasEffect(call) || (!path.reacting && calls.sendsRequest(call))) {
             rejection.continues = true;
+            rejection.next = rejection.next.isEmpty() ? Trees.methodOf(call) : rejection.next;
         }
         return result;
     }
 
     private Fact call(Expression.Call call, Fact receiver) {
+        if (EmptyResults.creates(call)) {
+            return Fact.UNRELATED.with(Fact.NO_ROWS.constant());
+        }
+        if (!receiver.equals(Fact.NO_ROWS)) {
+            return apply(call, receiver.opaque());
+        }
+        EmptyResults rows = new EmptyResults(path);
+        return rows.thrownBy(call)
+                .map(type -> fail(call, type))
+                .or(() -> rows.valueOf(call))
+                .orElseGet(() -> apply(call, Fact.OPAQUE));
+    }
+
+    private Fact apply(Expression.Call call, Fact receiver) {
         Flow flow = receiver.equals(Fact.COMPLETION) ? Flow.UNKNOWN : calls.flow(call);
         boolean matches = receiver.isCount() && call.name().matches("(any|all|none)Match");
         boolean passesElements = matches || (receiver.isResult() && flow != Flow.KEEP && flow != Flow.UNKNOWN);
@@ -92,11 +114,11 @@ final class CallTransfer {
             if (summary.isPresent()) {
                 summarized = summarized.combine(apply(call, summary.get()));
             } else {
-                arguments = arguments.combine(last);
+                arguments = arguments.combine(last.opaque());
             }
         }
         if (Callbacks.asserts(call.name()) && arguments.truth().isPresent()) {
-            return arguments.equals(Fact.FALSE) ? fail(call, "RuntimeException") : Fact.UNRELATED;
+            return arguments.equals(Fact.FALSE) ? fail(call, Exceptions.UNNAMED) : Fact.UNRELATED;
         }
         if (matches && last.truth().isPresent()) {
             // One element decides allMatch only by failing, and the other two only by matching.
@@ -116,7 +138,7 @@ final class CallTransfer {
             return Fact.COMPLETION;
         }
         if (calls.logs(call) && flow != Flow.MAP) {
-            return Fact.UNRELATED;
+            return arguments.isResult() ? path.mistaken(Mistake.LOGGED) : Fact.UNRELATED;
         }
         if (call.name().equals("equals") && call.arguments().size() == 1) {
             return Comparisons.compare(receiver, "==", last);
@@ -150,7 +172,7 @@ final class CallTransfer {
             case MAP -> receiver.equals(Fact.OPAQUE) ? receiver : arguments;
             case PEEK -> receiver;
             case CONSUME -> Fact.UNRELATED;
-            case MEASURE -> receiver.isCount() ? Fact.UNRELATED : receiver.with("");
+            case MEASURE -> receiver.isCount() ? path.mistaken(Mistake.LENGTH) : receiver.with("");
             case REPLACE -> arguments;
             case FILTER -> filter(call, receiver, arguments, untouched);
             case STORE -> store(target, arguments);

@@ -27,6 +27,9 @@ final class Decisions {
         boolean holds = condition.truth().orElse(true);
         Kind taken = holds ? Kind.TRUE : Kind.FALSE;
         if (condition.dependence() == Dependence.NONE) {
+            if (condition.equals(Fact.ANY_APPLIED)) {
+                path.mistaken(Mistake.COMBINED);
+            }
             if (path.phase.isUntested() && condition.truth().isPresent()) {
                 return List.of(taken);
             }
@@ -43,6 +46,7 @@ final class Decisions {
                 && !(node.successor(taken).orElse(node).instruction() instanceof Instruction.Execute next
                         && RejectionFlow.givesUp(next.statement()))
                 && !path.variables.containsKey(RejectionFlow.CAUGHT)) {
+            path.mistaken(Mistake.INVERTED);
             return List.of(taken);
         }
         path.use(condition);

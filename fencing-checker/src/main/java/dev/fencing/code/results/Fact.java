@@ -28,6 +28,13 @@ public record Fact(Dependence dependence, String constant) {
     public static final Fact FALSE = new Fact(Dependence.DATA, "false");
     public static final Fact REJECTED_OUTCOME = new Fact(Dependence.DATA, OUTCOME);
     public static final Fact OPAQUE = new Fact(Dependence.DATA, "");
+    public static final Fact NULL = new Fact(Dependence.DATA, "null");
+
+    /** An empty list, optional or result set, as {@code RETURNING} gives. */
+    public static final Fact NO_ROWS = new Fact(Dependence.DATA, "<no rows>");
+
+    /** What {@code Statement.execute} returns, which is the same for an applied and a rejected write. */
+    public static final Fact EXECUTED = UNRELATED.with("<executed>");
 
     /** A {@code Mono<Void>} or similar, which reports the rejection as a failure to whoever uses it. */
     public static final Fact COMPLETION = new Fact(Dependence.DATA, "<completion>");
@@ -40,6 +47,11 @@ public record Fact(Dependence dependence, String constant) {
 
     /** Whether any of several writes was applied, which says nothing about the rejected one. */
     static final Fact ANY_APPLIED = UNRELATED.with("<any>");
+
+    /** Returns the fact for code that may wrap the value, after which it need no longer be empty or null. */
+    Fact opaque() {
+        return constant.equals(NO_ROWS.constant) || equals(NULL) ? with("") : this;
+    }
 
     Fact summed() {
         return equals(ZERO_ROWS) || equals(SUM) ? SUM : with("");

@@ -48,7 +48,7 @@ final class FactEvaluator {
         } else if (expression instanceof Expression.Select select) {
             Fact target = evaluate(select.target());
             if (target.isCount() && select.name().equals("length")) {
-                return Fact.UNRELATED;
+                return path.mistaken(Mistake.LENGTH);
             }
             return target.isResult() ? Fact.OPAQUE : variable(select.name());
         } else if (expression instanceof Expression.Cast cast) {
@@ -56,7 +56,7 @@ final class FactEvaluator {
         } else if (expression instanceof Expression.Element element) {
             path.use(evaluate(element.index()));
             Fact array = evaluate(element.array());
-            return array.isCount() && readsOneElement(element) ? Fact.UNRELATED : array;
+            return array.isCount() && readsOneElement(element) ? path.mistaken(Mistake.ONE_ELEMENT) : array;
         } else if (expression instanceof Expression.Array array) {
             return combine(array.elements());
         } else if (expression instanceof Expression.Concatenation sum) {
@@ -123,7 +123,15 @@ final class FactEvaluator {
             return shortCircuit(operands, operator.equals("||"));
         }
         if (operands.size() == 2 && Comparisons.isComparison(operator)) {
-            return Comparisons.compare(evaluate(operands.get(0)), operator, evaluate(operands.get(1)));
+            Fact left = evaluate(operands.get(0));
+            Fact right = evaluate(operands.get(1));
+            Fact compared = Comparisons.compare(
+                    left.equals(Fact.NO_ROWS) ? Fact.OPAQUE : left,
+                    operator,
+                    right.equals(Fact.NO_ROWS) ? Fact.OPAQUE : right);
+            return (left.isCount() || right.isCount()) && compared.equals(Fact.UNRELATED)
+                    ? path.mistaken(Mistake.SAME_FOR_BOTH)
+                    : compared;
         }
         if (operator.equals("instanceof")
                 && operands.get(operands.size() - 1) instanceof Expression.TypePattern pattern) {
@@ -205,6 +213,9 @@ final class FactEvaluator {
         if (path.reacting && assignment.operator().equals("=")) {
             rejection.recorded = true;
             value = value.atLeast(Dependence.CONTROL);
+        }
+        if (old.isResult() && !value.carriesResult() && path.phase.isUntested()) {
+            path.mistaken(Mistake.OVERWRITTEN);
         }
         path.set(name, value);
         return value;

@@ -45,6 +45,12 @@ final class PathState {
         }
     }
 
+    /** Records a use of the result that is no test, and returns its value. */
+    Fact mistaken(Mistake mistake) {
+        rejection.mistakes.add(mistake);
+        return Fact.UNRELATED;
+    }
+
     boolean mentionsResult(Object code) {
         return Trees.find(code, Expression.Name.class)
                 .anyMatch(name -> get(name.name()).carriesResult());

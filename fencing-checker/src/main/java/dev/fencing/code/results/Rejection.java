@@ -4,6 +4,8 @@ import dev.fencing.code.cfg.ControlFlowGraph;
 import dev.fencing.code.cfg.Node;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Statement;
+import java.util.Collections;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
@@ -11,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** One assumed rejection, and what the analysis has observed about it. */
 final class Rejection {
@@ -62,6 +65,12 @@ final class Rejection {
     /** Whether code mentions the result of any write. */
     Predicate<Span> related = code -> false;
 
+    /** What the code does with the result instead of testing it. */
+    final Set<Mistake> mistakes = EnumSet.of(Mistake.UNUSED);
+
+    /** The first write or request that follows the rejection. */
+    String next = "";
+
     boolean reached;
     boolean usedOnSomePath;
     boolean lostOnSomePath;
@@ -83,6 +92,14 @@ final class Rejection {
     /** Returns the code that contains the rejected write. */
     Span write() {
         return attempt.map(each -> each.body().span()).orElse(origin);
+    }
+
+    Mistake mistake() {
+        return Collections.min(Stream.concat(
+                        mistakes.stream(),
+                        Stream.of(Mistake.SOME_PATHS)
+                                .filter(any -> usedOnSomePath && !mistakes.contains(Mistake.OVERWRITTEN)))
+                .toList());
     }
 
     boolean isIgnored() {

@@ -169,6 +169,9 @@ final class RejectionFlow implements Analysis<Map<Phase, Map<String, Fact>>> {
         if (rejection.attempt.isEmpty() || path.phase != Phase.NOTICED || path.reacting || node.isInFinally()) {
             return;
         }
+        if (statement instanceof Statement.Run run && rejection.calls.checksClaim(run.expression())) {
+            return;
+        }
         boolean ends = statement instanceof Statement.Throw || givesUp(statement);
         boolean separateExecution = graph.nodes().stream()
                 .anyMatch(each -> each.instruction() instanceof Instruction.LoopEnd end
@@ -194,7 +197,11 @@ final class RejectionFlow implements Analysis<Map<Phase, Map<String, Fact>>> {
             Optional<Fact> initial = local.initializer().map(value -> evaluator.evaluateAs(local.type(), value));
             path.set(local.name(), initial.orElse(Fact.UNRELATED));
         } else if (statement instanceof Statement.Run run) {
-            evaluator.evaluate(run.expression());
+            Fact value = evaluator.evaluate(run.expression());
+            // The syntax tree keeps only the condition of an assert, so the statement starts before its expression.
+            if (value.isResult() && run.span().start() < run.expression().span().start()) {
+                path.mistaken(Mistake.ASSERTED);
+            }
         } else if (statement instanceof Statement.Return result) {
             result.value().ifPresent(value -> {
                 Fact fact = evaluator.evaluate(value);

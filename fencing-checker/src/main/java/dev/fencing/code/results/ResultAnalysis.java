@@ -28,11 +28,31 @@ public final class ResultAnalysis {
         IGNORED,
         RETRIED,
         CONTINUED,
-        CAUGHT
+        /** A clause that names the exception of a rejected write lets the worker continue. */
+        CAUGHT,
+        /** A clause for a general exception does so. */
+        CAUGHT_WITH_OTHERS,
+        /** A helper, an operator or a dropped future discards the exception. */
+        DISCARDED
     }
 
-    /** A mishandled rejection, with the name of the called method or of the caught exception. */
-    public record Defect(Kind kind, Span at, String name) {}
+    /**
+     * A mishandled rejection.
+     *
+     * @param name the called method, or the variable of the catch clause
+     * @param other the call that follows the write, or the type of the caught exception; empty if unknown
+     * @param mistake why the result is ignored, if it is
+     */
+    public record Defect(Kind kind, Span at, String name, String other, Mistake mistake) {
+
+        Defect(Kind kind, Span at, String name, String other) {
+            this(kind, at, name, other, Mistake.UNUSED);
+        }
+
+        public Defect movedTo(Span place) {
+            return new Defect(kind, place, name, other, mistake);
+        }
+    }
 
     private final CallFacts calls;
     private final Statement body;
@@ -97,6 +117,11 @@ public final class ResultAnalysis {
                 summarize(rejection, flow, exits).join(RejectionSummary.throwing(types)));
     }
 
+    /** Whether any part of the body reports a rejection by an exception. */
+    public boolean throwsAnywhere() {
+        return !thrown.isEmpty();
+    }
+
     public List<Defect> defects() {
         return defects;
     }
@@ -108,7 +133,7 @@ public final class ResultAnalysis {
     /** Returns the exceptions that report a rejection in part of the body and that the body does not catch. */
     public Set<String> thrownIn(Span code) {
         return thrown.stream()
-                .filter(each -> code.contains(each.at()))
+                .filter(each -> code.contains(each.at()) && !calls.isInOwnExecution(each.at(), code))
                 .map(Rejection.Thrown::type)
                 .collect(Collectors.toCollection(TreeSet::new));
     }
@@ -128,9 +153,10 @@ public final class ResultAnalysis {
         follow(rejection);
         String name = Trees.methodOf(call);
         if (rejection.continues) {
-            defects.add(new Defect(rejection.retried ? Kind.RETRIED : Kind.CONTINUED, call.span(), name));
+            defects.add(
+                    new Defect(rejection.retried ? Kind.RETRIED : Kind.CONTINUED, call.span(), name, rejection.next));
         } else if (callee.result().isPresent() && rejection.reached && rejection.isIgnored()) {
-            defects.add(new Defect(Kind.IGNORED, call.span(), name));
+            defects.add(new Defect(Kind.IGNORED, call.span(), name, "", rejection.mistake()));
         }
     }
 
@@ -150,7 +176,15 @@ public final class ResultAnalysis {
                 follow(rejection);
                 if (rejection.continues) {
                     continuesAfterGeneralCatch |= clause.types().stream().noneMatch(Exceptions::isFencedOut);
-                    defects.add(new Defect(Kind.CAUGHT, clause.span(), clause.name()));
+                    boolean named = clause.types().stream()
+                            .map(Exceptions::simpleName)
+                            .anyMatch(type -> Exceptions.isFencedOut(type)
+                                    || (type.equals(exception.get()) && !type.equals(Exceptions.UNNAMED)));
+                    defects.add(new Defect(
+                            named ? Kind.CAUGHT : Kind.CAUGHT_WITH_OTHERS,
+                            clause.span(),
+                            clause.name(),
+                            exception.get()));
                 }
             }
         }
@@ -173,7 +207,7 @@ public final class ResultAnalysis {
                     follow(rejection);
                 }
                 if (rejection.continues || callee.continuesAfterGeneralCatch) {
-                    defects.add(new Defect(Kind.CONTINUED, call.span(), call.name()));
+                    defects.add(new Defect(Kind.DISCARDED, call.span(), call.name(), ""));
                 }
             });
         }
@@ -204,7 +238,7 @@ public final class ResultAnalysis {
             follow(rejection);
         }
         if (retries || rejection.continues) {
-            defects.add(new Defect(retries ? Kind.RETRIED : Kind.CONTINUED, call.span(), call.name()));
+            defects.add(new Defect(retries ? Kind.RETRIED : Kind.DISCARDED, call.span(), call.name(), ""));
         }
     }
 
@@ -220,7 +254,7 @@ public final class ResultAnalysis {
             Rejection rejection = rejectionAt(call.span());
             new RejectionFlow(rejection, ControlFlowGraph.of(body), false).solve(Phase.BEFORE, Map.of());
             if (rejection.continues && !rejection.retried) {
-                defects.add(new Defect(Kind.CONTINUED, call.span(), call.name()));
+                defects.add(new Defect(Kind.DISCARDED, call.span(), call.name(), ""));
             }
         }
     }

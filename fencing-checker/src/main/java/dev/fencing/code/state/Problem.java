@@ -27,15 +27,13 @@ public record Problem(
         this(rule, at, Optional.empty(), message, Optional.of(fix));
     }
 
-    public static Problem resultIgnored(Span at, String method) {
+    /** Describes a mapper or repository method that is declared {@code void}. */
+    public static Problem returnsNoCount(Span at, String method) {
         return new Problem(
                 Rule.FencedResultIgnored,
                 at,
-                Optional.empty(),
-                (method.isEmpty() ? "The update count" : "The result of '" + method + "'")
-                        + " is not reliably tested, so a rejected write can go unnoticed.",
-                Optional.of("Return it, or stop the job when no row was written."
-                        + " An assert, or a test after the value is overwritten, does not count."));
+                "'" + method + "' returns void, which drops the update count. A rejected write can go unnoticed.",
+                "Return int, and stop the job if it is 0.");
     }
 
     public Finding in(SourceFile file) {

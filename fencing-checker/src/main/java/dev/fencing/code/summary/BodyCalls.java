@@ -4,6 +4,7 @@ import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.library.Operation;
 import dev.fencing.code.models.async.AsyncOperators;
 import dev.fencing.code.results.CallFacts;
+import dev.fencing.code.results.Exceptions;
 import dev.fencing.code.results.Fact;
 import dev.fencing.code.results.ParameterSummary;
 import dev.fencing.code.results.RejectionSummary;
@@ -68,8 +69,11 @@ public final class BodyCalls implements CallFacts {
 
     private RejectionSummary summarize(Expression call) {
         CallSite site = site(call);
-        if (exempt.test(site, call.span())) {
+        if (exempt.test(site, call.span()) || startsJob(site)) {
             return RejectionSummary.NONE;
+        }
+        if (site.is(Operation.ChecksClaim.class)) {
+            return RejectionSummary.throwing(Set.of(Exceptions.FENCED_OUT));
         }
         if (site.is(Operation.ReturnsOutcome.class)) {
             return RejectionSummary.returning(site.is(Operation.Fences.class) ? Fact.REJECTED_OUTCOME : Fact.OPAQUE);
@@ -78,9 +82,7 @@ public final class BodyCalls implements CallFacts {
         if (inlined != null && executes(inlined)) {
             BodyCalls nested = new BodyCalls(inlined, summaries, countMatters, exempt);
             ResultAnalysis analysis = ResultAnalysis.of(inlined.code().get(0), nested);
-            analysis.defects()
-                    .forEach(each -> inCallees.add(
-                            new ResultAnalysis.Defect(each.kind(), inlined.seen(each.at()), each.name())));
+            analysis.defects().forEach(each -> inCallees.add(each.movedTo(inlined.seen(each.at()))));
             inCallees.addAll(nested.inCallees);
             return analysis.summary();
         }
@@ -89,8 +91,10 @@ public final class BodyCalls implements CallFacts {
             if (outcome != Operation.Outcome.NOTHING
                     && !(outcome == Operation.Outcome.FLAG && execution.use().is(SqlUse.Trait.COUNT_QUERIED))
                     && countMatters.test(execution.use())) {
-                // The flag that execute() returns is the same for an applied and a rejected write.
-                Fact other = outcome == Operation.Outcome.FLAG ? Fact.UNRELATED : Fact.OPAQUE;
+                if (outcome == Operation.Outcome.ROWS) {
+                    return ReturnedRows.of(body, call, execution.use());
+                }
+                Fact other = outcome == Operation.Outcome.FLAG ? Fact.EXECUTED : Fact.OPAQUE;
                 String type = site.callee().map(Callee::result).orElse("int");
                 return RejectionSummary.returning(
                         outcome == Operation.Outcome.COUNT ? MethodSummaries.rejectedValue(type) : other);
@@ -113,6 +117,7 @@ public final class BodyCalls implements CallFacts {
     public boolean hasEffect(Expression call) {
         CallSite site = site(call);
         return site.is(Operation.Fences.class)
+                || opensTransaction(site)
                 || body.effects().contains(call.span())
                 || body.executedBy(call).stream()
                         .anyMatch(each -> summaries.sql().areFenced(each.use()))
@@ -122,6 +127,29 @@ public final class BodyCalls implements CallFacts {
                                 && summaries.sql().areFenced(use))
                 || (summaries.sharesClaim(site)
                         && site.callee().filter(summaries::hasEffect).isPresent());
+    }
+
+    static boolean opensTransaction(CallSite site) {
+        return site.is(Operation.ChecksClaim.class) && site.is(Operation.Passes.class);
+    }
+
+    /** A {@code @FencedJob} method takes a lease of its own on every call. */
+    private boolean startsJob(CallSite site) {
+        return site.callee().filter(summaries::isJob).isPresent();
+    }
+
+    @Override
+    public boolean sendsRequest(Expression call) {
+        return site(call).callee().isPresent()
+                && !startsJob(site(call))
+                && Requests.of(body.module()).areSentBy(body.types().member(), call);
+    }
+
+    @Override
+    public boolean checksClaim(Expression call) {
+        CallSite site = site(call);
+        return site.is(Operation.ReportsCancellation.class)
+                || (site.is(Operation.ChecksClaim.class) && !opensTransaction(site));
     }
 
     @Override
@@ -244,6 +272,11 @@ public final class BodyCalls implements CallFacts {
     @Override
     public boolean runsExecution(Span code) {
         return body.executions().stream().anyMatch(code::contains);
+    }
+
+    @Override
+    public boolean isInOwnExecution(Span part, Span code) {
+        return body.executions().stream().anyMatch(run -> code.contains(run) && run.contains(part));
     }
 
     @Override

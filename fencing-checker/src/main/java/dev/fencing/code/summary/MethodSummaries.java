@@ -71,6 +71,15 @@ public final class MethodSummaries {
                 .isPresent();
     }
 
+    /** Whether a method has {@code @FencedJob}. */
+    public boolean isJob(Callee callee) {
+        return module.methods()
+                .signature(callee)
+                .filter(member ->
+                        module.names(member.in().file()).has(member.method().annotations(), "FencedJob"))
+                .isPresent();
+    }
+
     boolean takesClaim(Callee callee) {
         return callee.isFencedWrite()
                 || callee.takesToken()
@@ -134,6 +143,7 @@ public final class MethodSummaries {
         return switch (Names.simple(type)) {
             case "boolean", "Boolean" -> Fact.FALSE;
             case "WriteOutcome" -> Fact.REJECTED_OUTCOME;
+            case "Optional" -> Fact.NO_ROWS;
             default -> Callee.COUNTS.contains(type) ? Fact.ZERO_ROWS : Fact.OPAQUE;
         };
     }
@@ -162,8 +172,9 @@ public final class MethodSummaries {
     }
 
     private boolean hasOwnEffect(Callee callee) {
-        Predicate<MethodState> fences =
-                body -> body.uses().stream().anyMatch(sql::areFenced) || calls(body, Operation.Fences.class);
+        Predicate<MethodState> fences = body -> body.uses().stream().anyMatch(sql::areFenced)
+                || calls(body, Operation.Fences.class)
+                || body.calls().values().stream().anyMatch(BodyCalls::opensTransaction);
         return callee.isFencedWrite()
                 || body(callee)
                         .filter(fences.or(body -> !body.effects().isEmpty()))

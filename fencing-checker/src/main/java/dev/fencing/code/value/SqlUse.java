@@ -5,6 +5,7 @@ import dev.fencing.code.library.Operation.Language;
 import dev.fencing.code.tree.Span;
 import dev.fencing.rule.Bindings;
 import dev.fencing.table.TableName;
+import dev.fencing.text.Expansion;
 import dev.fencing.text.TextExpression;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -15,6 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** One use of a SQL string, with the bindings that are recorded during evaluation. */
 public final class SqlUse {
@@ -266,6 +269,18 @@ public final class SqlUse {
     public Optional<Bound> bound(String written, int ordinal, Placeholders parameters) {
         return find(written, ordinal, parameters)
                 .map(found -> rebinding.isUnproved() || is(Trait.REBOUND) ? found.unproved() : found);
+    }
+
+    /** Returns every value that is known to be bound. */
+    public Stream<Bound> allBound() {
+        return Stream.concat(
+                named.all().values().stream(),
+                Expansion.of(text).stream()
+                        .map(sql -> Placeholders.in(sql.atUse()))
+                        .distinct()
+                        .flatMap(parameters -> IntStream.rangeClosed(1, parameters.count())
+                                .boxed()
+                                .flatMap(index -> positional.get(index, parameters).stream())));
     }
 
     private Optional<Bound> find(String written, int ordinal, Placeholders parameters) {

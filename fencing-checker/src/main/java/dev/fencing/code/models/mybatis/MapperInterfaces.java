@@ -2,6 +2,7 @@ package dev.fencing.code.models.mybatis;
 
 import dev.fencing.code.library.MyBatis;
 import dev.fencing.code.library.MyBatisPlus;
+import dev.fencing.code.library.QueryResults;
 import dev.fencing.code.library.SqlAnnotations;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -9,17 +10,12 @@ import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.TypeDeclaration;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /** Recognises mapper interfaces, and where the SQL of their methods comes from. */
 public record MapperInterfaces(ProgramIndex module) {
 
     /** The return types that a write can have. */
     private static final Set<String> RESULTS = Set.of("void", "int", "Integer", "long", "Long", "boolean", "Boolean");
-
-    private static final Pattern READS = Pattern.compile(
-            "(?:select|get|find|query|list|count|exist|is|has|search|load|fetch|read|sum|max|min|check|total|page)"
-                    + "(?!\\p{Ll}).*|exists.*");
 
     public boolean isMapper(SourceFile file, TypeDeclaration type) {
         Names names = module.names(file);
@@ -31,7 +27,7 @@ public record MapperInterfaces(ProgramIndex module) {
     public boolean needsMapperFile(SourceFile file, Method method) {
         return method.body().isEmpty()
                 && RESULTS.contains(method.result())
-                && !READS.matcher(method.name()).matches()
+                && !QueryResults.isQuery(method.name())
                 && !MyBatisPlus.writes(method.name())
                 && method.annotations().stream()
                         .map(each -> module.names(file).qualified(each.type(), ""))

@@ -1,0 +1,72 @@
+package dev.fencing.code.dataflow;
+
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.NameIndex.Mention;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Field;
+import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.BodyTypes;
+import dev.fencing.code.types.Usages;
+import java.util.Optional;
+
+/** Finds the fields in which a later claim replaces that of a job which may still be running. */
+public record SharedClaims(ProgramIndex module) {
+
+    /** Returns a place where the claim in a field is replaced, other than while its object is set up. */
+    public Optional<Member> replacedIn(KnownField known) {
+        Field field = known.field();
+        String type = module.qualified(field.type(), known.in());
+        boolean reference = Names.simple(type).equals("AtomicReference")
+                && field.arguments().size() == 1;
+        if ((field.isFinal() && !reference)
+                || !EpochFields.of(module)
+                        .holdsClaim(
+                                reference ? module.qualified(field.arguments().get(0), known.in()) : type)) {
+            return Optional.empty();
+        }
+        return new Usages(module)
+                .accesses(known)
+                .filter(use -> !use.member().method().name().equals(BodySyntax.CONSTRUCTOR) && isOnSharedObject(use))
+                .filter(use -> stored(use)
+                        .filter(value -> !Trees.isLiteral(value, "null"))
+                        .isPresent())
+                .map(Mention::member)
+                .filter(member -> !isSetter(member)
+                        || new Usages(module).calls(member).stream().anyMatch(this::isOnSharedObject))
+                .findFirst();
+    }
+
+    private Optional<Expression> stored(Mention access) {
+        BodySyntax syntax = BodyTypes.in(module, access.member()).syntax();
+        if (syntax.change(access.at()).orElse(null) instanceof Expression.Assignment assignment) {
+            return Optional.of(assignment.value());
+        }
+        return syntax.parent(access.at()).orElse(null) instanceof Expression.Call call
+                        && syntax.consumer(access.at()).isEmpty()
+                        && call.name().matches("set|lazySet|getAndSet|compareAndSet")
+                ? call.arguments().stream().reduce((earlier, later) -> later)
+                : Optional.empty();
+    }
+
+    /** An object in a local variable, or one that a call has just returned, belongs to one job. */
+    private boolean isOnSharedObject(Mention use) {
+        BodyTypes types = BodyTypes.in(module, use.member());
+        Expression object =
+                use.at() instanceof Expression.Reference reference ? reference.target() : types.receiver(use.at());
+        return !Trees.nameOf(object).isEmpty()
+                && types.syntax().variable(object).isEmpty();
+    }
+
+    /** Whether a method only stores its one parameter, and perhaps returns its object. */
+    private static boolean isSetter(Member member) {
+        Method method = member.method();
+        return method.parameters().size() == 1
+                && Trees.find(method, Expression.Call.class)
+                        .allMatch(call -> call.name().equals("requireNonNull"));
+    }
+}

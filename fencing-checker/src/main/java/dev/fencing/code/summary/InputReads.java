@@ -1,0 +1,61 @@
+package dev.fencing.code.summary;
+
+import dev.fencing.budget.Budget;
+import dev.fencing.code.cfg.Fixpoint;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.library.QueryResults;
+import dev.fencing.code.models.mybatis.MapperInterfaces;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.state.CallSite;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.Repositories;
+import dev.fencing.code.value.Callee;
+import dev.fencing.text.Expansion;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Finds the calls that return data from a database or from another service. */
+public final class InputReads {
+
+    private static final Pattern QUERY = Pattern.compile("(?is)\\s*+(?:(?:SELECT|WITH)\\b.*\\b)?FROM\\b");
+
+    private final ProgramIndex module;
+    private final MethodSummaries summaries;
+    private final Fixpoint<Callee, Boolean> readers = new Fixpoint<>(
+            callee -> Set.of(Budget.separately(() -> reads(callee)).orElse(false)));
+
+    public InputReads(ProgramIndex module, MethodSummaries summaries) {
+        this.module = module;
+        this.summaries = summaries;
+    }
+
+    public boolean isOne(MethodState body, Expression call) {
+        CallSite site = body.calls().get(call);
+        if (site == null) {
+            return false;
+        }
+        return site.is(Operation.Fetches.class)
+                || body.executedBy(call).stream()
+                        .flatMap(each -> Expansion.strings(each.use().text()))
+                        .anyMatch(sql -> QUERY.matcher(sql).lookingAt())
+                || (QueryResults.isQuery(Trees.methodOf(call)) && isRepository(site.owner()))
+                || site.callee()
+                        .filter(callee -> !callee.isVoid() && !callee.claims() && !summaries.isJob(callee))
+                        .filter(callee -> readers.get(callee).contains(true))
+                        .isPresent();
+    }
+
+    private boolean isRepository(String type) {
+        return new Repositories(module).isWriter(type)
+                || module.type(type)
+                        .filter(in -> new MapperInterfaces(module).isMapper(in.file(), in.type()))
+                        .isPresent();
+    }
+
+    private boolean reads(Callee callee) {
+        return summaries.bodies(callee).stream()
+                .anyMatch(body -> body.calls().keySet().stream().anyMatch(call -> isOne(body, call)));
+    }
+}

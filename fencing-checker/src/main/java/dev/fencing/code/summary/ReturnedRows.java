@@ -1,0 +1,37 @@
+package dev.fencing.code.summary;
+
+import dev.fencing.code.library.QueryResults;
+import dev.fencing.code.results.Exceptions;
+import dev.fencing.code.results.Fact;
+import dev.fencing.code.results.RejectionSummary;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.text.Expansion;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** What a statement that returns rows gives its caller when its write is rejected. */
+final class ReturnedRows {
+
+    /** A query around a write may return a row regardless, such as a count. */
+    private static final Pattern WRITE = Pattern.compile("(?i)\\s*+(UPDATE|DELETE|INSERT|MERGE)\\b");
+
+    private ReturnedRows() {}
+
+    static RejectionSummary of(MethodState body, Expression call, SqlUse use) {
+        String method = Trees.methodOf(call);
+        if (use.library().filter(QueryResults::isReactive).isPresent()
+                || !Expansion.strings(use.text())
+                        .allMatch(sql -> WRITE.matcher(sql).lookingAt())) {
+            return RejectionSummary.returning(Fact.OPAQUE);
+        }
+        if (QueryResults.executesForOneRow(method)) {
+            return body.code().stream().anyMatch(code -> Exceptions.isGuarded(code, call))
+                    ? RejectionSummary.returning(Fact.OPAQUE)
+                    : RejectionSummary.throwing(Set.of(Exceptions.UNNAMED));
+        }
+        return RejectionSummary.returning(QueryResults.executesForRowOrNull(method) ? Fact.NULL : Fact.NO_ROWS);
+    }
+}
