@@ -21,7 +21,7 @@ record Acknowledger(DataSource dataSource, Dialect dialect, JobStatements statem
         try {
             return send(token, work);
         } catch (SQLException e) {
-            if (!isSent.get() || !Failures.leavesDoubt(e)) {
+            if (!isSent.get() || !Failures.mayHaveTakenEffect(e)) {
                 throw e;
             }
             return answered(repeat(statement, token, work, e), ClaimState.Step.ENDED);
@@ -34,7 +34,7 @@ record Acknowledger(DataSource dataSource, Dialect dialect, JobStatements statem
             throws SQLException {
         try {
             Acknowledgement answer = Jdbc.inOwnStatement(dataSource, work);
-            if (answer instanceof Acknowledgement.NotHeld notHeld && statements.leaves(statement, notHeld.status())) {
+            if (answer instanceof Acknowledgement.NotHeld notHeld && statements.setsStatus(statement, notHeld.status())) {
                 return new Acknowledgement.Accepted(token);
             }
             boolean hidesEffect = answer instanceof Acknowledgement.MissingJob

@@ -50,7 +50,7 @@ public final class Arbiter {
     private final FencingListener listener;
     private final Acknowledger acknowledger;
     private final JobFilter filter;
-    private final QueueFront front;
+    private final ClaimScanCursor cursor;
     private final Takeover takeover;
 
     private Arbiter(
@@ -59,7 +59,7 @@ public final class Arbiter {
             Dialect dialect,
             FencingListener listener,
             JobFilter filter,
-            QueueFront front,
+            ClaimScanCursor cursor,
             Takeover takeover) {
         this.dataSource = dataSource;
         this.jobs = epochs.jobs();
@@ -69,7 +69,7 @@ public final class Arbiter {
         this.listener = listener;
         this.acknowledger = new Acknowledger(dataSource, dialect, statements, listener);
         this.filter = filter;
-        this.front = front;
+        this.cursor = cursor;
         this.takeover = takeover;
     }
 
@@ -91,7 +91,7 @@ public final class Arbiter {
                     dialect,
                     listener,
                     JobFilter.NONE,
-                    new QueueFront(),
+                    new ClaimScanCursor(),
                     takeover);
         });
     }
@@ -112,7 +112,7 @@ public final class Arbiter {
 
     private Arbiter with(FencingListener newListener, boolean endsSessions) {
         Takeover newTakeover = new Takeover(dataSource, jobs, dialect, newListener, endsSessions);
-        return new Arbiter(dataSource, epochs, dialect, newListener, filter, new QueueFront(), newTakeover);
+        return new Arbiter(dataSource, epochs, dialect, newListener, filter, new ClaimScanCursor(), newTakeover);
     }
 
     /**
@@ -124,14 +124,14 @@ public final class Arbiter {
      */
     public Arbiter withFilter(String column, Object... values) {
         return new Arbiter(
-                dataSource, epochs, dialect, listener, filter.and(column, List.of(values)), new QueueFront(), takeover);
+                dataSource, epochs, dialect, listener, filter.and(column, List.of(values)), new ClaimScanCursor(), takeover);
     }
 
     Arbiter withFilterOf(Claim claim) {
         Arbiter source = claim.source().orElse(this);
         return source.filter.equals(filter)
                 ? this
-                : new Arbiter(dataSource, epochs, dialect, listener, source.filter, source.front, takeover);
+                : new Arbiter(dataSource, epochs, dialect, listener, source.filter, source.cursor, takeover);
     }
 
     /** Returns the job table. */
@@ -183,12 +183,12 @@ public final class Arbiter {
         return claims.isEmpty() ? claim(rest, lease) : withRest(claims, rest, lease);
     }
 
-    /** Returns from where to look for jobs. The sweep comes first, because its wait would use up new leases. */
+    /** Returns where the scan starts. The sweep comes first, because its wait would shorten new leases. */
     private Optional<Instant> sweepAndBegin() throws SQLException {
-        return front.isSweepDue() && takeover.sweep(filter) ? Optional.empty() : front.begin();
+        return cursor.isSweepDue() && takeover.sweep(filter) ? Optional.empty() : cursor.begin();
     }
 
-    /** The jobs in hand must not get lost; whatever is wrong will show again in the next claim. */
+    /** Ignores a failure, so that the jobs already claimed are not lost. A lasting one recurs in the next claim. */
     private List<Claim> withRest(List<Claim> claims, ClaimRequest rest, Duration lease) {
         List<Claim> all = new ArrayList<>(claims);
         try {
@@ -215,7 +215,7 @@ public final class Arbiter {
         done.state().sending();
         List<Claim> claims = claim(request.completing(done), lease);
         if (claims.isEmpty()) {
-            // Refused, or done before, or nothing was found where the queue was looked at.
+            // The completion was refused or is a repetition, or the scanned part of the queue was empty.
             acknowledger
                     .send(done, connection -> statements.completeIfHeld(connection, done))
                     .orThrow();
@@ -242,7 +242,7 @@ public final class Arbiter {
                 ? Jdbc.inOwnStatement(dataSource, claiming)
                 : Jdbc.inShortTransaction(dataSource, dialect, lease, claiming);
         if (request.job().isEmpty()) {
-            front.found(request, claimed);
+            cursor.found(request, claimed);
         }
         Deadline deadline = Deadline.of(asked, lease);
         List<Claim> claims = claimed.stream()
@@ -395,7 +395,7 @@ public final class Arbiter {
         }
     }
 
-    /** Makes sure that a job has its row, and claims it if it is free. */
+    /** Creates the job's row if necessary, and claims the job if it is free. */
     Optional<Claim> claimOrCreate(JobId job, String worker, Duration lease) throws SQLException {
         Jdbc.inOwnStatement(dataSource, connection -> {
             // The insert would wait for a paused holder's lock.
@@ -407,7 +407,7 @@ public final class Arbiter {
         return claim(job, worker, lease);
     }
 
-    /** Where a job stands; empty if it is not there. */
+    /** Returns a job's status, or empty if it has no row. */
     Optional<String> status(JobId job) throws SQLException {
         return Jdbc.inOwnStatement(dataSource, connection -> statements.status(connection, job));
     }

@@ -1,14 +1,14 @@
 package dev.fencing.runtime;
 
-/** The counts of a batch, held to what JDBC leaves open: a driver need not report them. */
+/** Reads the update counts of a batch, which JDBC allows a driver to omit. */
 final class BatchCounts {
 
     private BatchCounts() {}
 
     /**
-     * How many rows one statement of a batch wrote.
+     * Returns the update count of one statement in a batch.
      *
-     * @throws UnreportedCountException if the driver does not say
+     * @throws UnreportedCountException if the driver did not report it
      */
     static int reported(int[] counts, int index) throws UnreportedCountException {
         int count = counts[index];

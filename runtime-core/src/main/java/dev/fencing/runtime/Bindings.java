@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The values of one run of a fenced statement: those that the caller sets, and those that come from the token. */
+/** The parameter values for one execution of a fenced statement, from the caller and from the token. */
 final class Bindings {
 
     private final NamedSql statement;
@@ -62,7 +62,7 @@ final class Bindings {
         return token;
     }
 
-    /** The number of this write within its claim. */
+    /** Returns the sequence number of this write within its claim. */
     long sequence() {
         Object value = values.get(FencedStatement.SEQUENCE);
         if (value instanceof Long || value instanceof Integer) {
@@ -71,7 +71,7 @@ final class Bindings {
         throw new IllegalStateException(":seq must be a long or an int, not " + value + ".");
     }
 
-    /** The rows in words, with the values that pick them. */
+    /** Describes the rows for a message, with the parameter values that select them. */
     String describe(FencedRows rows) {
         StringBuilder text = new StringBuilder(rows.toString());
         for (String name : rows.lockingRead().names()) {

@@ -19,14 +19,14 @@ public final class BoundRead {
     private final NamedSql query;
     private final Optional<NamedSql> stamp;
     private final Bindings bindings;
-    private final Gate gate;
+    private final WriteHooks hooks;
 
-    BoundRead(FencedRows rows, NamedSql query, Optional<NamedSql> stamp, Bindings bindings, Gate gate) {
+    BoundRead(FencedRows rows, NamedSql query, Optional<NamedSql> stamp, Bindings bindings, WriteHooks hooks) {
         this.rows = rows;
         this.query = query;
         this.stamp = stamp;
         this.bindings = bindings;
-        this.gate = gate;
+        this.hooks = hooks;
     }
 
     /** Sets a named parameter, as {@link BoundStatement#set} does. */
@@ -64,7 +64,7 @@ public final class BoundRead {
     public <T> List<T> list(Connection connection, RowMapper<T> mapper) throws SQLException {
         bindings.requireAll();
         Jdbc.requireTransaction(connection);
-        gate.pass();
+        hooks.beforeWrite();
         try {
             return read(connection, Dialect.of(connection), mapper);
         } catch (SQLException e) {
@@ -108,7 +108,7 @@ public final class BoundRead {
         }
         if (newest > token.epoch()) {
             WriteOutcome.FencedOut refusal = new WriteOutcome.FencedOut(token, bindings.describe(rows), newest);
-            gate.fencedOut(refusal);
+            hooks.fencedOut(refusal);
             refusal.orThrow();
         }
         if (stamp.isPresent() && older > 0) {

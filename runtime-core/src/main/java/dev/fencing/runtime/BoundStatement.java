@@ -14,14 +14,14 @@ public final class BoundStatement {
 
     private final FencedStatement statement;
     private final Bindings bindings;
-    private final Gate gate;
+    private final WriteHooks hooks;
     private long expected = 1;
     private boolean isExpectationSet;
 
-    BoundStatement(FencedStatement statement, FencingToken token, Gate gate) {
+    BoundStatement(FencedStatement statement, FencingToken token, WriteHooks hooks) {
         this.statement = statement;
         this.bindings = new Bindings(statement, token);
-        this.gate = gate;
+        this.hooks = hooks;
     }
 
     /**
@@ -69,14 +69,14 @@ public final class BoundStatement {
         if (statement.needsTransaction()) {
             Jdbc.requireTransaction(connection);
         }
-        gate.pass();
+        hooks.beforeWrite();
         WriteOutcome outcome;
         try {
             outcome = run(connection);
         } catch (SQLException e) {
             throw RetryableFailure.of(e);
         }
-        outcome.fencedOut().ifPresent(gate::fencedOut);
+        outcome.fencedOut().ifPresent(hooks::fencedOut);
         return outcome;
     }
 
@@ -88,8 +88,8 @@ public final class BoundStatement {
 
     private WriteOutcome run(Connection connection) throws SQLException {
         Dialect dialect = Dialect.of(connection);
-        CountJudge judge = new CountJudge(connection, dialect, statement, bindings, expected);
-        return statement.kind() == FencedStatement.Kind.ASSERTION ? judge.judgeAssertion() : judge.run();
+        UpdateCountInterpreter interpreter = new UpdateCountInterpreter(connection, dialect, statement, bindings, expected);
+        return statement.kind() == FencedStatement.Kind.ASSERTION ? interpreter.checkAssertion() : interpreter.run();
     }
 
     private void requireComplete() {

@@ -9,10 +9,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one path on which an execution is ended: the first reason stays, cleanup runs once, the thread is interrupted.
+ * Cancels an execution: keeps the first reason, runs the cleanup callbacks once, and interrupts the handler.
  *
- * <p>Cleanup breaks off calls that ignore interrupts, so it comes first; yet it may itself wait for the database that
- * does not answer. So it has a thread of its own, and the interrupt waits a moment for it, not for ever.
+ * <p>The callbacks come first, because they abort calls that ignore interrupts. They may block on an unresponsive
+ * database themselves, so they run on a separate thread and delay the interrupt by at most a second.
  */
 final class Cancellation {
 
@@ -71,7 +71,10 @@ final class Cancellation {
         cleanUp(List.of(cleanup));
     }
 
-    /** From here on nobody interrupts the thread any more, and an interrupt of ours does not outlive the execution. */
+    /**
+     * Prevents further interrupts and clears the one that cancellation has caused, so that it does not outlive the
+     * execution.
+     */
     void handlerReturned() {
         synchronized (this) {
             isHandlerRunning = false;
@@ -108,7 +111,7 @@ final class Cancellation {
         }
     }
 
-    /** One cleanup that fails must not keep the others from happening. */
+    /** A callback that fails must not prevent the others from running. */
     private static void run(Runnable cleanup) {
         try {
             cleanup.run();

@@ -4,13 +4,13 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * What a claim asks for.
+ * The parameters of a claim.
  *
  * @param job the job, or empty for the next ones that are due
- * @param limit how many at most
- * @param leaseMicros how long the lease lasts, in microseconds
- * @param front if given, only pending jobs are looked at, and none that were due before; see {@link QueueFront}
- * @param done if given, the claim whose job is completed first; if that is refused, nothing is claimed
+ * @param limit the maximum number of jobs
+ * @param leaseMicros the duration of the lease, in microseconds
+ * @param scanStart if present, only pending jobs with this due time or a later one are scanned; see {@link ClaimScanCursor}
+ * @param done if present, the claim whose job is completed first; if that is refused, nothing is claimed
  * @param mayTakeOver if false, a dialect may ignore a job whose lease has expired, to save round trips
  */
 record ClaimRequest(
@@ -18,7 +18,7 @@ record ClaimRequest(
         int limit,
         String worker,
         long leaseMicros,
-        Optional<Instant> front,
+        Optional<Instant> scanStart,
         Optional<FencingToken> done,
         JobFilter filter,
         boolean mayTakeOver,
@@ -37,12 +37,12 @@ record ClaimRequest(
                 isNamedLease);
     }
 
-    static ClaimRequest ofDue(int limit, String worker, long leaseMicros, Optional<Instant> front, JobFilter filter) {
+    static ClaimRequest ofDue(int limit, String worker, long leaseMicros, Optional<Instant> scanStart, JobFilter filter) {
         return new ClaimRequest(
-                Optional.empty(), limit, worker, leaseMicros, front, Optional.empty(), filter, true, false);
+                Optional.empty(), limit, worker, leaseMicros, scanStart, Optional.empty(), filter, true, false);
     }
 
-    /** The same from the beginning of the queue. */
+    /** Returns a copy that scans the queue from its beginning. */
     ClaimRequest fromBeginning(int newLimit) {
         return new ClaimRequest(
                 job, newLimit, worker, leaseMicros, Optional.empty(), done, filter, mayTakeOver, isNamedLease);
@@ -50,10 +50,10 @@ record ClaimRequest(
 
     ClaimRequest completing(FencingToken token) {
         return new ClaimRequest(
-                job, limit, worker, leaseMicros, front, Optional.of(token), filter, mayTakeOver, isNamedLease);
+                job, limit, worker, leaseMicros, scanStart, Optional.of(token), filter, mayTakeOver, isNamedLease);
     }
 
     ClaimRequest takingOver() {
-        return new ClaimRequest(job, limit, worker, leaseMicros, front, done, filter, true, isNamedLease);
+        return new ClaimRequest(job, limit, worker, leaseMicros, scanStart, done, filter, true, isNamedLease);
     }
 }

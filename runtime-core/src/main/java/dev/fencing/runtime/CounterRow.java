@@ -6,19 +6,19 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 
 /**
- * A shared counter that is the one row of a table, locked by whoever moves it until the transaction ends: epochs are
- * handed out in the order in which the claims commit.
+ * A shared counter in a table with one row. An update locks that row until its transaction ends, so epochs are issued
+ * in the order in which the claims commit.
  */
 final class CounterRow {
 
     private CounterRow() {}
 
-    /** Takes the next epochs; gives the last of them. */
+    /** Reserves the next epochs and returns the last of them. */
     static long draw(Connection connection, JobTable jobs, int count) throws SQLException {
         return move(connection, jobs, "UPDATE {counter} SET epoch = epoch + ?", count);
     }
 
-    /** Moves the counter forward to this epoch, if it is not past it. */
+    /** Advances the counter to this epoch, unless it is already greater. */
     static long moveTo(Connection connection, JobTable jobs, long atLeast) throws SQLException {
         return move(connection, jobs, "UPDATE {counter} SET epoch = GREATEST(epoch, ?)", atLeast);
     }

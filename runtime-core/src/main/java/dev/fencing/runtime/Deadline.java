@@ -3,13 +3,13 @@ package dev.fencing.runtime;
 import java.time.Duration;
 
 /**
- * When a lease has run out, on this process's monotonic clock ({@link System#nanoTime}).
+ * A point in time, such as the end of a lease, on this process's monotonic clock ({@link System#nanoTime}).
  *
- * @param nanos a reading of that clock
+ * @param nanos a value of that clock
  */
 record Deadline(long nanos) {
 
-    /** The end of a lease asked for at a reading taken before the question was sent. */
+    /** Returns the end of a lease, counted from a clock value that was taken before the request was sent. */
     static Deadline of(long askedAtNanos, Duration lease) {
         return new Deadline(askedAtNanos + lease.toNanos());
     }

@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What differs from database to database, as questions; each database answers them in one class. */
+/** The SQL and behaviour that differ between databases. Each database has one implementation. */
 sealed interface Dialect extends Sessions permits PostgreSql, MariaDb, H2 {
 
     /**
-     * The dialect of the database that a connection leads to.
+     * Returns the dialect of a connection's database.
      *
-     * @throws UnsupportedDatabaseException if there is none
+     * @throws UnsupportedDatabaseException if the database is not supported
      */
     static Dialect of(Connection connection) throws SQLException {
         String product = connection.getMetaData().getDatabaseProductName();
@@ -24,13 +24,13 @@ sealed interface Dialect extends Sessions permits PostgreSql, MariaDb, H2 {
         };
     }
 
-    /** The database's clock when the statement runs. */
+    /** Returns the SQL expression for the database's current time. */
     String now();
 
     /** {@link #now()} plus a parameter in microseconds. */
     String later();
 
-    /** {@link #now()} where it bounds an index scan: read once per statement. */
+    /** Returns {@link #now()} in a form that is evaluated once per statement, so that it can bound an index scan. */
     String scanTime();
 
     /** Replaces {@code {now}} by {@link #scanTime()} and {@code {later}} by {@link #later()}. */
@@ -48,12 +48,12 @@ sealed interface Dialect extends Sessions permits PostgreSql, MariaDb, H2 {
         return "FOR UPDATE SKIP LOCKED";
     }
 
-    /** What to put behind a SELECT so that its rows cannot be written by others until the transaction ends. */
+    /** The clause of a SELECT that keeps others from writing its rows until the transaction ends. */
     String shareLock();
 
     /**
-     * Claims jobs by one statement where the database can, each conditional on being free, each with a new epoch. The
-     * connection is in auto-commit mode if and only if {@link #claimsInOneStatement} says so. A job whose row is locked
+     * Claims the jobs that are free and gives each a new epoch, in one statement if the database supports that. The
+     * connection is in auto-commit mode if and only if {@link #claimsInOneStatement} is true. A job whose row is locked
      * is skipped.
      */
     List<ClaimedJob> claim(Connection connection, JobTable jobs, ClaimRequest request) throws SQLException;
@@ -62,61 +62,65 @@ sealed interface Dialect extends Sessions permits PostgreSql, MariaDb, H2 {
     boolean claimsInOneStatement(JobTable jobs, ClaimRequest request);
 
     /**
-     * Whether the count of an upsert can be 1 although the upsert changed nothing, so that only the row itself tells
-     * whether the write was let through.
+     * Whether an upsert that changed nothing can have an update count of 1, so that only the row shows if it was
+     * applied.
      */
     boolean upsertCountsUnchangedRows();
 
-    /** Whether the driver can be told to count changed rows instead of found ones. */
+    /** Whether the driver can be configured to count changed rows instead of matched ones. */
     boolean mayCountChangedRows();
 
-    /** Puts an insert into the form that does nothing, where the database can, if the key is there already. */
+    /** Rewrites an insert so that it does nothing for an existing key, if the database supports that. */
     String insertIfAbsent(String insert);
 
-    /** Whether this failure says that the key is there already and leaves the transaction usable. */
+    /** Whether the failure is a duplicate key that leaves the transaction usable. */
     boolean isDuplicateKey(SQLException failure);
 
-    /** A value as the driver takes it. */
+    /** Converts a value to a type that the driver accepts. */
     Object bindable(Object value);
 
-    /** The values of a filter as the driver takes them. */
+    /** Converts the values of a filter to types that the driver accepts. */
     default List<Object> parameters(JobFilter filter) {
         return filter.values().stream().map(this::bindable).toList();
     }
 
-    /** Creates the temporary table {@code fencing_probe (id, n)} on which the driver's counting is tried. */
+    /** Returns the DDL of the temporary table {@code fencing_probe (id, n)}, on which update counts are tested. */
     String createTemporaryTable();
 
-    /** Asks for the triggers and rules of a table that may drop a write; empty if this database knows none. */
+    /**
+     * Returns a query for the triggers and rules of a table that may discard a write; empty if the database has none.
+     */
     Optional<String> swallowingTriggers();
 
     /**
-     * Asks for the collation of a text column, given the table and the column, if values that differ can be equal under
-     * it.
+     * Returns a query for the collation of a column, if it treats different values as equal. Its parameters are the
+     * table and the column.
      */
     String mergingCollation();
 
     /**
-     * Asks for the tables of a schema, or of the current one given '', that cannot roll back: the name, the engine, and
-     * whether the table has guards. Empty if this database has no such engines.
+     * Returns a query for the tables that cannot roll back: their name, their engine, and whether they have guards. Its
+     * parameter is the schema, or '' for the current one. Empty if the database has no such engines.
      */
     default Optional<String> nonTransactionalTables() {
         return Optional.empty();
     }
 
-    /** A column of a shared counter. */
+    /** Returns a column that every shared counter has. */
     String counterColumn();
 
-    /** Asks for the settings by which a shared counter hands out epochs out of order; empty if it has none. */
+    /**
+     * Returns a query for the settings that make a shared counter issue epochs out of order; empty if there are none.
+     */
     Optional<String> unorderedCounter();
 
     /**
-     * Asks for the settings, with their values, by which the server reports a commit before its log is written; empty
-     * if this database knows none.
+     * Returns a query for the names and values of settings that make the server report a commit before its log is
+     * written; empty if the database has none.
      */
     Optional<String> forgetfulCommits();
 
-    /** Locks a shared counter until the transaction ends and moves it to at least this epoch; gives where it stands. */
+    /** Locks a shared counter until the transaction ends, advances it to at least this epoch, and returns its value. */
     long moveSharedCounter(Connection connection, JobTable jobs, long atLeast) throws SQLException;
 
     /** Sets the JDBC isolation level of the next transaction, and returns what to run after it. */
@@ -126,10 +130,10 @@ sealed interface Dialect extends Sessions permits PostgreSql, MariaDb, H2 {
         return () -> connection.setTransactionIsolation(original);
     }
 
-    /** Presents an epoch, the one parameter, to the guards of tables. */
+    /** Returns the statement that presents an epoch, its only parameter, to guards. */
     String presentEpoch();
 
-    /** Takes back what {@link #presentEpoch()} presented. */
+    /** Returns the statement that undoes {@link #presentEpoch()}. */
     String withdrawEpoch();
 
     /** As {@link #presentEpoch()}, until the transaction ends; empty if the database has only session variables. */

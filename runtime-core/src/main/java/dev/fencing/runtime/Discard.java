@@ -14,7 +14,7 @@ public final class Discard {
     /** Aborts the connection. Its owner still closes it. A failure to abort is added to {@code cause}. */
     public static void connection(Connection connection, Throwable cause) {
         try {
-            // A closed handle may lead to a session that the pool has lent again.
+            // The pool may already have given the session of a closed connection to another borrower.
             if (!connection.isClosed()) {
                 connection.abort(Runnable::run);
             }

@@ -74,7 +74,7 @@ public final class EffectLog {
         }
     }
 
-    /** A collation may take two steps for one, and the second would never take effect. */
+    /** A collation may treat two step names as equal, and the second step would then never run. */
     private void requireSame(Connection connection, Object job, String step) throws SQLException {
         String sql = "SELECT job_id, step FROM " + table + " WHERE job_id = ? AND step = ?";
         try (PreparedStatement query = connection.prepareStatement(sql)) {
@@ -120,7 +120,7 @@ public final class EffectLog {
     @FunctionalInterface
     public interface Effect {
 
-        /** Takes effect, on the connection whose transaction records the step. */
+        /** Runs the effect on the connection whose transaction records the step. */
         void run() throws SQLException;
     }
 }

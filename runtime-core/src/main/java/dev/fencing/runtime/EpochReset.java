@@ -33,7 +33,7 @@ public final class EpochReset {
     private static final String MOVE_HELD_JOBS =
             "UPDATE {jobs} SET {epoch} = ?, {lease} = NULL, {status} = {pending} WHERE {status} = {claimed}";
 
-    /** Far more claims than a replica lags by, yet one reset still fits a 32-bit column. */
+    /** Far more claims than a replica can lag behind, but small enough for one reset to fit a 32-bit column. */
     private static final long DEFAULT_GAP = 1_000_000_000L;
 
     private final Arbiter arbiter;
@@ -148,7 +148,7 @@ public final class EpochReset {
         });
     }
 
-    /** What a claim says that was given an epoch no newer than the one it replaces. */
+    /** Returns the error for a claim whose epoch is not newer than the one that it replaces. */
     static SQLException isNeeded(JobTable jobs, SQLException why) {
         String counter = jobs.sharedCounter().orElse("of " + jobs);
         return new SQLException(
@@ -174,7 +174,7 @@ public final class EpochReset {
         return newest;
     }
 
-    /** The newest epoch that a query finds, in its first column; empty if there is none. */
+    /** Returns the greatest epoch in the first column of a query, or empty if there is none. */
     private static Optional<Long> newest(Connection connection, NamedSql query, Optional<Object> job)
             throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(query.text())) {

@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The epochs that one job table hands out, in one database.
+ * Creates and validates the tokens of one job table in one database.
  *
- * @param database which database, as told by {@link #in}
+ * @param database identifies the database; see {@link #in}
  * @param jobs the job table
  */
 record Epochs(String database, JobTable jobs) {
@@ -16,8 +16,8 @@ record Epochs(String database, JobTable jobs) {
     private static final Pattern OPTIONS = Pattern.compile("[?;].*");
 
     /**
-     * The epochs of a job table where this connection leads to. Tables of the same name in two databases, those of two
-     * tenants for instance, hand out epochs that have no order.
+     * Returns the instance for a job table in this connection's database. Tables with the same name in two databases,
+     * such as those of two tenants, issue epochs that cannot be compared.
      */
     static Epochs in(Connection connection, JobTable jobs) throws SQLException {
         String url = Optional.ofNullable(connection.getMetaData().getURL()).orElse("");
@@ -32,9 +32,9 @@ record Epochs(String database, JobTable jobs) {
     }
 
     /**
-     * Refuses a token of any other counter.
+     * Rejects a token from another counter.
      *
-     * @throws IllegalArgumentException if the token was not claimed here
+     * @throws IllegalArgumentException if this job table did not issue the token
      */
     void requireOwn(FencingToken token) {
         EpochCounter counter = token.counter();

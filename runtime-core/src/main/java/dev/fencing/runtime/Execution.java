@@ -294,10 +294,10 @@ public final class Execution {
         cancelUnlessAccepted(arbiter.release(token()));
     }
 
-    Gate gate() {
-        return new Gate() {
+    WriteHooks hooks() {
+        return new WriteHooks() {
             @Override
-            public void pass() {
+            public void beforeWrite() {
                 throwIfCancelled();
             }
 

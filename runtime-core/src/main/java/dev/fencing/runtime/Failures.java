@@ -20,7 +20,7 @@ final class Failures {
     private Failures() {}
 
     /** Whether the statement may have taken effect although it failed. */
-    static boolean leavesDoubt(Throwable failure) {
+    static boolean mayHaveTakenEffect(Throwable failure) {
         return sqlCauses(failure)
                 .map(SQLException::getSQLState)
                 .anyMatch(state -> state == null || DOUBTFUL_STATES.stream().anyMatch(state::startsWith));

@@ -14,16 +14,16 @@ public final class FencedBatch {
 
     private final FencedStatement statement;
     private final FencingToken token;
-    private final Gate gate;
+    private final WriteHooks hooks;
     private final List<Bindings> runs = new ArrayList<>();
 
-    FencedBatch(FencedStatement statement, FencingToken token, Gate gate) {
+    FencedBatch(FencedStatement statement, FencingToken token, WriteHooks hooks) {
         if (statement.kind() == FencedStatement.Kind.BULK || statement.kind() == FencedStatement.Kind.ASSERTION) {
             throw new IllegalArgumentException("Only single-row writes can be batched: " + statement);
         }
         this.statement = statement;
         this.token = token;
-        this.gate = gate;
+        this.hooks = hooks;
     }
 
     /**
@@ -56,14 +56,14 @@ public final class FencedBatch {
             return List.of();
         }
         Jdbc.requireTransaction(connection);
-        gate.pass();
+        hooks.beforeWrite();
         List<WriteOutcome> outcomes;
         try {
             outcomes = run(connection);
         } catch (SQLException e) {
             throw RetryableFailure.of(e);
         }
-        outcomes.forEach(outcome -> outcome.fencedOut().ifPresent(gate::fencedOut));
+        outcomes.forEach(outcome -> outcome.fencedOut().ifPresent(hooks::fencedOut));
         return outcomes;
     }
 
@@ -76,7 +76,7 @@ public final class FencedBatch {
 
     private List<WriteOutcome> run(Connection connection) throws SQLException {
         Dialect dialect = Dialect.of(connection);
-        if (CountJudge.isUnclear(statement, dialect)) {
+        if (UpdateCountInterpreter.hasAmbiguousCount(statement, dialect)) {
             return runOneByOne(connection, dialect);
         }
         int[] counts;
@@ -91,21 +91,21 @@ public final class FencedBatch {
         List<WriteOutcome> outcomes = new ArrayList<>(runs.size());
         for (int i = 0; i < runs.size(); i++) {
             int count = BatchCounts.reported(counts, i);
-            outcomes.add(judge(connection, dialect, runs.get(i)).judge(count));
+            outcomes.add(interpret(connection, dialect, runs.get(i)).interpret(count));
         }
         return outcomes;
     }
 
-    /** Where a count does not tell what a run wrote, its row does, and has to be asked before the next one. */
+    /** If update counts are ambiguous, each entry's row must be read before the next entry is executed. */
     private List<WriteOutcome> runOneByOne(Connection connection, Dialect dialect) throws SQLException {
         List<WriteOutcome> outcomes = new ArrayList<>(runs.size());
         for (Bindings run : runs) {
-            outcomes.add(judge(connection, dialect, run).run());
+            outcomes.add(interpret(connection, dialect, run).run());
         }
         return outcomes;
     }
 
-    private CountJudge judge(Connection connection, Dialect dialect, Bindings run) {
-        return new CountJudge(connection, dialect, statement, run, 1);
+    private UpdateCountInterpreter interpret(Connection connection, Dialect dialect, Bindings run) {
+        return new UpdateCountInterpreter(connection, dialect, statement, run, 1);
     }
 }

@@ -27,7 +27,7 @@ public final class FencedOutException extends ExecutionCancelledException {
                 "fenced out: " + row + " is at epoch " + storedEpoch + " and rejected " + token + ": " + why);
     }
 
-    /** Where each job counts for itself, equal epochs can be those of two jobs. */
+    /** With per-job counters, an equal epoch may belong to another job. */
     private static String byEqual(FencingToken token) {
         String once = "this claim has already written it, and the statement allows one write per claim";
         return token.counter() instanceof EpochCounter.Shared

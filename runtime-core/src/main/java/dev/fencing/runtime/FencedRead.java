@@ -66,17 +66,17 @@ public final class FencedRead {
 
     /** Binds the read to a claim. */
     public BoundRead bind(FencingToken token) {
-        return bind(token, Gate.OPEN);
+        return bind(token, WriteHooks.NONE);
     }
 
     /** Binds the read to an execution, which is cancelled if the read is fenced out. */
     public BoundRead bind(Execution execution) {
-        return bind(execution.token(), execution.gate());
+        return bind(execution.token(), execution.hooks());
     }
 
-    private BoundRead bind(FencingToken token, Gate gate) {
+    private BoundRead bind(FencingToken token, WriteHooks hooks) {
         rows.requireOrderOf(token);
-        return new BoundRead(rows, query, stamp, new Bindings(query, parameters, token), gate);
+        return new BoundRead(rows, query, stamp, new Bindings(query, parameters, token), hooks);
     }
 
     @Override

@@ -44,10 +44,10 @@ public final class FencedRows {
      * @throws IllegalArgumentException if the name is not a plain identifier, optionally with a schema
      */
     public static FencedRows of(String table) {
-        return new FencedRows(Identifier.table(table), "writer_epoch", "", false, "", new Writers.Unsaid());
+        return new FencedRows(Identifier.table(table), "writer_epoch", "", false, "", new Writers.Undeclared());
     }
 
-    /** The row that serialises the claims: what fences an insert, where there is no row of its own yet. */
+    /** Describes the job's own row. It fences an insert, which has no existing row to compare epochs with. */
     static FencedRows ofArbiter(JobTable jobs) {
         return of(jobs.name()).epochColumn(jobs.epochColumn()).reentrant().where(jobs.idColumn() + " = :job");
     }
@@ -99,7 +99,7 @@ public final class FencedRows {
             throw new IllegalArgumentException(
                     "The condition must select the rows without using :epoch: " + sqlCondition);
         }
-        boolean showsOneJob = writers instanceof Writers.Unsaid && parsed.uses(FencedStatement.JOB);
+        boolean showsOneJob = writers instanceof Writers.Undeclared && parsed.uses(FencedStatement.JOB);
         Writers jobs = showsOneJob ? new Writers.OneJob() : writers;
         return new FencedRows(table, epochColumn, sequenceColumn, reentrant, sqlCondition, jobs);
     }
@@ -122,7 +122,7 @@ public final class FencedRows {
         return reentrant;
     }
 
-    /** Refuses a token whose epoch may have no order among those that are written to the rows. */
+    /** Rejects a token whose epoch may not be comparable with the epochs in these rows. */
     void requireOrderOf(FencingToken token) {
         if (writers.areOrderedBy(token.counter())) {
             return;
@@ -158,7 +158,7 @@ public final class FencedRows {
                 + "\n) FOR UPDATE");
     }
 
-    /** Stores the epoch in the rows that are behind it, and restarts their sequence numbers. */
+    /** Stores the epoch in the rows that have an older one, and restarts their sequence numbers. */
     NamedSql stamp() {
         return advance(sequenceColumn.isEmpty() ? "" : ", " + sequenceColumn + " = 0");
     }
@@ -174,13 +174,13 @@ public final class FencedRows {
         return "SELECT " + columns + " FROM " + table + where;
     }
 
-    /** Writes the own epoch over itself: changes nothing, and shows whether the driver counts that. */
+    /** Stores the token's epoch in rows that already have it, to test whether the driver counts unchanged rows. */
     NamedSql rewriteOwnEpoch() {
         return NamedSql.parse("UPDATE " + table + " SET " + epochColumn + " = :epoch WHERE (" + condition + ") AND "
                 + epochColumn + " = :epoch");
     }
 
-    /** Moves the rows that are behind to the epoch. */
+    /** Sets the epoch in the rows that have an older one. */
     NamedSql moveForward() {
         return advance("");
     }

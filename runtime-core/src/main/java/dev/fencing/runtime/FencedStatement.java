@@ -31,17 +31,17 @@ public final class FencedStatement {
     static final String JOB = "job";
     static final String SEQUENCE = "seq";
 
-    /** How a count is judged. */
+    /** How the update count is interpreted. */
     enum Kind {
-        /** One row, or fenced out, or missing. */
+        /** One row is expected. Otherwise it is fenced out or missing. */
         ONE_ROW,
-        /** As many rows as the caller expects. */
+        /** The caller sets the expected number of rows. */
         BULK,
-        /** One row, and where the database counts unchanged rows, only if the row says so afterwards. */
+        /** One row is expected. If the database counts unchanged rows, the row is read to confirm the write. */
         UPSERT,
-        /** Any number of rows, 0 among them, as long as the arbiter lets it through. */
+        /** Any count is accepted, including 0, provided that the claim is current. */
         INSERT,
-        /** No write: only the rows are looked at. */
+        /** Nothing is written; only the epochs of the rows are checked. */
         ASSERTION
     }
 
@@ -59,9 +59,9 @@ public final class FencedStatement {
             throw new IllegalArgumentException("The statement does not use :epoch. Add the epoch predicate: " + sql);
         }
         Set<String> names = new LinkedHashSet<>(this.sql.names());
-        for (FencedRows picked : rows) {
-            names.addAll(picked.lockingRead().names());
-            if (picked.sequenceColumn().isPresent()) {
+        for (FencedRows target : rows) {
+            names.addAll(target.lockingRead().names());
+            if (target.sequenceColumn().isPresent()) {
                 names.add(SEQUENCE);
             }
         }
@@ -120,7 +120,7 @@ public final class FencedStatement {
     /** Binds the statement to a claim. */
     public BoundStatement bind(FencingToken token) {
         requireOrderOf(token);
-        return new BoundStatement(this, token, Gate.OPEN);
+        return new BoundStatement(this, token, WriteHooks.NONE);
     }
 
     /**
@@ -129,30 +129,30 @@ public final class FencedStatement {
      */
     public BoundStatement bind(Execution execution) {
         requireOrderOf(execution.token());
-        return new BoundStatement(this, execution.token(), execution.gate());
+        return new BoundStatement(this, execution.token(), execution.hooks());
     }
 
     /** Starts a batch of this statement under one claim. */
     public FencedBatch batch(FencingToken token) {
         requireOrderOf(token);
-        return new FencedBatch(this, token, Gate.OPEN);
+        return new FencedBatch(this, token, WriteHooks.NONE);
     }
 
     /** As {@link #batch(FencingToken)}, as part of an execution. */
     public FencedBatch batch(Execution execution) {
         requireOrderOf(execution.token());
-        return new FencedBatch(this, execution.token(), execution.gate());
+        return new FencedBatch(this, execution.token(), execution.hooks());
     }
 
     private void requireOrderOf(FencingToken token) {
-        rows.forEach(picked -> picked.requireOrderOf(token));
+        rows.forEach(target -> target.requireOrderOf(token));
     }
 
     Kind kind() {
         return kind;
     }
 
-    /** Whether a run may have to be rolled back in part, or has locks to keep. */
+    /** Whether the statement may need a rollback after a partial write, or takes locks that must be kept. */
     boolean needsTransaction() {
         return kind == Kind.BULK || kind == Kind.ASSERTION;
     }
@@ -165,7 +165,7 @@ public final class FencedStatement {
         return rows;
     }
 
-    /** The names that the caller sets. */
+    /** Returns the names of the parameters that the caller sets. */
     Set<String> parameters() {
         return parameters;
     }

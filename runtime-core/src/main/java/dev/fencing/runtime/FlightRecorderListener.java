@@ -9,7 +9,7 @@ import jdk.jfr.Name;
 import jdk.jfr.StackTrace;
 import jdk.jfr.Timespan;
 
-/** Writes what happens to claims and writes as Flight Recorder events named {@code dev.fencing.*}. */
+/** Records claims and writes as Flight Recorder events named {@code dev.fencing.*}. */
 final class FlightRecorderListener implements FencingListener {
 
     @Override

@@ -10,11 +10,13 @@ import java.util.Optional;
 /**
  * H2, from version 2.2.
  *
- * <p>{@code FINAL TABLE} gives the rows as an update left them (manual, "Data Change Delta Table"). The clock stands
- * still within a transaction ("CURRENT_TIMESTAMP"), so claims and renewals, which have their own, see the right time.
- * Sequences are altered by DDL, which commits; a shared counter is therefore a row. SKIP LOCKED does not work in the
- * subquery of an update, so the next due jobs are locked first; rows are locked as they are read, so without an index
- * that gives the order, a claim locks more rows for its moment than it takes, and others find fewer.
+ * <p>{@code FINAL TABLE} returns the rows after an update (manual, "Data Change Delta Table"). The clock does not
+ * advance within a transaction ("CURRENT_TIMESTAMP"); claims and renewals see the right time because they have their
+ * own. A shared counter is a row, because altering a sequence is DDL and commits.
+ *
+ * <p>SKIP LOCKED does not work in the subquery of an update, so the due jobs are locked first. Rows are locked as they
+ * are read. Without an index on the sort order, a claim therefore briefly locks more rows than it takes, and concurrent
+ * claims find fewer.
  */
 final class H2 implements Dialect {
 

@@ -2,7 +2,7 @@ package dev.fencing.runtime;
 
 import java.util.regex.Pattern;
 
-/** The name of a table, column or sequence, known to be a plain identifier, so that it can stand in SQL text. */
+/** The name of a table, column or sequence. It is a plain identifier, and therefore safe to put in SQL. */
 final class Identifier {
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_$]{0,62}");
@@ -27,7 +27,7 @@ final class Identifier {
         return name;
     }
 
-    /** A value of the status column, which stands in SQL text as a literal. */
+    /** A value of the status column, which is put in SQL as a literal. */
     static String status(String value) {
         if (!STATUS.matcher(value).matches()) {
             throw new IllegalArgumentException(

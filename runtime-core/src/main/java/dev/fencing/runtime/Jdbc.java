@@ -16,7 +16,7 @@ import java.util.OptionalLong;
 import java.util.function.Predicate;
 import javax.sql.DataSource;
 
-/** The few steps of JDBC that every statement here goes through. */
+/** JDBC helpers for the runtime's statements. */
 final class Jdbc {
 
     private Jdbc() {}
@@ -38,7 +38,7 @@ final class Jdbc {
         }
     }
 
-    /** As {@link #update}, giving up after so many seconds. */
+    /** As {@link #update}, with a timeout in seconds. */
     static long updateWithin(Connection connection, int seconds, String sql, Object... parameters) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             bind(statement, parameters);
@@ -51,7 +51,7 @@ final class Jdbc {
         }
     }
 
-    /** Runs a query, giving up after so many seconds; 0 for never. */
+    /** Runs a query with a timeout in seconds; 0 means none. */
     static ResultSet queryWithin(PreparedStatement statement, int seconds) throws SQLException {
         if (seconds == 0) {
             return statement.executeQuery();
@@ -72,7 +72,7 @@ final class Jdbc {
         }
     }
 
-    /** Inserts a row unless its key is there already; says whether it did. */
+    /** Inserts a row unless its key exists, and returns whether it did. */
     static boolean insertIfAbsent(Connection connection, Dialect dialect, String insert, Object... parameters)
             throws SQLException {
         try {
@@ -102,7 +102,7 @@ final class Jdbc {
                 List<ClaimedJob> claimed = new ArrayList<>();
                 int columns = rows.getMetaData().getColumnCount();
                 while (rows.next()) {
-                    // A job may be due since '-infinity', which is no place to begin from.
+                    // A due time of '-infinity' cannot serve as the start of the next scan.
                     Optional<Instant> dueSince = columns > 3
                             ? Optional.ofNullable(rows.getObject(4, OffsetDateTime.class))
                                     .filter(since -> !since.equals(OffsetDateTime.MIN))
@@ -134,7 +134,7 @@ final class Jdbc {
         return inOwnTransaction(dataSource, work, result -> true);
     }
 
-    /** As {@link #inOwnTransaction(DataSource, Work)}, rolled back if its result is not to be kept. */
+    /** As {@link #inOwnTransaction(DataSource, Work)}, but rolls back unless the predicate accepts the result. */
     static <T> T inOwnTransaction(DataSource dataSource, Work<T> work, Predicate<T> isKept) throws SQLException {
         try (OwnConnection own = OwnConnection.forTransaction(dataSource)) {
             T result = work.run(own.connection());
@@ -190,7 +190,7 @@ final class Jdbc {
         }
     }
 
-    /** What is to hold until the end of a transaction, or may have to be rolled back, needs one. */
+    /** Locks that must be kept, and writes that may have to be rolled back, need a transaction. */
     static void requireTransaction(Connection connection) throws SQLException {
         if (connection.getAutoCommit()) {
             throw new IllegalStateException("This call needs a transaction, but the connection is in auto-commit mode."
@@ -198,7 +198,7 @@ final class Jdbc {
         }
     }
 
-    /** Something to do with a connection. */
+    /** Work on a connection. */
     interface Work<T> {
         T run(Connection connection) throws SQLException;
     }

@@ -10,15 +10,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the holder of a claim says to the job table: renew, complete, fail, release. Each is one statement conditional
- * on (id, epoch) and on being held, and each count is looked at; only a count of 0 asks the row why.
+ * The statements by which a holder renews, completes, fails or releases its job. Each requires the job's id, the epoch
+ * and the claimed status. Every update count is checked, and the row is read only to explain a count of 0.
  */
 final class JobStatements {
 
     /**
-     * The id finds the row. The status is hidden from the planner: by statistics that lag behind the queue, as they
-     * always do, PostgreSQL takes the partial index of the claimed jobs for empty and reads all of it. CONCAT does so
-     * for an enum as well, and no planner sees through it.
+     * The row should be found by its id, so CONCAT hides the status from the planner. The statistics of a queue are
+     * always outdated: PostgreSQL would assume that the partial index of claimed jobs is empty, and scan all of it.
+     * CONCAT also works for an enum, and no planner optimises it away.
      */
     private static final String HELD = " WHERE {id} = ? AND {epoch} = ? AND CONCAT({status}, '') = {claimed}";
 
@@ -37,7 +37,7 @@ final class JobStatements {
             UPDATE {jobs} SET {status} = {pending}
              WHERE {id} = ? AND {status} IN ({done}, {failed}) AND {run_at} <= {now}
             """;
-    private static final String LOOK = "SELECT {epoch}, {status} FROM {jobs} WHERE {id} = ? ";
+    private static final String READ_STATE = "SELECT {epoch}, {status} FROM {jobs} WHERE {id} = ? ";
 
     private final Dialect dialect;
     private final Epochs epochs;
@@ -52,7 +52,7 @@ final class JobStatements {
     /**
      * Extends the lease.
      *
-     * @param seconds when to give up waiting for the row: the caller's own transaction may hold it
+     * @param seconds the timeout for the row lock, which the caller's own transaction may hold
      */
     Acknowledgement renew(Connection connection, FencingToken token, long leaseMicros, int seconds)
             throws SQLException {
@@ -60,8 +60,8 @@ final class JobStatements {
         if (Jdbc.updateWithin(connection, seconds, sql(RENEW), parameters(token, leaseMicros)) == 1) {
             return new Acknowledgement.Accepted(token);
         }
-        Acknowledgement why = look(connection, token, "FOR UPDATE", seconds);
-        // Renewed within one tick of the clock, a row is as it was, and some drivers count it as 0.
+        Acknowledgement why = readState(connection, token, "FOR UPDATE", seconds);
+        // A second renewal within one clock tick setsStatus the row unchanged, which some drivers count as 0.
         if (why.isAccepted() && !dialect.mayCountChangedRows()) {
             throw unchanged(token);
         }
@@ -86,7 +86,7 @@ final class JobStatements {
 
     /** Reads the state of the claim without a lock. */
     Acknowledgement read(Connection connection, FencingToken token) throws SQLException {
-        return look(connection, token, "", 0);
+        return readState(connection, token, "", 0);
     }
 
     /** Sets the time before which a held job cannot be claimed again, unless its lease expires. */
@@ -107,15 +107,15 @@ final class JobStatements {
         if (Jdbc.update(connection, sql, parameters) == 1) {
             return new Acknowledgement.Accepted(token);
         }
-        Acknowledgement why = look(connection, token, "FOR UPDATE", 0);
+        Acknowledgement why = readState(connection, token, "FOR UPDATE", 0);
         if (why.isAccepted() && Jdbc.update(connection, sql, parameters) != 1) {
             throw unchanged(token);
         }
         return why;
     }
 
-    /** Whether this acknowledgement gives a job this status. */
-    boolean leaves(String statement, String status) {
+    /** Whether the statement sets this status. */
+    boolean setsStatus(String statement, String status) {
         return jobs.sql(statement).contains(jobs.sql("SET {status} = '") + status + "'");
     }
 
@@ -124,7 +124,7 @@ final class JobStatements {
                 + " was not updated. Check for a trigger that discards updates.");
     }
 
-    /** Ends a job as done, unless it was ended so under this claim before. */
+    /** Completes a job. It also succeeds if this claim has already completed it. */
     Acknowledgement completeIfHeld(Connection connection, FencingToken token) throws SQLException {
         Acknowledgement answer = acknowledge(connection, COMPLETE, token);
         return answer instanceof Acknowledgement.NotHeld ended && jobs.isDone(ended.status())
@@ -155,20 +155,20 @@ final class JobStatements {
         return answers;
     }
 
-    /** Whether the claim stands now, and will until the transaction ends. */
+    /** Checks that the claim is current, and locks it until the transaction ends. */
     Acknowledgement confirm(Connection connection, FencingToken token) throws SQLException {
         epochs.requireOwn(token);
-        return look(connection, token, dialect.shareLock(), 0);
+        return readState(connection, token, dialect.shareLock(), 0);
     }
 
     /**
-     * A locking read: a plain one would see InnoDB's snapshot, and miss the newer claim.
+     * Reads the state of the claim. Without a lock, the read would see InnoDB's snapshot and could miss a newer claim.
      *
-     * @param seconds how long to wait for the lock at most; 0 for as long as it takes
+     * @param seconds the timeout for the lock; 0 means none
      */
-    private Acknowledgement look(Connection connection, FencingToken token, String lock, int seconds)
+    private Acknowledgement readState(Connection connection, FencingToken token, String lock, int seconds)
             throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(sql(LOOK) + lock)) {
+        try (PreparedStatement statement = connection.prepareStatement(sql(READ_STATE) + lock)) {
             Jdbc.bind(statement, dialect.bindable(token.jobId().value()));
             try (ResultSet row = Jdbc.queryWithin(statement, seconds)) {
                 if (!row.next()) {
@@ -190,15 +190,15 @@ final class JobStatements {
         Jdbc.update(connection, sql(ENQUEUE), dialect.bindable(job.value()), delayMicros);
     }
 
-    /** Inserts the row of a job that may be there already. */
+    /** Inserts a job's row unless it exists. */
     void enqueueIfAbsent(Connection connection, JobId job) throws SQLException {
         Object id = dialect.bindable(job.value());
         Jdbc.insertIfAbsent(connection, dialect, sql(ENQUEUE), id, 0L);
     }
 
-    /** Where a job stands; empty if it is not there. */
+    /** Returns a job's status, or empty if it has no row. */
     Optional<String> status(Connection connection, JobId job) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(sql(LOOK))) {
+        try (PreparedStatement statement = connection.prepareStatement(sql(READ_STATE))) {
             Jdbc.bind(statement, dialect.bindable(job.value()));
             try (ResultSet row = statement.executeQuery()) {
                 return row.next() ? Optional.of(row.getString(2)) : Optional.empty();

@@ -84,14 +84,16 @@ public final class JobTable {
     }
 
     /**
-     * Puts this table's names into a statement written with the words of the field, {@code {jobs}}, {@code {id}},
-     * {@code {claimed}} and so on, so that a statement reads as one wherever it is written down.
+     * Replaces placeholders such as {@code {jobs}}, {@code {id}} and {@code {claimed}} with this table's names. They
+     * let each statement be written as readable SQL in one piece.
      */
     String sql(String statement) {
         return fill(statement, OptionalInt.empty());
     }
 
-    /** As {@link #sql(String)}, with {@code {limit}} as a number in the text: the planner then knows how few. */
+    /**
+     * As {@link #sql(String)}, and replaces {@code {limit}} with a literal, so that the planner knows the row count.
+     */
     String sql(String statement, int limit) {
         return fill(statement, OptionalInt.of(limit));
     }

@@ -182,13 +182,13 @@ public final class LeaseKeeper implements AutoCloseable {
         }
     }
 
-    /** A write that was bound to the claim's token alone ends the execution as well; another claim's loss does not. */
+    /** A fenced-out write cancels the execution even if it was bound only to the token. Another claim's loss does not. */
     private static Exception reasonFor(Exception thrown, Claim claim, Cancellation cancellation) {
         if (thrown instanceof ExecutionCancelledException lost && claim.token().equals(lost.token())) {
             cancellation.cancel(lost);
         }
         ExecutionCancelledException reason = cancellation.reason().orElse(null);
-        // The reason would tell the caller that a transaction has rolled back which may have committed.
+        // If the outcome is unknown, the cancellation would wrongly imply a rollback.
         if (reason == null || reason == thrown || Failures.isOutcomeUnknown(thrown)) {
             return thrown;
         }

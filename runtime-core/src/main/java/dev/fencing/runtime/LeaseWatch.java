@@ -48,7 +48,7 @@ final class LeaseWatch {
         this.isKeeperClosed = isKeeperClosed;
     }
 
-    /** The first renewal is due a third of the lease after the claim, however long the claim waited for its turn. */
+    /** The first renewal is due a third of the lease after the claim, however late the execution starts. */
     synchronized void begin() {
         tickAfter(renewal.deadline().remaining().toNanos()
                 - 2 * renewal.interval().toNanos());

@@ -5,20 +5,20 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.function.Consumer;
 
-/** How listeners are put together, and kept from doing harm. */
+/** Combines listeners, and keeps their exceptions from reaching the runtime. */
 final class Listeners {
 
     private static final Logger LOGGER = System.getLogger(FencingListener.class.getName());
 
     private Listeners() {}
 
-    /** Writes Flight Recorder events, where the module jdk.jfr is part of the run-time image. */
+    /** Returns a listener that writes Flight Recorder events, if the module jdk.jfr is present. */
     static FencingListener flightRecorder() {
         boolean present = ModuleLayer.boot().findModule("jdk.jfr").isPresent();
         return present ? new FlightRecorderListener() : new FencingListener() {};
     }
 
-    /** Tells one, then the other. */
+    /** Returns a listener that notifies both, in order. */
     static FencingListener both(FencingListener first, FencingListener second) {
         return new Both(first, second);
     }

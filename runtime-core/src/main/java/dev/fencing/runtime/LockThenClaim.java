@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * A claim in a short transaction, for databases that cannot do it in one statement: lock the free rows, draw the
- * epochs, mark the rows. Every lock is held to the end, so nobody sees a step of it.
+ * Claims jobs in a short transaction, for databases that cannot do it in one statement: locks the free rows, gets the
+ * epochs and updates the rows. The locks are held until the commit, so no intermediate state is visible.
  */
 final class LockThenClaim {
 
@@ -60,7 +60,7 @@ final class LockThenClaim {
         this.request = request;
     }
 
-    /** Runs within the connection's transaction, which is the claim's own. */
+    /** Runs in the connection's transaction, which must serve only this claim. */
     List<ClaimedJob> run(Connection connection) throws SQLException {
         if (request.done().isPresent()
                 && !isCompleted(connection, request.done().get())) {

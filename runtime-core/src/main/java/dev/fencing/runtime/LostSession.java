@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
-/** Finds out, on another connection, what became of a fenced transaction whose own session cannot tell. */
+/** Finds out, on another connection, the outcome of a fenced transaction whose session is lost. */
 record LostSession(Arbiter arbiter, FencingToken token, Sessions.Marked marked, Throwable failure) {
 
     /** For the server to finish the transaction, and for a successor that has ended it to claim the job. */

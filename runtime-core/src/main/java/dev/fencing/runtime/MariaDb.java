@@ -21,10 +21,10 @@ import java.util.stream.IntStream;
 /**
  * MariaDB, from version 10.6, and MySQL, from version 8.0.
  *
- * <p>{@code CURRENT_TIMESTAMP(6)} is the time at which the statement began (MariaDB, "NOW"); {@code SYSDATE} is later
- * still, and no index scan can be bounded by it. {@code LAST_INSERT_ID(expression)} hands the new epoch back with the
- * count ("LAST_INSERT_ID"), so a claim by id is one round trip. Several rows need SKIP LOCKED in a short transaction:
- * there is no UPDATE … RETURNING. MySQL has no sequences; a shared counter is a row.
+ * <p>{@code CURRENT_TIMESTAMP(6)} is the time at which the statement began (MariaDB, "NOW"). {@code SYSDATE} is more
+ * recent, but cannot bound an index scan. {@code LAST_INSERT_ID(expression)} returns the new epoch with the update
+ * count ("LAST_INSERT_ID"), so a claim by id takes one round trip. There is no UPDATE … RETURNING, so claiming several
+ * jobs needs SKIP LOCKED in a short transaction. A shared counter is a row, because MySQL has no sequences.
  */
 final class MariaDb implements Dialect {
 
@@ -171,9 +171,7 @@ final class MariaDb implements Dialect {
         }
     }
 
-    /**
-     * A table with a trigger hands no value back with the count (tried on MariaDB 10.11): then the session knows it.
-     */
+    /** If the table has a trigger, no generated key is returned (seen on MariaDB 10.11), so the session is queried. */
     private static long newEpoch(PreparedStatement claim) throws SQLException {
         try (ResultSet keys = claim.getGeneratedKeys()) {
             if (keys.next()) {
@@ -187,7 +185,7 @@ final class MariaDb implements Dialect {
         }
     }
 
-    /** {@code ON DUPLICATE KEY UPDATE} counts 1 for a row left as it was ("INSERT ON DUPLICATE KEY UPDATE"). */
+    /** {@code ON DUPLICATE KEY UPDATE} counts 1 for an unchanged row ("INSERT ON DUPLICATE KEY UPDATE"). */
     @Override
     public boolean upsertCountsUnchangedRows() {
         return true;
@@ -198,7 +196,7 @@ final class MariaDb implements Dialect {
         return true;
     }
 
-    /** Not INSERT IGNORE: it would also cut a key that is too long, and take it for another. */
+    /** INSERT IGNORE would also truncate a key that is too long, which could then match another. */
     @Override
     public String insertIfAbsent(String insert) {
         return insert;
@@ -222,13 +220,13 @@ final class MariaDb implements Dialect {
         return "CREATE TEMPORARY TABLE fencing_probe (id INT PRIMARY KEY, n INT)";
     }
 
-    /** A trigger here can change a row or fail, and cannot drop it (MariaDB, "Trigger Limitations"). */
+    /** A trigger can change a row or fail, but cannot discard the write (MariaDB, "Trigger Limitations"). */
     @Override
     public Optional<String> swallowingTriggers() {
         return Optional.empty();
     }
 
-    /** All but the binary collations that do not pad fold something (MariaDB, "Supported Character Sets"). */
+    /** Only binary no-pad collations distinguish all strings (MariaDB, "Supported Character Sets"). */
     @Override
     public String mergingCollation() {
         return """

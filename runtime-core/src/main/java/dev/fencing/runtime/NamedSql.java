@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * SQL text with named parameters, and the same text as JDBC takes it.
+ * SQL with named parameters, converted to JDBC's positional form.
  *
- * <p>A name is {@code :letters}, outside of strings, quoted names, comments, dollar quotes and {@code ::} casts. What
- * cannot be read the same way by every database is refused: a bare {@code ?}, and a backslash before a quote.
+ * <p>A parameter is {@code :letters} outside strings, quoted names, comments, dollar quotes and {@code ::} casts. A
+ * bare {@code ?} and a backslash before a quote are rejected, because databases parse them differently.
  *
- * @param text the text with {@code ?} in the place of each name
- * @param names the names, in the order of their places
+ * @param text the SQL with {@code ?} for each parameter
+ * @param names the parameter names, in order
  */
 record NamedSql(String text, List<String> names) {
 
@@ -27,7 +27,7 @@ record NamedSql(String text, List<String> names) {
         return Set.copyOf(names);
     }
 
-    /** Reads the text once from left to right. */
+    /** Parses the SQL in one pass. */
     private static final class Reader {
         private final String sql;
         private final StringBuilder text = new StringBuilder();
@@ -63,7 +63,7 @@ record NamedSql(String text, List<String> names) {
             return sql.startsWith(what, at);
         }
 
-        /** A doubled quote ends one run and begins the next, which comes to the same. */
+        /** A doubled quote is parsed as the end of one string and the start of another, with the same result. */
         private int endOfQuoted(char quote) {
             for (int i = at + 1; i < sql.length(); i++) {
                 char c = sql.charAt(i);

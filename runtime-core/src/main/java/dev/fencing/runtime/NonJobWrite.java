@@ -80,7 +80,7 @@ public final class NonJobWrite implements AutoCloseable {
             NonJobWrite write = inTransaction(own.connection());
             try (write) {
                 result = work.run(own.connection());
-                // Throws if the work swallowed an error, after which PostgreSQL would turn the commit into a rollback.
+                // Throws if the work discarded an error, after which PostgreSQL would turn the commit into a rollback.
                 write.clear();
             }
             own.commit();

@@ -14,16 +14,16 @@ import java.util.Optional;
 /**
  * PostgreSQL, from version 12.
  *
- * <p>{@code clock_timestamp()} is the one clock that moves within a transaction (manual, 9.9.5 "Current Date/Time"). A
- * bare locking subselect with a LIMIT may be run again and lock more rows than its limit, so the rows are chosen in a
+ * <p>Only {@code clock_timestamp()} advances within a transaction (manual, 9.9.5 "Current Date/Time"). A locking
+ * subquery with a LIMIT may be evaluated again and lock more rows than its limit, so the rows are selected in a
  * materialized CTE (7.8.3 "Common Table Expression Materialization"). A volatile function cannot bound an index scan
- * (38.7 "Function Volatility Categories"); a scalar subquery is evaluated once, and can.
+ * (38.7 "Function Volatility Categories"), so it is wrapped in a scalar subquery, which is evaluated once.
  */
 final class PostgreSql implements Dialect {
 
     /**
-     * The id finds the row; see {@link JobStatements} for why the status is hidden from the planner. A shared epoch is
-     * drawn only once the row is locked: drawn earlier, it could be older than the one it replaces.
+     * See {@link JobStatements} for why the status is hidden from the planner. A shared epoch is taken only after the
+     * row is locked; otherwise it could be older than the one that it replaces.
      */
     private static final String CLAIM_ONE = """
             WITH free AS MATERIALIZED (
@@ -71,8 +71,10 @@ final class PostgreSql implements Dialect {
             RETURNING j.{id}, j.{epoch}, free.replaced, j.{run_at}, current_schema()
             """;
 
-    /** The usual case of a busy queue: enough jobs are due, and none of their entries is dead yet. */
-    private static final String CLAIM_FROM_FRONT = """
+    /**
+     * The usual case in a busy queue: enough jobs are due after the cursor, where the index has no dead entries yet.
+     */
+    private static final String CLAIM_FROM_CURSOR = """
             WITH {completion} free AS MATERIALIZED (
                 SELECT {id} AS job, CAST(NULL AS bigint) AS replaced
                   FROM {jobs}
@@ -89,21 +91,22 @@ final class PostgreSql implements Dialect {
             RETURNING j.{id}, j.{epoch}, free.replaced, j.{run_at}, current_schema()
             """;
 
-    /** A part of a claim, so that both wait for the disk together. */
+    /** Completes a job within the claim statement, so that both share one commit. */
     private static final String COMPLETION = "completed AS (" + JobStatements.COMPLETE + " RETURNING {id}),";
 
     /**
-     * The parts of a statement run in any order (7.8.4 "Data-Modifying Statements in WITH"), but for what one needs of
-     * another. Locks of jobs must come second: others wait for them who complete, and whoever waited as well, with
-     * locks of his own, would make it a deadlock.
+     * The parts of a statement run in any order unless one depends on another (7.8.4 "Data-Modifying Statements in
+     * WITH"). This condition makes the completion precede the locking of new jobs. A completion may wait for another
+     * worker's locks, and would deadlock if it already held some of its own.
      */
     private static final String IF_COMPLETED = "AND EXISTS (SELECT FROM completed)";
 
     private static final String NEXT_PER_JOB = "j.{epoch} + 1";
 
     /**
-     * A sequence can be behind the table, after a backup or with a CACHE, which lets sessions draw out of order. A text
-     * that is no number stops the claim then; it is made of the row, so that it is not read before it is needed.
+     * A sequence can fall behind the table after a restore, or with a CACHE, which lets sessions take values out of
+     * order. An invalid cast then fails the claim. Its text depends on the row, so that the planner does not evaluate
+     * it early.
      */
     private static final String NEXT_SHARED = """
             CASE WHEN free.drawn > j.{epoch} THEN free.drawn
@@ -147,7 +150,10 @@ final class PostgreSql implements Dialect {
              ORDER BY pid
             """;
 
-    /** CASE orders the steps: close the gate, find the sessions, end them. */
+    /**
+     * CASE orders the steps: take the gate lock, find the sessions, end them. A holder waits for that lock before it
+     * returns its connection to the pool.
+     */
     private static final String END_MARKED = """
             SELECT pid
               FROM unnest(CASE WHEN set_config('lock_timeout', '1s', true) IS NULL THEN NULL
@@ -187,7 +193,7 @@ final class PostgreSql implements Dialect {
         return "clock_timestamp()";
     }
 
-    /** Not the moving clock: a paused worker's renewal that waited for a lock would begin a whole new lease. */
+    /** Uses the statement's start, or a paused worker's renewal that waited for a lock would get a whole new lease. */
     @Override
     public String later() {
         return "statement_timestamp() + ? * INTERVAL '1 microsecond'";
@@ -244,17 +250,17 @@ final class PostgreSql implements Dialect {
     private List<ClaimedJob> claimDue(
             Connection connection, JobTable jobs, ClaimRequest request, String nextEpoch, String free)
             throws SQLException {
-        String statement = (request.front().isPresent() ? CLAIM_FROM_FRONT : CLAIM_DUE)
+        String statement = (request.scanStart().isPresent() ? CLAIM_FROM_CURSOR : CLAIM_DUE)
                 .replace("{completion}", request.done().isPresent() ? COMPLETION : "")
                 .replace("{if completed}", request.done().isPresent() ? IF_COMPLETED : "");
         List<Object> parameters = new ArrayList<>();
         request.done()
                 .ifPresent(
                         done -> parameters.addAll(List.of(bindable(done.jobId().value()), done.epoch())));
-        request.front().map(this::bindable).ifPresent(parameters::add);
+        request.scanStart().map(this::bindable).ifPresent(parameters::add);
         List<Object> filter = parameters(request.filter());
         parameters.addAll(filter);
-        if (request.front().isEmpty()) {
+        if (request.scanStart().isEmpty()) {
             parameters.addAll(filter); // once for lapsed jobs, once for due ones
         }
         parameters.addAll(List.of(request.worker(), request.leaseMicros()));
@@ -279,7 +285,7 @@ final class PostgreSql implements Dialect {
 
     @Override
     public boolean isDuplicateKey(SQLException failure) {
-        return false; // a failed statement ends the transaction here, so insertIfAbsent does not fail
+        return false; // an error would abort the transaction, so insertIfAbsent avoids it
     }
 
     @Override
@@ -300,8 +306,8 @@ final class PostgreSql implements Dialect {
     }
 
     /**
-     * Row triggers that run before the write and can return NULL, or before an update and can return what was there,
-     * and rules that stand in for it. One that also runs before deletes has another use for OLD.
+     * Finds BEFORE row triggers that can return NULL, BEFORE UPDATE triggers that can return OLD, and INSTEAD rules. A
+     * trigger that also fires on deletes returns OLD for a legitimate reason.
      */
     @Override
     public Optional<String> swallowingTriggers() {
@@ -338,7 +344,7 @@ final class PostgreSql implements Dialect {
         return "last_value";
     }
 
-    /** Manual, "CREATE SEQUENCE", Notes: sessions with a cache draw in an order of their own. */
+    /** With a cache, sessions take values out of order (manual, "CREATE SEQUENCE", Notes). */
     @Override
     public Optional<String> unorderedCounter() {
         return Optional.of("""
@@ -357,9 +363,9 @@ final class PostgreSql implements Dialect {
     }
 
     /**
-     * Claims draw with a row lock on the table, which an EXCLUSIVE lock keeps out (manual, 13.3.1). Another table's
-     * claims may draw from the same sequence: to say again that it does not cycle changes nothing, and locks it against
-     * nextval until the transaction ends, which setval does not.
+     * The EXCLUSIVE lock blocks this table's claims, which lock a row first (manual, 13.3.1). Claims of another table
+     * may use the same sequence. The ALTER changes nothing, but unlike setval it blocks nextval until the transaction
+     * ends.
      */
     @Override
     public long moveSharedCounter(Connection connection, JobTable jobs, long atLeast) throws SQLException {
@@ -444,7 +450,7 @@ final class PostgreSql implements Dialect {
     @Override
     public List<Long> endSessions(Connection connection, ClaimMark claim) throws SQLException {
         Savepoint savepoint = connection.getAutoCommit() ? null : connection.setSavepoint();
-        // Opens the gate at once, and keeps a refusal from aborting the transaction.
+        // Releases the gate lock at once, and keeps a permission error from aborting the transaction.
         Jdbc.Cleanup undo = savepoint == null ? () -> {} : () -> connection.rollback(savepoint);
         try (undo) {
             return Jdbc.numbers(

@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Renews one lease and knows until when the handler may rely on it. Attempts may overlap, so one that hangs does not
+ * Renews one lease and tracks until when the handler may rely on it. Attempts may overlap, so one that hangs does not
  * prevent the next.
  *
  * <p>A renewal does not wait for the lock of the job's row, which the handler's own transaction may hold for longer

@@ -4,13 +4,13 @@ import java.sql.SQLException;
 import java.time.Duration;
 import javax.sql.DataSource;
 
-/** Where a keeper gets the connections for its renewals. */
+/** The source of a keeper's renewal connections. */
 sealed interface RenewalConnections permits RenewalConnections.Dedicated, ReservedConnection, TenantConnection {
 
     /**
      * Runs the work on a connection in auto-commit mode.
      *
-     * @param patience after how long a connection is no longer of use
+     * @param patience how long to wait for a connection
      * @param seconds the network timeout
      */
     <T> T use(Duration patience, int seconds, Jdbc.Work<T> work) throws SQLException;
@@ -21,7 +21,7 @@ sealed interface RenewalConnections permits RenewalConnections.Dedicated, Reserv
     /** Called after each handler. */
     default void finished() {}
 
-    /** Called periodically. Returns what no running handler needs. */
+    /** Called periodically. Releases the connections that no running handler needs. */
     default void releaseIfIdle() {}
 
     /** A pool that handlers do not exhaust. */

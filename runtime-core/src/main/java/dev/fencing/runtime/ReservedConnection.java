@@ -164,7 +164,7 @@ final class ReservedConnection implements RenewalConnections {
                 if (deadline.hasPassed()) {
                     throw new SQLTimeoutException("no connection became available");
                 }
-                // Again if another renewal took the connection that was borrowed for this one.
+                // Repeats if another renewal took the connection that was borrowed for this one.
                 if (askPool.hasPassed() && (borrowing == null || borrowing.isDone())) {
                     borrowing = workers.submit(() -> borrow(failure));
                 } else {
@@ -179,7 +179,7 @@ final class ReservedConnection implements RenewalConnections {
         } finally {
             waiting--;
             if (borrowing != null) {
-                borrowing.cancel(true); // or threads would pile up in front of an exhausted pool
+                borrowing.cancel(true); // otherwise threads would pile up waiting for an exhausted pool
             }
         }
     }

@@ -5,8 +5,9 @@ import java.sql.SQLTransactionRollbackException;
 import java.util.Set;
 
 /**
- * Tells the failures after which nobody knows who is newer, because the database gave up the transaction: deadlock,
- * serialization failure, lock timeout. They are passed on as JDBC's own {@link SQLTransactionRollbackException}.
+ * Recognises deadlocks, serialization failures and lock timeouts, and converts them to JDBC's {@link
+ * SQLTransactionRollbackException}. The database has aborted the work, so they do not show whether the claim is
+ * current.
  *
  * <p>Sources: SQLSTATE class 40 (ISO 9075); PostgreSQL, "Appendix A. Error Codes" (40001, 40P01, 55P03); MariaDB,
  * "Error Codes" (1205, 1213, 1020); H2, class {@code ErrorCode} (40001, 50200, 90131); SQL Server, "Database engine
@@ -28,9 +29,7 @@ final class RetryableFailure {
                 || VENDOR_CODES.contains(failure.getErrorCode());
     }
 
-    /**
-     * The failure as callers should see it: retryable ones under JDBC's name and with our words, others as they are.
-     */
+    /** Converts a retryable failure and adds advice to its message. Returns any other failure unchanged. */
     static SQLException of(SQLException failure) {
         boolean isTold = failure.getMessage() != null && failure.getMessage().startsWith(ADVICE);
         if (isTold || !is(failure)) {
@@ -44,7 +43,7 @@ final class RetryableFailure {
     static void throwIfCauseOf(RuntimeException wrapper) throws SQLTransactionRollbackException {
         for (Throwable cause : Failures.causes(wrapper)) {
             if (cause instanceof ExecutionCancelledException || cause instanceof OutcomeUnknownException) {
-                return; // Neither may be retried, whatever led to it.
+                return; // These must not be retried, whatever their cause.
             }
             if (cause instanceof SQLException failure && is(failure)) {
                 throw new SQLTransactionRollbackException(

@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a connection leads. A routing {@code DataSource} answers differently on each tenant's thread.
+ * The database and schema of a connection. With a routing {@code DataSource}, they depend on the thread's tenant.
  *
  * @param url may contain a password, so it is never shown
  */

@@ -25,12 +25,12 @@ final class Routes {
     private final Map<Route, TenantConnection> tenants = new ConcurrentHashMap<>();
     private volatile Probe home;
 
-    /** @param shared serves the claims that were made where the pool leads on the keeper's threads */
+    /** @param shared serves the claims in the database that the pool reaches on the keeper's threads */
     Routes(DataSource pool, ExecutorService workers, RenewalConnections shared) {
         this.pool = pool;
         this.workers = workers;
         this.shared = shared;
-        // Now, because handlers may exhaust the pool later.
+        // Probed now, because handlers may exhaust the pool later.
         this.home = probe();
     }
 
@@ -53,7 +53,8 @@ final class Routes {
         try {
             return home.leadsTo(route);
         } catch (ExecutionException earlier) {
-            // The database may have been down then. If it fails just after a claim, the pool needs a tenant.
+            // The database may have been down at the first probe. A failure just after a claim means that the pool
+            // needs a tenant.
             home = probe();
         }
         try {

@@ -161,7 +161,7 @@ public final class StartupCheck {
                 row -> new StartupFinding.ForgetfulCommits(row.getString(1), row.getString(2)));
     }
 
-    /** Makes a finding of each row of a query, if the database has something to ask. */
+    /** Creates a finding for each row of a query, if the dialect has that query. */
     private static List<StartupFinding> ask(
             Connection connection, Optional<String> query, List<String> parameters, Row finding) throws SQLException {
         List<StartupFinding> findings = new ArrayList<>();

@@ -6,29 +6,29 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 
 /**
- * What a read found in the rows that a statement names.
+ * A summary of the epochs in the rows that a statement targets.
  *
- * @param rows how many rows there are
- * @param refusing how many of them refuse the token
- * @param own how many of them stand at the token's own epoch
- * @param newest the newest epoch among those that refuse, or among all if none does
+ * @param rows the number of rows
+ * @param refusing the number of rows that reject the token
+ * @param own the number of rows that have the token's epoch
+ * @param newest the greatest epoch of the rows that reject the token, or of all rows if none does
  */
 record StoredEpochs(long rows, long refusing, long own, long newest) {
 
     /** Reads and locks the rows until the caller's transaction ends. */
-    static StoredEpochs lock(Connection connection, Dialect dialect, FencedRows picked, Bindings bindings)
+    static StoredEpochs lock(Connection connection, Dialect dialect, FencedRows target, Bindings bindings)
             throws SQLException {
-        return read(connection, dialect, picked, picked.lockingRead(), bindings);
+        return read(connection, dialect, target, target.lockingRead(), bindings);
     }
 
     /** Reads the rows as the transaction sees them. */
-    static StoredEpochs look(Connection connection, Dialect dialect, FencedRows picked, Bindings bindings)
+    static StoredEpochs readUnlocked(Connection connection, Dialect dialect, FencedRows target, Bindings bindings)
             throws SQLException {
-        return read(connection, dialect, picked, picked.plainRead(), bindings);
+        return read(connection, dialect, target, target.plainRead(), bindings);
     }
 
     private static StoredEpochs read(
-            Connection connection, Dialect dialect, FencedRows picked, NamedSql read, Bindings bindings)
+            Connection connection, Dialect dialect, FencedRows target, NamedSql read, Bindings bindings)
             throws SQLException {
         long epoch = bindings.token().epoch();
         long rows = 0;
@@ -41,7 +41,7 @@ record StoredEpochs(long rows, long refusing, long own, long newest) {
                 while (found.next()) {
                     long stored = found.getLong(1);
                     boolean isOwn = stored == epoch;
-                    boolean refuses = stored > epoch || (isOwn && refusesOwn(picked, bindings, found));
+                    boolean refuses = stored > epoch || (isOwn && refusesOwn(target, bindings, found));
                     rows++;
                     refusing += refuses ? 1 : 0;
                     own += isOwn ? 1 : 0;
@@ -52,7 +52,7 @@ record StoredEpochs(long rows, long refusing, long own, long newest) {
         return new StoredEpochs(rows, refusing, own, newest);
     }
 
-    private static boolean refusesOwn(FencedRows picked, Bindings bindings, ResultSet row) throws SQLException {
-        return picked.sequenceColumn().isPresent() ? row.getLong(2) >= bindings.sequence() : !picked.isReentrant();
+    private static boolean refusesOwn(FencedRows target, Bindings bindings, ResultSet row) throws SQLException {
+        return target.sequenceColumn().isPresent() ? row.getLong(2) >= bindings.sequence() : !target.isReentrant();
     }
 }

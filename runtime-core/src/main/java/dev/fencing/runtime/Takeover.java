@@ -57,7 +57,7 @@ final class Takeover {
         return expired;
     }
 
-    /** Call on the claim's connection, before its commit if it has one, so that a pause here cannot skip a claim. */
+    /** Call on the claim's connection, before its commit if it has one, so that a pause cannot leave stale sessions. */
     void replaced(Connection connection, ClaimRequest request, ClaimedJob claimed) throws SQLException {
         if (claimed.replacedEpoch().isEmpty()) {
             return;

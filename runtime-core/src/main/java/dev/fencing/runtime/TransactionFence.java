@@ -157,7 +157,7 @@ public final class TransactionFence {
             return false;
         }
         LostSession lost = new LostSession(arbiter, token, marked, failure);
-        if (hasSessionSurvived && (stage == Stage.OPEN || !Failures.leavesDoubt(failure))) {
+        if (hasSessionSurvived && (stage == Stage.OPEN || !Failures.mayHaveTakenEffect(failure))) {
             if (Failures.isLockTimeout(failure)) {
                 lost.reportLockTimeout();
             }
@@ -174,7 +174,7 @@ public final class TransactionFence {
             refused.addSuppressed(failure);
             throw cancel(refused);
         }
-        if (stage == Stage.COMMITTING && Failures.leavesDoubt(failure)) {
+        if (stage == Stage.COMMITTING && Failures.mayHaveTakenEffect(failure)) {
             throw RetryableFailure.of(new SQLTransactionRollbackException(
                     "the connection broke, and the transaction was rolled back", "40000", failure));
         }

@@ -1,17 +1,17 @@
 package dev.fencing.runtime;
 
-/** Who writes fenced rows, and so whose epochs have an order in them. */
+/** Which jobs write a set of rows. That decides whose epochs can be compared in them. */
 sealed interface Writers {
 
-    /** Nobody has said: it may be several jobs, each with a counter of its own. */
-    record Unsaid() implements Writers {
+    /** Not declared: several jobs may write the rows, each with its own counter. */
+    record Undeclared() implements Writers {
         @Override
         public boolean areOrderedBy(EpochCounter counter) {
             return false;
         }
     }
 
-    /** One job for each row: whatever counts its claims orders all that is written there. */
+    /** Each row is written by one job, so that job's counter orders all its writes. */
     record OneJob() implements Writers {
         @Override
         public boolean areOrderedBy(EpochCounter counter) {
@@ -19,7 +19,7 @@ sealed interface Writers {
         }
     }
 
-    /** All jobs that draw from this counter. */
+    /** The jobs that share this counter. */
     record Sharing(String counterName) implements Writers {
         @Override
         public boolean areOrderedBy(EpochCounter counter) {
@@ -28,6 +28,6 @@ sealed interface Writers {
         }
     }
 
-    /** Whether all that is written there has epochs of this counter. */
+    /** Whether all writes to the rows use epochs from this counter. */
     boolean areOrderedBy(EpochCounter counter);
 }

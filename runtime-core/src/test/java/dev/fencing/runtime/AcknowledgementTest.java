@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Renew, complete, fail, retry and release go by (job, epoch); only a claim moves the epoch. */
+/** Renewals, completions, failures, retries and releases need the job's current epoch. Only a claim changes it. */
 class AcknowledgementTest {
 
     private static final Duration MINUTE = Duration.ofMinutes(1);
@@ -39,7 +39,7 @@ class AcknowledgementTest {
 
     @ParameterizedTest
     @EnumSource
-    void aSupersededHolderIsRefusedEverything(TestDatabase database) throws Exception {
+    void everyOperationOfASupersededHolderIsRefused(TestDatabase database) throws Exception {
         JobService service = JobService.on(database);
         service.enqueue(7);
         Arbiter arbiter = service.arbiter();
@@ -87,7 +87,7 @@ class AcknowledgementTest {
 
     @ParameterizedTest
     @EnumSource
-    void aRenewalTakesNothingBack(TestDatabase database) throws Exception {
+    void aRenewalDoesNotReacquireAJob(TestDatabase database) throws Exception {
         JobService service = JobService.on(database);
         service.enqueue(1, 2);
         Arbiter arbiter = service.arbiter();
@@ -141,7 +141,7 @@ class AcknowledgementTest {
 
     @ParameterizedTest
     @EnumSource
-    void aJobFailsForGood(TestDatabase database) throws Exception {
+    void aFailedJobIsNotClaimedAgain(TestDatabase database) throws Exception {
         JobService service = JobService.on(database);
         service.enqueue(7);
         service.arbiter().fail(service.claim(7).token()).orThrow();
@@ -201,7 +201,7 @@ class AcknowledgementTest {
 
     @ParameterizedTest
     @EnumSource
-    void whoeverIsRefusedClaimsNothing(TestDatabase database) throws Exception {
+    void aRefusedCompletionClaimsNoNextJob(TestDatabase database) throws Exception {
         JobService service = JobService.on(database);
         service.enqueue(1, 2);
         FencingToken stale = service.claimAndLapse(1).token();
@@ -214,7 +214,7 @@ class AcknowledgementTest {
         assertThat(service.text("SELECT status FROM jobs WHERE id = 2")).isEqualTo("pending");
     }
 
-    /** Each worker completes under the eyes of others who look for their next job. */
+    /** Each worker completes its job while others are claiming their next one. */
     @ParameterizedTest
     @EnumSource
     void manyWorkersTakeOneJobAfterTheOther(TestDatabase database) throws Exception {

@@ -14,12 +14,12 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Nothing that a handler has given to be cleaned up keeps its execution from being ended. */
+/** A cleanup callback cannot prevent the cancellation of its execution. */
 class CancellationTest {
 
     @Test
     @Timeout(30)
-    void theInterruptWaitsForACleanupButNotForEver() throws Exception {
+    void theInterruptWaitsForACleanupWithATimeout() throws Exception {
         JobService service = JobService.on(TestDatabase.H2);
         Claim stale = lost(service);
         CountDownLatch never = new CountDownLatch(1);
@@ -39,7 +39,7 @@ class CancellationTest {
 
     @Test
     @Timeout(30)
-    void aCleanupThatFailsKeepsNeitherTheOthersNorTheInterruptFromHappening() throws Exception {
+    void aFailingCleanupPreventsNeitherOtherCleanupsNorTheInterrupt() throws Exception {
         JobService service = JobService.on(TestDatabase.H2);
         Claim stale = lost(service);
         List<String> cleaned = Collections.synchronizedList(new ArrayList<>());
@@ -60,7 +60,7 @@ class CancellationTest {
 
     @ParameterizedTest
     @EnumSource
-    void aBulkWriteThatMetANewerClaimEndsTheExecution(TestDatabase database) throws Exception {
+    void aBulkWriteThatFindsANewerEpochCancelsTheExecution(TestDatabase database) throws Exception {
         JobService service = JobService.on(database);
         FencedStatement all = FencedStatement.bulk(
                 "UPDATE inventory SET quantity = 0, writer_epoch = :epoch WHERE quantity > :n AND writer_epoch <= :epoch",
@@ -83,7 +83,7 @@ class CancellationTest {
                 .containsExactly(5L, 10L);
     }
 
-    /** A handler may hold other claims than its own, and lose one of them. */
+    /** A handler may hold other claims besides its own, and lose one of them. */
     @ParameterizedTest
     @EnumSource
     void theLossOfAnotherClaimIsAFailureOfTheHandler(TestDatabase database) throws Exception {
@@ -105,7 +105,7 @@ class CancellationTest {
         assertThat(service.arbiter().complete(own.token()).isAccepted()).isTrue();
     }
 
-    /** A claim that somebody else has taken over since; its keeper learns of it at the first renewal. */
+    /** Returns a claim that has been taken over. Its keeper finds out at the first renewal. */
     private static Claim lost(JobService service) throws Exception {
         service.enqueue(7);
         Claim stale =

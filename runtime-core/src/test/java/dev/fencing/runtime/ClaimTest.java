@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A job has one holder at a time, and every claim a newer epoch than the last. */
+/** A job has one holder at a time, and each claim has a greater epoch than the last. */
 class ClaimTest {
 
     private static final Duration MINUTE = Duration.ofMinutes(1);
@@ -83,7 +83,7 @@ class ClaimTest {
 
     @ParameterizedTest
     @EnumSource
-    void jobsInSomebodysHandsAreSkippedNotWaitedFor(TestDatabase database) throws Exception {
+    void lockedJobsAreSkippedWithoutWaiting(TestDatabase database) throws Exception {
         JobService service = JobService.on(database);
         service.enqueue(1, 2, 3);
         try (Connection other = service.dataSource.getConnection()) {
@@ -144,10 +144,10 @@ class ClaimTest {
         assertThat(epochs).containsExactly(1L);
     }
 
-    /** On PostgreSQL a busy queue is not read from its beginning each time; nothing may get lost by that. */
+    /** On PostgreSQL, claims usually skip the beginning of a busy queue. No job may be missed because of that. */
     @ParameterizedTest
     @EnumSource
-    void jobsThatComeInAheadOfTheQueueAreClaimedWithinASecondOfABusyQueue(TestDatabase database) throws Exception {
+    void jobsInsertedAheadOfABusyQueueAreClaimedWithinASecond(TestDatabase database) throws Exception {
         JobService service = JobService.on(database);
         service.enqueue(LongStream.rangeClosed(1, 400).toArray());
         Arbiter arbiter = service.arbiter();
@@ -196,7 +196,7 @@ class ClaimTest {
         assertThat(service.text("SELECT state FROM named_jobs")).isEqualTo("over");
     }
 
-    /** Drivers give these keys as numbers of other types. */
+    /** Drivers return these keys as other number types. */
     @ParameterizedTest
     @CsvSource({
         "POSTGRESQL, ALTER id TYPE NUMERIC(19)",
@@ -240,7 +240,7 @@ class ClaimTest {
     }
 
     @Test
-    void jobsMayHaveBeenDueForEver() throws Exception {
+    void aDueTimeMayBeNegativeInfinity() throws Exception {
         JobService service = JobService.on(TestDatabase.POSTGRESQL);
         service.enqueue(1, 2, 3);
         service.execute("UPDATE jobs SET run_at = '-infinity'");
@@ -253,13 +253,13 @@ class ClaimTest {
 
     @ParameterizedTest
     @EnumSource
-    void aClaimAsksForSomething(TestDatabase database) throws Exception {
+    void aClaimNeedsAPositiveLimitAndLease(TestDatabase database) throws Exception {
         Arbiter arbiter = JobService.on(database).arbiter();
         assertThatThrownBy(() -> arbiter.claimDue(0, "w", MINUTE)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> arbiter.claimDue(1, "w", Duration.ZERO)).hasMessageContaining("at least 1 ms");
     }
 
-    /** A worker asks again if the database gave up, as MariaDB does with a claim, seldom: then nothing was claimed. */
+    /** Retries if the database aborts the claim, as MariaDB occasionally does. Nothing was claimed in that case. */
     static <T> T untilAnswered(Callable<T> question) throws Exception {
         for (int victims = 0; victims < 10; victims++) {
             try {
@@ -271,7 +271,7 @@ class ClaimTest {
         return question.call();
     }
 
-    /** Runs the same on many threads that start together, and puts together what they found. */
+    /** Runs the task on many threads at once, and combines their results. */
     static <T> List<T> together(int threads, Callable<List<T>> work) throws Exception {
         ExecutorService pool = Executors.newFixedThreadPool(threads);
         try {

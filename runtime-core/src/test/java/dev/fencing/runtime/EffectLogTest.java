@@ -55,7 +55,7 @@ class EffectLogTest {
 
     @ParameterizedTest
     @EnumSource
-    void aConnectionThatCommitsByItselfIsRefused(TestDatabase database) throws Exception {
+    void anAutoCommitConnectionIsRefused(TestDatabase database) throws Exception {
         JobService service = JobService.on(database);
         EffectLog effects = service.effects(service.arbiter());
         service.enqueue(7);
@@ -73,7 +73,7 @@ class EffectLogTest {
 
     @ParameterizedTest
     @EnumSource
-    void aStepOfASupersededExecutionEndsIt(TestDatabase database) throws Exception {
+    void aStepOfASupersededExecutionCancelsIt(TestDatabase database) throws Exception {
         JobService service = JobService.on(database);
         EffectLog effects = service.effects(service.arbiter());
         service.enqueue(6, 7);
@@ -102,10 +102,10 @@ class EffectLogTest {
         assertThat(service.numbers("SELECT job_id FROM fencing_effect")).containsExactly(6L);
     }
 
-    /** Under MariaDB's usual collations these are one step, and one of two effects would be lost. */
+    /** MariaDB's usual collations treat these names as equal, which would lose one of the two effects. */
     @ParameterizedTest
     @EnumSource
-    void stepsThatDifferInALetterAreTwoOrAnError(TestDatabase database) throws Exception {
+    void stepNamesThatDifferInCaseAreDistinctOrRejected(TestDatabase database) throws Exception {
         JobService service = JobService.on(database);
         EffectLog effects = service.effects(service.arbiter());
         service.enqueue(7);

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A reset moves claim counter and stored epochs together, and nothing backwards. */
+/** A reset advances the claim counter and the stored epochs together, and lowers none of them. */
 class EpochResetTest {
 
     private static final Duration MINUTE = Duration.ofMinutes(1);
@@ -95,7 +95,7 @@ class EpochResetTest {
 
     @ParameterizedTest
     @EnumSource
-    void noEpochIsNewerThanTheGreatestNumber(TestDatabase database) throws Exception {
+    void aResetThatWouldOverflowIsRefused(TestDatabase database) throws Exception {
         JobService service = JobService.on(database);
         service.enqueue(7);
         service.stock("A", 10);
@@ -108,7 +108,7 @@ class EpochResetTest {
     }
 
     @Test
-    void nobodyDrawsFromASequenceWhileItIsMoved() throws Exception {
+    void aResetBlocksOtherUsersOfTheSequence() throws Exception {
         JobService service = JobService.on(TestDatabase.POSTGRESQL);
         JobTable jobs = service.sharedCounter();
         try (Connection reset = service.dataSource.getConnection();

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** An execution ends early in one way, whatever the cause, and is not to be brought back. */
+/** Every cause cancels an execution in the same way, and a cancellation is permanent. */
 class ExecutionTest {
 
     private static final Duration MINUTE = Duration.ofMinutes(1);
@@ -80,7 +80,7 @@ class ExecutionTest {
 
     @ParameterizedTest
     @EnumSource
-    void aHandlerThatReturnsHasCompletedAndOneThatThrowsHasNot(TestDatabase database) throws Exception {
+    void returningCompletesTheJobAndThrowingDoesNot(TestDatabase database) throws Exception {
         JobService service = JobService.on(database);
         service.enqueue(1, 2);
         try (LeaseKeeper keeper = LeaseKeeper.of(service.arbiter())) {
@@ -102,7 +102,7 @@ class ExecutionTest {
 
     @ParameterizedTest
     @EnumSource
-    void aFencedOutWriteEndsTheExecution(TestDatabase database) throws Exception {
+    void aFencedOutWriteCancelsTheExecution(TestDatabase database) throws Exception {
         JobService service = JobService.on(database);
         Arbiter arbiter = service.arbiter().withListener(recorder);
         service.enqueue(7);
@@ -147,7 +147,7 @@ class ExecutionTest {
     @ParameterizedTest
     @EnumSource
     @org.junit.jupiter.api.parallel.Execution(ExecutionMode.CONCURRENT)
-    void aRefusedRenewalInterruptsTheHandlerAndEndsItTheSameWay(TestDatabase database) throws Exception {
+    void aRefusedRenewalInterruptsTheHandlerAndCancelsTheExecution(TestDatabase database) throws Exception {
         JobService service = JobService.on(database);
         Arbiter arbiter = service.arbiter().withListener(recorder);
         service.enqueue(7);
@@ -194,13 +194,13 @@ class ExecutionTest {
     }
 
     @Test
-    void afterAPauseTheDatabaseIsAskedBeforeTheHandlerGoesOn() throws Exception {
+    void afterAPauseTheClaimIsVerifiedBeforeTheHandlerContinues() throws Exception {
         JobService service = JobService.on(TestDatabase.H2);
         Arbiter arbiter = service.arbiter().withListener(recorder);
         service.enqueue(1, 2);
         Claim kept = arbiter.claim(JobId.of(1), "a", SHORT).orElseThrow();
         Claim lost = arbiter.claim(JobId.of(2), "a", SHORT).orElseThrow();
-        Thread.sleep(SHORT.toMillis() + 50); // stands for a process that was stopped before it could renew
+        Thread.sleep(SHORT.toMillis() + 50); // simulates a process that was paused before it could renew
         FencingToken successor =
                 arbiter.claim(JobId.of(2), "b", MINUTE).orElseThrow().token();
         try (LeaseKeeper keeper = LeaseKeeper.of(arbiter)) {
@@ -221,7 +221,7 @@ class ExecutionTest {
     }
 
     @Test
-    void aKeeperNoticesThatItsRenewalsCameLate() throws Exception {
+    void aKeeperReportsLateRenewals() throws Exception {
         JobService service = JobService.on(TestDatabase.H2);
         Stall stall = new Stall(service.dataSource);
         Arbiter arbiter = Arbiter.of(stall, JobTable.of("jobs")).withListener(recorder);
@@ -241,7 +241,7 @@ class ExecutionTest {
     }
 
     @Test
-    void aLeaseThatLapsesWhileTheDatabaseIsAwayIsNotSupersession() throws Exception {
+    void aLapseDuringADatabaseOutageIsNotReportedAsFencedOut() throws Exception {
         JobService service = JobService.on(TestDatabase.H2);
         Stall stall = new Stall(service.dataSource);
         Arbiter arbiter = Arbiter.of(stall, JobTable.of("jobs")).withListener(recorder);
@@ -264,7 +264,7 @@ class ExecutionTest {
 
     @ParameterizedTest
     @EnumSource
-    void aTransactionThatTheDatabaseGaveUpIsRepeatedUnderTheSameClaim(TestDatabase database) throws Exception {
+    void anAbortedTransactionIsRetriedUnderTheSameClaim(TestDatabase database) throws Exception {
         JobService service = JobService.on(database);
         service.enqueue(7);
         service.stock("A", 10);

@@ -10,12 +10,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Many runs of one statement: each has its outcome, whatever the driver makes of them. */
+/** Each entry of a batch gets its own outcome, whichever way the driver executes it. */
 class FencedBatchTest {
 
     @ParameterizedTest
     @EnumSource
-    void eachRunOfABatchHasItsOutcome(TestDatabase database) throws Exception {
+    void eachEntryOfABatchHasItsOutcome(TestDatabase database) throws Exception {
         JobService service = JobService.on(database);
         service.enqueue(7);
         service.stock("A", 10);
@@ -38,7 +38,7 @@ class FencedBatchTest {
 
     @ParameterizedTest
     @EnumSource
-    void aBatchOfItsOwnStaysOnlyIfAllOfItWasApplied(TestDatabase database) throws Exception {
+    void aBatchInItsOwnTransactionCommitsOnlyIfEveryEntryIsApplied(TestDatabase database) throws Exception {
         JobService service = JobService.on(database);
         service.enqueue(7);
         service.stock("A", 10);
@@ -83,7 +83,7 @@ class FencedBatchTest {
         assertThat(service.number("SELECT COUNT(*) FROM inventory")).isZero();
     }
 
-    /** The same driver settings as in StartupCheckTest: what is known is told, and what is not is no guess. */
+    /** With the driver settings of StartupCheckTest, a batch has exact outcomes or throws. It never guesses. */
     @ParameterizedTest
     @CsvSource({"MARIADB, &useBulkStmts=true, true", "MYSQL_DRIVER, &rewriteBatchedStatements=true, false"})
     void aBatchThatTheDriverRewritesIsExactOrAnError(TestDatabase database, String option, boolean isError)
@@ -114,7 +114,7 @@ class FencedBatchTest {
 
     @ParameterizedTest
     @EnumSource
-    void aBatchOfUpsertsTellsWhichOfThemWasRefused(TestDatabase database) throws Exception {
+    void aBatchOfUpsertsIdentifiesTheRejectedEntry(TestDatabase database) throws Exception {
         JobService service = JobService.on(database);
         service.enqueue(7);
         FencingToken token = service.claim(7).token();

@@ -7,7 +7,7 @@ import java.sql.SQLException;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A row that is not there refuses nobody: upserts and inserts are told apart by the rows and the arbiter. */
+/** A missing row cannot reject a write, so the outcome of an upsert or insert also depends on the job's row. */
 class FencedInsertTest {
 
     @ParameterizedTest
@@ -18,7 +18,7 @@ class FencedInsertTest {
 
     @ParameterizedTest
     @EnumSource(names = {"MARIADB", "MYSQL_DRIVER"})
-    void upsertsAreToldApartWhereChangedRowsAreCounted(TestDatabase database) throws Exception {
+    void upsertOutcomesAreCorrectIfTheDriverCountsChangedRows(TestDatabase database) throws Exception {
         upsertsInsertThenUpdateThenFence(JobService.on(database, "&useAffectedRows=true"));
     }
 
@@ -38,7 +38,7 @@ class FencedInsertTest {
         assertThat(service.number("SELECT quantity FROM inventory")).isEqualTo(2);
     }
 
-    /** As on MySQL, whose triggers fire for a row that an upsert leaves as it was. */
+    /** As on MySQL, whose triggers fire for a row that an upsert leaves unchanged. */
     @ParameterizedTest
     @EnumSource(names = {"MARIADB", "MYSQL_DRIVER"})
     void anUpsertThatAGuardRefusesIsFencedOutIfItsEpochIsOld(TestDatabase database) throws Exception {
@@ -68,7 +68,7 @@ class FencedInsertTest {
 
     @ParameterizedTest
     @EnumSource
-    void anInsertIsLetThroughByTheArbiter(TestDatabase database) throws Exception {
+    void anInsertIsFencedByTheJobsRow(TestDatabase database) throws Exception {
         FencedStatement insert = JobService.insert(database);
         JobService service = JobService.on(database);
         service.enqueue(7);

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What comes of a fenced write: applied, fenced out, missing, partial. */
+/** The outcomes of a fenced write: applied, fenced out, missing and partial. */
 class FencedWriteTest {
 
     @ParameterizedTest
@@ -61,7 +61,7 @@ class FencedWriteTest {
 
     @ParameterizedTest
     @EnumSource
-    void aRowThatIsNotThereIsMissing(TestDatabase database) throws Exception {
+    void anAbsentRowIsReportedAsMissing(TestDatabase database) throws Exception {
         JobService service = JobService.on(database);
         service.enqueue(7);
         FencingToken token = service.claim(7).token();
@@ -74,7 +74,7 @@ class FencedWriteTest {
 
     @ParameterizedTest
     @EnumSource
-    void strictRowsAreWrittenOncePerClaimAndReentrantOnesAsOftenAsItLikes(TestDatabase database) throws Exception {
+    void strictRowsAcceptOneWritePerClaimAndReentrantRowsSeveral(TestDatabase database) throws Exception {
         JobService service = JobService.on(database);
         service.enqueue(7);
         service.stock("A", 10);
@@ -169,7 +169,7 @@ class FencedWriteTest {
 
     @ParameterizedTest
     @EnumSource
-    void aBulkWriteSaysHowManyRowsItShouldReach(TestDatabase database) throws Exception {
+    void aBulkWriteNeedsAnExpectedRowCount(TestDatabase database) throws Exception {
         FencedStatement all = FencedStatement.bulk(
                 "UPDATE inventory SET quantity = 0, writer_epoch = :epoch WHERE sku <> :except AND writer_epoch < :epoch",
                 FencedRows.of("inventory").ofOneJob().where("sku <> :except"));
@@ -209,7 +209,7 @@ class FencedWriteTest {
 
     @ParameterizedTest
     @EnumSource
-    void whatMayHaveToBeTakenBackNeedsATransaction(TestDatabase database) throws Exception {
+    void writesThatMayNeedARollbackRequireATransaction(TestDatabase database) throws Exception {
         JobService service = JobService.on(database);
         service.enqueue(7);
         service.stock("A", 10);
@@ -236,7 +236,7 @@ class FencedWriteTest {
 
     @ParameterizedTest
     @EnumSource
-    void theRowsEpochIsAnAssertionThatLocks(TestDatabase database) throws Exception {
+    void anAssertionChecksTheEpochAndLocksTheRow(TestDatabase database) throws Exception {
         FencedStatement stands = FencedStatement.assertion(JobService.STOCK);
         JobService service = JobService.on(database);
         service.enqueue(7);
@@ -256,7 +256,7 @@ class FencedWriteTest {
         }
     }
 
-    /** InnoDB's plain reads stay at the snapshot of a transaction's first one; a locking read does not. */
+    /** InnoDB's plain reads use the snapshot of the transaction's first read; a locking read does not. */
     @ParameterizedTest
     @EnumSource(names = {"MARIADB", "MYSQL_DRIVER"})
     void theAssertionSeesPastASnapshot(TestDatabase database) throws Exception {
@@ -289,7 +289,7 @@ class FencedWriteTest {
 
     @ParameterizedTest
     @EnumSource
-    void aConditionLeftOutOfTheRowsIsNotTakenForBeingFencedOut(TestDatabase database) throws Exception {
+    void aConditionMissingFromTheRowsIsNotReportedAsFencedOut(TestDatabase database) throws Exception {
         FencedStatement reserve = FencedStatement.update(
                 "UPDATE inventory SET quantity = quantity - :n, writer_epoch = :epoch"
                         + " WHERE sku = :sku AND quantity >= :n AND writer_epoch <= :epoch",

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 class FlightRecorderTest {
 
     @Test
-    void whatHappensToAClaimIsRecorded(@TempDir Path folder) throws Exception {
+    void claimEventsAreRecorded(@TempDir Path folder) throws Exception {
         JobService service = JobService.on(TestDatabase.H2);
         Arbiter arbiter = service.arbiter();
         service.enqueue(7);
@@ -49,7 +49,7 @@ class FlightRecorderTest {
     }
 
     @Test
-    void theEndOfAnExecutionAndThePausesOfItsKeeperAreRecorded(@TempDir Path folder) throws Exception {
+    void cancellationsAndPausesAreRecorded(@TempDir Path folder) throws Exception {
         JobService service = JobService.on(TestDatabase.H2);
         service.enqueue(7);
         Claim stale = service.claimAndLapse(7);

@@ -19,8 +19,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * A stale write that waits for a newer one, at every isolation level: it is fenced out, or the database gives up and
- * says that nobody knows. It is never let through, and giving up is never taken for being fenced out.
+ * At every isolation level, a stale write that waits for a newer one is either fenced out or aborted by the database.
+ * It is never applied, and an abort is never reported as fenced out.
  */
 class IsolationTest {
 
@@ -30,7 +30,7 @@ class IsolationTest {
             Connection.TRANSACTION_REPEATABLE_READ,
             Connection.TRANSACTION_SERIALIZABLE);
 
-    /** What a worker does to a fenced row; all of it has to meet the same answer. */
+    /** The operations on a fenced row, which must all have the same outcome. */
     private enum Write {
         UPDATE {
             @Override
@@ -105,7 +105,7 @@ class IsolationTest {
 
     @ParameterizedTest
     @MethodSource("everyWriteAtEveryLevel")
-    void aStaleWriteThatWaitedForANewerOneIsNotLetThrough(Write write, TestDatabase database, int level)
+    void aStaleWriteThatWaitedForANewerOneIsNotApplied(Write write, TestDatabase database, int level)
             throws Exception {
         JobService service = JobService.on(database);
         service.enqueue(7);
@@ -150,7 +150,7 @@ class IsolationTest {
         }
     }
 
-    /** The older transaction has its snapshot, where there is one, from before the newer claim. */
+    /** The older transaction's snapshot, if it has one, precedes the newer claim. */
     @ParameterizedTest
     @MethodSource("everyLevel")
     void anInsertAndAnAcknowledgementSeeANewerClaimPastTheirSnapshot(TestDatabase database, int level)
@@ -232,7 +232,7 @@ class IsolationTest {
 
     @ParameterizedTest
     @MethodSource("everyLevel")
-    void aDeadlockIsUnknownAndNotFencedOut(TestDatabase database, int level) throws Exception {
+    void aDeadlockIsRetryableAndNotFencedOut(TestDatabase database, int level) throws Exception {
         JobService service = JobService.on(database);
         service.enqueue(7);
         service.stock("A", 10);
@@ -265,7 +265,7 @@ class IsolationTest {
 
     @ParameterizedTest
     @MethodSource("everyLevel")
-    void aRepeatedTransactionAfterTheDatabaseGaveUpGetsAnAnswer(TestDatabase database, int level) throws Exception {
+    void aRetryAfterAnAbortGetsADefiniteOutcome(TestDatabase database, int level) throws Exception {
         JobService service = JobService.on(database);
         service.enqueue(7);
         service.stock("A", 10);
@@ -279,12 +279,12 @@ class IsolationTest {
         assertThatThrownBy(() -> service.set(stale, 99).orThrow()).isInstanceOf(FencedOutException.class);
     }
 
-    /** Takes the transaction's snapshot, where there is one. */
+    /** Takes the transaction's snapshot, if its isolation level has one. */
     private static void see(Connection connection) throws SQLException {
         Jdbc.execute(connection, "SELECT quantity FROM inventory WHERE sku = 'B'");
     }
 
-    /** The newer write is not committed, so the older one cannot have got past it. */
+    /** The newer write is not committed, so the older one must still be waiting. */
     private static void waitUntilBlocked(CompletableFuture<?> late) throws Exception {
         Thread.sleep(150);
         assertThat(late).isNotDone();

@@ -9,12 +9,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Work on a connection of its own is done whole or not at all, and leaves the connection as it was. */
+/** Work on the runtime's own connection is atomic, and restores the connection's state. */
 class JdbcTest {
 
     @ParameterizedTest
     @EnumSource
-    void whateverEndsTheWorkTakesItBack(TestDatabase database) throws Exception {
+    void everyFailureRollsTheWorkBack(TestDatabase database) throws Exception {
         JobService service = JobService.on(database).pooled();
         for (Throwable end : new Throwable[] {new SQLException("a"), new IllegalStateException("b"), new Error("c")}) {
             assertThatThrownBy(() -> Jdbc.inOwnTransaction(service.dataSource, connection -> {
@@ -28,7 +28,7 @@ class JdbcTest {
 
     @ParameterizedTest
     @EnumSource
-    void theConnectionCommitsByItselfAgain(TestDatabase database) throws Exception {
+    void autoCommitIsRestored(TestDatabase database) throws Exception {
         JobService service = JobService.on(database).pooled();
         assertThatThrownBy(() -> Jdbc.inOwnTransaction(service.dataSource, connection -> {
                     throw new IllegalStateException("refused");
@@ -40,7 +40,7 @@ class JdbcTest {
     }
 
     @Test
-    void whatTheDatabaseGaveUpIsRetryable() {
+    void anAbortedTransactionIsRetryable() {
         assertThat(RetryableFailure.is(new SQLException("Record has changed since last read", "HY000", 1020)))
                 .isTrue();
         assertThat(RetryableFailure.is(new SQLException("Duplicate entry", "23000", 1062)))

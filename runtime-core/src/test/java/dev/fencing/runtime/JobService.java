@@ -125,7 +125,7 @@ final class JobService {
         }
     }
 
-    /** The same schema through connections that are kept. */
+    /** Returns a pool for the same schema. */
     JobService pooled() {
         return new JobService(database, schema, TestDatabase.pooled(dataSource));
     }
@@ -135,7 +135,7 @@ final class JobService {
         return sql.replace("{timestamp}", timestamp);
     }
 
-    /** A shared counter named {@code job_epoch}, in the form that the database takes. */
+    /** Creates a shared counter named {@code job_epoch}, in the form that the database needs. */
     JobTable sharedCounter() throws SQLException {
         createSharedCounter();
         return JobTable.newBuilder("jobs").sharedCounter("job_epoch").build();
@@ -157,7 +157,7 @@ final class JobService {
         return EffectLog.of(arbiter, "fencing_effect");
     }
 
-    /** As if nobody had drawn from it. */
+    /** Resets the shared counter to its initial value. */
     void restartSharedCounter() throws SQLException {
         execute(
                 database == TestDatabase.POSTGRESQL
@@ -186,7 +186,7 @@ final class JobService {
         return arbiter().claim(JobId.of(id), "worker", MINUTE).orElseThrow();
     }
 
-    /** A claim whose lease another claim finds run out. */
+    /** Returns a claim whose lease has expired. */
     Claim claimAndLapse(long id) throws SQLException {
         Claim claim = claim(id);
         lapse(id);
@@ -234,7 +234,7 @@ final class JobService {
         }
     }
 
-    /** Does something in one transaction. */
+    /** Runs the work in one transaction. */
     <T> T inTransaction(Jdbc.Work<T> work) throws SQLException {
         return Jdbc.inOwnTransaction(dataSource, work);
     }
@@ -271,7 +271,7 @@ final class JobService {
         return FencedStatement.upsert(sql, STOCK);
     }
 
-    /** An insert that the job's row lets through. */
+    /** An insert that checks the job's row. */
     static FencedStatement insert(TestDatabase database) {
         String lock = switch (database) {
             case POSTGRESQL -> "FOR SHARE";
@@ -284,12 +284,12 @@ final class JobService {
                 JobTable.of("jobs"));
     }
 
-    /** Writes the row A as often as the claim likes. */
+    /** Writes row A, any number of times per claim. */
     WriteOutcome set(FencingToken token, int quantity) throws SQLException {
         return write(SET, token, quantity);
     }
 
-    /** Writes the row A once per claim. */
+    /** Writes row A once per claim. */
     WriteOutcome setOnce(FencingToken token, int quantity) throws SQLException {
         return write(SET_ONCE, token, quantity);
     }

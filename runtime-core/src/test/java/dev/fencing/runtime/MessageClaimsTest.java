@@ -48,7 +48,7 @@ class MessageClaimsTest {
 
     @ParameterizedTest
     @EnumSource
-    void keysThatDifferInALetterOrASpaceAreTwoMessages(TestDatabase database) throws Exception {
+    void keysThatDifferInCaseOrSpacesAreDistinctMessages(TestDatabase database) throws Exception {
         JobService service = service(database);
         if (database.isMariaDb()) {
             service.execute("ALTER TABLE message_claims MODIFY id VARCHAR(100)" + " CHARACTER SET utf8mb4 COLLATE "

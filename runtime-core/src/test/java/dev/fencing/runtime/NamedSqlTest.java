@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Named parameters are found where they are parameters, and nowhere else. */
+/** Named parameters are recognised only outside strings, comments and casts. */
 class NamedSqlTest {
 
     @Test
@@ -35,7 +35,7 @@ class NamedSqlTest {
     }
 
     @Test
-    void whatDatabasesReadDifferentlyIsRefused() {
+    void syntaxThatDatabasesParseDifferentlyIsRejected() {
         assertThatThrownBy(() -> NamedSql.parse("SELECT 'it\\' :x'"))
                 .hasMessageContaining("A backslash before a quote");
         assertThatThrownBy(() -> NamedSql.parse("SELECT ?")).hasMessageContaining("Positional ? is not supported");

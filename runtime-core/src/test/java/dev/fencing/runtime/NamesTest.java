@@ -14,7 +14,7 @@ class NamesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "a b", "a;b", "a.b.c", "a\"b", "1a", "a'--", ".a", "a."})
-    void whatIsNoIdentifierIsRefused(String name) {
+    void invalidIdentifiersAreRejected(String name) {
         assertThatThrownBy(() -> JobTable.of(name)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> FencedRows.of(name)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> JobTable.newBuilder("jobs").idColumn(name)).hasMessageContaining("identifier");
@@ -23,7 +23,7 @@ class NamesTest {
     }
 
     @Test
-    void aSchemaMayStandBeforeATable() {
+    void aTableNameMayHaveASchema() {
         assertThat(JobTable.of("app.jobs").name()).isEqualTo("app.jobs");
     }
 
@@ -45,7 +45,7 @@ class NamesTest {
     }
 
     @Test
-    void aClaimSaysWhetherItsLeaseHasRunOut() {
+    void aClaimReportsWhetherItsLeaseHasExpired() {
         FencingToken token = new FencingToken(new EpochCounter.PerJob("db", "jobs", JobId.of(7)), JobId.of(7), 3);
         Duration second = Duration.ofSeconds(1);
 
@@ -58,7 +58,7 @@ class NamesTest {
     }
 
     @Test
-    void theConditionOfRowsLeavesTheEpochToTheStatement() {
+    void aRowConditionMustNotUseTheEpoch() {
         assertThatThrownBy(() -> FencedRows.of("t").where("id = :id AND e < :epoch"))
                 .hasMessageContaining("without using :epoch");
     }

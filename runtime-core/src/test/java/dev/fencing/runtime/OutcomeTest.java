@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What the caller is told agrees with the database, wherever the connection breaks. */
+/** The reported outcome matches the database's state, wherever the connection breaks. */
 @Timeout(300)
 class OutcomeTest {
 

@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The protocol as it should be, in a few lines: jobs that are claimed, and the fenced rows that they write. Each job
- * counts its claims and has a row of its own, or all draw from one counter and write one row.
+ * A reference model of the protocol: jobs, their claims, and the fenced rows that they write. Either each job has its
+ * own counter and row, or all jobs share one counter and one row.
  */
 final class ProtocolModel {
 
     static final int JOBS = 3;
 
-    /** What the database should say of a fenced row. */
+    /** The expected state of a fenced row. */
     static final class Row {
         boolean isThere = true;
         long epoch;
@@ -47,7 +47,7 @@ final class ProtocolModel {
         }
     }
 
-    /** What the database should say of a job. */
+    /** The expected state of a job. */
     static final class Job {
         final Row row;
         final Set<String> effects = new HashSet<>();
@@ -78,7 +78,7 @@ final class ProtocolModel {
             isLapsed = false;
         }
 
-        /** What the arbiter answers to a holder, in the order in which it looks. */
+        /** Returns the arbiter's expected answer to a holder. The cases are tested in the arbiter's order. */
         Class<? extends Acknowledgement> answerTo(long claimEpoch) {
             if (epoch != claimEpoch) {
                 return Acknowledgement.Superseded.class;
@@ -100,14 +100,14 @@ final class ProtocolModel {
         }
     }
 
-    /** Claims a job, and says with which epoch. */
+    /** Claims a job and returns the new epoch. */
     long claim(Job job) {
         counter++;
         job.claim(isShared ? counter : job.epoch + 1);
         return job.epoch;
     }
 
-    /** Moves a job's counter and its row, or the common ones, and says to which epoch. */
+    /** Resets a job's counter and row, or the shared ones, and returns the new epoch. */
     long reset(Job job) {
         List<Job> moved = isShared
                 ? jobs.stream().filter(each -> each.status.equals("claimed")).toList()
@@ -126,7 +126,7 @@ final class ProtocolModel {
         return newest;
     }
 
-    /** A counter that nobody has drawn from stands at 1 where it is a sequence; a reset takes that for drawn. */
+    /** An unused sequence has the value 1, which a reset counts as issued. */
     private long newestDrawn(Job job) {
         return isShared ? Math.max(1, counter) : job.epoch;
     }

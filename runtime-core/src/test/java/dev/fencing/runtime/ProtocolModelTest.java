@@ -14,14 +14,13 @@ import net.jqwik.api.Tuple;
 import net.jqwik.api.lifecycle.AfterContainer;
 
 /**
- * Claim, renew, lapse, pause, write in every form, delete, insert, read-modify-write, take a step once, complete, reset
- * in any interleaving: after every step the real database stands where the model does, and no epoch has moved
- * backwards. Once with a counter and a row for each job, and once with one counter for all jobs, and one row that all
- * of them write.
+ * Runs random sequences of claims, renewals, expiries, pauses, writes of every form, deletes, inserts,
+ * read-modify-writes, idempotent steps, completions and resets. After each step, the real database must match the
+ * model, and no epoch may have decreased. It runs with a counter and a row per job, and with a shared counter and row.
  */
 class ProtocolModelTest {
 
-    /** The databases of one run of the properties; a container's, so that their tables are made once. */
+    /** The databases are shared by all tries of the properties, so that their tables are created once. */
     private static final Map<TestDatabase, JobService> PER_JOB = new EnumMap<>(TestDatabase.class);
 
     private static final Map<TestDatabase, JobService> SHARED = new EnumMap<>(TestDatabase.class);

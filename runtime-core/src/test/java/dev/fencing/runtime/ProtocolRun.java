@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** One sequence of steps, played on a database and on the model: after each, the two stand at the same place. */
+/** Runs one sequence of steps on a database and on the model, and compares the two after each step. */
 final class ProtocolRun {
 
     private static final Duration LEASE = Duration.ofMinutes(10);
@@ -36,7 +36,7 @@ final class ProtocolRun {
         this.counters = new ProtocolCounters(service, arbiter, model);
     }
 
-    /** Plays the steps from the beginning: jobs that were never claimed, rows that were never written. */
+    /** Runs the steps from the initial state, in which no job has been claimed and no row written. */
     static void play(JobService service, JobTable jobs, List<ProtocolStep> steps) throws SQLException {
         ProtocolRun run = new ProtocolRun(service, Arbiter.of(service.dataSource, jobs));
         run.begin();
@@ -214,7 +214,7 @@ final class ProtocolRun {
         }
     }
 
-    /** A row that is not there cannot refuse anybody; the job's row does. */
+    /** A missing row cannot reject the insert, so the job's row must. */
     private void insert(FencingToken token) throws SQLException {
         ProtocolModel.Job job = model.job(token.jobId());
         if (job.row.isThere) {
@@ -263,7 +263,7 @@ final class ProtocolRun {
         return new WriteForm.Order(token, sku(token.jobId()), value, seq);
     }
 
-    /** Each job has its row, or all have one. */
+    /** Each job has its own row, or all share one. */
     private String sku(JobId job) {
         return model.isShared ? "row-1" : "row-" + job;
     }
@@ -280,7 +280,7 @@ final class ProtocolRun {
         }
     }
 
-    /** Every job and every row, as the model has them. */
+    /** Checks that every job and row matches the model. */
     private void compare(ProtocolStep step) throws SQLException {
         List<String> expected = new ArrayList<>();
         for (ProtocolModel.Job job : model.jobs) {
@@ -307,7 +307,7 @@ final class ProtocolRun {
         return stored;
     }
 
-    /** The epochs of the jobs and of the rows that are there. */
+    /** The epochs of the jobs and of the existing rows. */
     private Map<String, Long> epochs() throws SQLException {
         Map<String, Long> epochs = new HashMap<>();
         String sql =

@@ -1,18 +1,18 @@
 package dev.fencing.runtime;
 
 /**
- * One step of somebody in the protocol. Workers are as old as the claims they hold: a step names a claim by its place
- * among all that were handed out, so a worker that paused and comes back is just a step with an early claim.
+ * One step of a worker. A step identifies a claim by its index among all issued claims, so a worker that resumes after
+ * a pause is simply a step with an early claim.
  */
 sealed interface ProtocolStep {
 
-    /** Somebody claims one job. */
+    /** A worker claims one job. */
     record ClaimOne(int job) implements ProtocolStep {}
 
-    /** Somebody claims what is due. */
+    /** A worker claims the due jobs. */
     record ClaimDue(int limit) implements ProtocolStep {}
 
-    /** Time passes until a job's lease has run out. */
+    /** A job's lease expires. */
     record Lapse(int job) implements ProtocolStep {}
 
     /** A holder, current or not, renews. */
@@ -24,25 +24,25 @@ sealed interface ProtocolStep {
     /** A holder completes and claims the next job. */
     record CompleteAndClaim(int claim) implements ProtocolStep {}
 
-    /** A holder gives up for good. */
+    /** A holder fails the job permanently. */
     record Fail(int claim) implements ProtocolStep {}
 
-    /** A holder gives the job back to be tried again at once. */
+    /** A holder schedules an immediate retry. */
     record Retry(int claim) implements ProtocolStep {}
 
-    /** A holder gives the job back. */
+    /** A holder releases the job. */
     record Release(int claim) implements ProtocolStep {}
 
-    /** A holder writes its job's row; the number counts only where writes are numbered. */
+    /** A holder writes its job's row. The number is used only if the row has a sequence column. */
     record Write(int claim, WriteForm form, int seq) implements ProtocolStep {}
 
     /** A holder deletes its job's row. */
     record Delete(int claim) implements ProtocolStep {}
 
-    /** A holder inserts its job's row, if it is gone; the job's own row fences that. */
+    /** A holder inserts its job's row if it was deleted. The job table fences the insert. */
     record Insert(int claim) implements ProtocolStep {}
 
-    /** A holder takes a step that has its effect once for each job. */
+    /** A holder runs a step that must take effect once per job. */
     record Effect(int claim, String step) implements ProtocolStep {}
 
     /** A holder writes and completes in one transaction, which is rolled back. */
@@ -51,9 +51,9 @@ sealed interface ProtocolStep {
     /** A holder takes a step of the {@link ProtocolCounters} workload. */
     record Count(int claim, ProtocolCounters.Step step) implements ProtocolStep {}
 
-    /** Jobs whose lease ran out are put back. */
+    /** Jobs with expired leases are rescued. */
     record Rescue() implements ProtocolStep {}
 
-    /** Claim counter and rows are put right. */
+    /** The claim counter and the rows are reset. */
     record Reset(int job) implements ProtocolStep {}
 }

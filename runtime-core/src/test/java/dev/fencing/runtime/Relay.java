@@ -42,12 +42,12 @@ final class Relay implements AutoCloseable {
         return listener.getLocalPort();
     }
 
-    /** The next so many connections that send a renewal never get an answer again. */
+    /** The next connections that send a renewal, up to this number, stop getting answers. */
     void silenceRenewals(int connections) {
         toSilence.set(connections);
     }
 
-    /** Waits until the client has closed so many silent connections. */
+    /** Waits until the client has closed this many silent connections. */
     boolean awaitAbandoned(int connections) throws InterruptedException {
         return abandoned.tryAcquire(connections, 30, TimeUnit.SECONDS);
     }

@@ -16,10 +16,10 @@ class SharedCounterTest {
 
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
-    /** The rows are said to be of one job each, and are not. */
+    /** The rows are declared with {@code ofOneJob}, but two jobs write them. */
     @ParameterizedTest
     @EnumSource
-    void countersOfTheirOwnLetAStaleWriterThrough(TestDatabase database) throws Exception {
+    void perJobCountersDoNotStopAStaleWriterOfAnotherJob(TestDatabase database) throws Exception {
         JobService service = JobService.on(database);
         service.enqueue(1, 2);
         service.stock("A", 10);
@@ -75,7 +75,7 @@ class SharedCounterTest {
 
     @ParameterizedTest
     @EnumSource
-    void aCounterThatFellBehindHandsOutNothingUntilItIsReset(TestDatabase database) throws Exception {
+    void aCounterThatFellBehindIssuesNoEpochUntilItIsReset(TestDatabase database) throws Exception {
         JobService service = JobService.on(database);
         Arbiter arbiter = Arbiter.of(service.dataSource, service.sharedCounter());
         service.enqueue(1, 2);
@@ -95,7 +95,7 @@ class SharedCounterTest {
 
     @ParameterizedTest
     @EnumSource
-    void theEpochOfAJobThatWasDeletedAndMadeAgainDoesNotStartOver(TestDatabase database) throws Exception {
+    void theEpochOfARecreatedJobDoesNotRestart(TestDatabase database) throws Exception {
         JobService service = JobService.on(database);
         Arbiter arbiter = Arbiter.of(service.dataSource, service.sharedCounter());
         service.enqueue(1);
@@ -129,7 +129,7 @@ class SharedCounterTest {
 
     @ParameterizedTest
     @EnumSource
-    void rowsSayWhoseEpochsTheyTake(TestDatabase database) throws Exception {
+    void rowsAcceptOnlyTokensOfTheirDeclaredCounter(TestDatabase database) throws Exception {
         JobService service = JobService.on(database);
         service.enqueue(1, 2);
         service.stock("1", 10);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What breaks fencing without a word is found at start-up. */
+/** The startup check finds the settings that silently break fencing. */
 @Isolated("changes global server settings")
 class StartupCheckTest {
 
@@ -45,7 +45,7 @@ class StartupCheckTest {
 
     @ParameterizedTest
     @EnumSource
-    void nothingIsFoundWhereAllIsWell(TestDatabase database) throws Exception {
+    void aCorrectSetupHasNoFindings(TestDatabase database) throws Exception {
         assertThat(StartupCheck.run(durable(database).dataSource, JOBS, FENCED)).isEmpty();
     }
 
@@ -135,7 +135,7 @@ class StartupCheckTest {
     }
 
     @Test
-    void commitsThatACrashTakesBackAreFound() throws Exception {
+    void nonDurableCommitsAreFound() throws Exception {
         DataSource postgres = durable(TestDatabase.POSTGRESQL, "&options=-csynchronous_commit%3Doff").dataSource;
         assertThat(StartupCheck.run(postgres, JOBS, FENCED))
                 .containsExactly(new StartupFinding.ForgetfulCommits("synchronous_commit", "off"));
@@ -161,7 +161,7 @@ class StartupCheckTest {
     }
 
     @Test
-    void aTriggerThatPutsTheOldRowBackIsFound() throws Exception {
+    void aTriggerThatReturnsTheOldRowIsFound() throws Exception {
         JobService service = durable(TestDatabase.POSTGRESQL);
         service.execute("CREATE FUNCTION keep_old() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN OLD; END'");
         service.execute("CREATE TRIGGER undo BEFORE UPDATE ON inventory FOR EACH ROW EXECUTE FUNCTION keep_old()");
@@ -171,7 +171,7 @@ class StartupCheckTest {
     }
 
     @Test
-    void keysThatACollationTakesForOneAreFound() throws Exception {
+    void aCollationThatMergesKeysIsFound() throws Exception {
         String table = "CREATE TABLE message_claims (id VARCHAR(200) %s PRIMARY KEY, status VARCHAR(16) NOT NULL,"
                 + " run_at {timestamp} NOT NULL, lease_epoch BIGINT DEFAULT 0 NOT NULL,"
                 + " lease_expires_at {timestamp} NULL, worker VARCHAR(100) NULL)";
@@ -228,7 +228,7 @@ class StartupCheckTest {
     }
 
     @Test
-    void aSequenceThatHandsOutEpochsOutOfOrderIsFound() throws Exception {
+    void aSequenceThatIssuesEpochsOutOfOrderIsFound() throws Exception {
         JobService service = durable(TestDatabase.POSTGRESQL);
         JobTable jobs = service.sharedCounter();
         service.execute("ALTER SEQUENCE job_epoch CACHE 20");

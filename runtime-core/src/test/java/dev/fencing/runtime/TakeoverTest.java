@@ -257,7 +257,7 @@ class TakeoverTest {
 
     /** The holder rolls back while the statement that ends its session is on its way. */
     @OnServers
-    void aHolderThatResumesAtThatMomentCostsTheNextBorrowerNothing(TestDatabase database) throws Exception {
+    void aHolderThatResumesDuringTheTakeoverDoesNotAffectTheNextBorrower(TestDatabase database) throws Exception {
         JobService direct = JobService.withJobAndItem(database);
         JobService service = direct.pooled();
         int rounds = Integer.getInteger("fencing.test.races", 15);

@@ -64,7 +64,7 @@ enum TestDatabase {
     /** Opens a schema, creating it if it is not there. */
     abstract DataSource open(String schema, String options) throws SQLException;
 
-    /** The same, with connections that are kept, for tests that take very many. */
+    /** As above, with a pool, for tests that need many connections. */
     static DataSource pooled(DataSource dataSource) {
         if (dataSource instanceof PGSimpleDataSource postgres) {
             PGConnectionPoolDataSource pool = new PGConnectionPoolDataSource();
@@ -138,7 +138,7 @@ enum TestDatabase {
             try {
                 DBConfigurationBuilder configuration = DBConfigurationBuilder.newBuilder();
                 configuration.setPort(0);
-                // Apart from any other test run on this machine: the folders are deleted when this one ends.
+                // Separate from other test runs on this machine, because the folders are deleted when this one ends.
                 Path folder = Files.createTempDirectory("fencing-mariadb");
                 configuration.setBaseDir(folder.resolve("base").toString());
                 configuration.setDataDir(folder.resolve("data").toString());

@@ -13,7 +13,7 @@ final class Threads {
 
     private Threads() {}
 
-    /** Runs the task on so many threads, numbered from 1, and rethrows the first failure. */
+    /** Runs the task on this many threads, numbered from 1, and rethrows the first failure. */
     static void run(int count, Task task) throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(count);
         try {

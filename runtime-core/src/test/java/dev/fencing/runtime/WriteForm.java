@@ -4,10 +4,10 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
 
-/** The ways in which a holder writes its row; each has the same outcome where the model says so. */
+/** The statement forms by which a holder writes its row. The model predicts the outcome of each. */
 enum WriteForm {
 
-    /** Once for each claim. */
+    /** One write per claim. */
     STRICT {
         @Override
         WriteOutcome run(TestDatabase database, Connection connection, Order order) throws SQLException {
@@ -15,7 +15,7 @@ enum WriteForm {
         }
     },
 
-    /** As often as the claim likes. */
+    /** Any number of writes per claim. */
     REENTRANT {
         @Override
         WriteOutcome run(TestDatabase database, Connection connection, Order order) throws SQLException {
@@ -23,7 +23,7 @@ enum WriteForm {
         }
     },
 
-    /** By its number among the writes of its claim. */
+    /** Ordered by a sequence number within the claim. */
     NUMBERED {
         @Override
         WriteOutcome run(TestDatabase database, Connection connection, Order order) throws SQLException {
@@ -51,7 +51,7 @@ enum WriteForm {
         }
     },
 
-    /** Brings back a row that is gone. */
+    /** Recreates a deleted row. */
     UPSERT {
         @Override
         WriteOutcome run(TestDatabase database, Connection connection, Order order) throws SQLException {
@@ -64,7 +64,7 @@ enum WriteForm {
                     + " WHERE sku = :sku AND writer_epoch <= :epoch",
             JobService.STOCK.reentrant());
 
-    /** What is to be written, where, and under which claim. */
+    /** The value, the row and the claim of a write. */
     record Order(FencingToken token, String sku, int quantity, long seq) {
 
         BoundStatement fill(BoundStatement statement) {

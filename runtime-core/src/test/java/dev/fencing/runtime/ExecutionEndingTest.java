@@ -18,8 +18,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** How an execution ends its job or gives it back, and what holds until its transaction is committed. */
-class LastWordTest {
+/** How an execution completes, fails or releases its job, and what applies until that transaction commits. */
+class ExecutionEndingTest {
 
     private static final Duration MINUTE = Duration.ofMinutes(1);
     private static final Duration SHORT = Duration.ofMillis(500);
@@ -89,7 +89,7 @@ class LastWordTest {
 
     @ParameterizedTest
     @MethodSource("everyWord")
-    void theJobIsAsTheHandlerSays(TestDatabase database, Word word) throws Exception {
+    void theHandlerSetsTheJobsStatus(TestDatabase database, Word word) throws Exception {
         JobService service = JobService.on(database);
         service.enqueue(1, 2);
         try (LeaseKeeper keeper = LeaseKeeper.of(service.arbiter())) {
@@ -110,7 +110,7 @@ class LastWordTest {
 
     @ParameterizedTest
     @MethodSource("everyWord")
-    void aSupersededExecutionHasNoLastWord(TestDatabase database, Word word) throws Exception {
+    void aSupersededExecutionCannotEndItsJob(TestDatabase database, Word word) throws Exception {
         JobService service = JobService.on(database);
         service.enqueue(7);
         Claim stale = service.claimAndLapse(7);
@@ -129,7 +129,7 @@ class LastWordTest {
 
     @ParameterizedTest
     @EnumSource
-    void eachExecutionHandsOverToTheNext(TestDatabase database) throws Exception {
+    void eachExecutionClaimsTheNextJob(TestDatabase database) throws Exception {
         JobService service = JobService.on(database);
         service.enqueue(1, 2, 3);
         List<JobId> run = new ArrayList<>();
@@ -149,7 +149,7 @@ class LastWordTest {
 
     @ParameterizedTest
     @EnumSource
-    void aSupersededExecutionHandsNothingOver(TestDatabase database) throws Exception {
+    void aSupersededExecutionClaimsNoNextJob(TestDatabase database) throws Exception {
         JobService service = JobService.on(database);
         service.enqueue(7, 8);
         Claim stale = service.claimAndLapse(7);
@@ -168,7 +168,7 @@ class LastWordTest {
     @ParameterizedTest
     @EnumSource
     @org.junit.jupiter.api.parallel.Execution(ExecutionMode.CONCURRENT)
-    void aRolledBackCompletionLeavesTheClaimToBeAskedAbout(TestDatabase database) throws Exception {
+    void theClaimIsStillVerifiedAfterARolledBackCompletion(TestDatabase database) throws Exception {
         JobService service = JobService.on(database);
         Arbiter arbiter = service.arbiter();
         service.enqueue(7);
@@ -218,12 +218,12 @@ class LastWordTest {
         assertThat(service.text("SELECT status FROM jobs")).isEqualTo("done");
     }
 
-    /** The row's lock keeps the claim; nobody can ask about it either, and that is no reason to stop. */
+    /** The row lock protects the claim. It also blocks renewals, which must not cancel the execution. */
     @ParameterizedTest
     @EnumSource
     @Timeout(30)
     @org.junit.jupiter.api.parallel.Execution(ExecutionMode.CONCURRENT)
-    void whatFollowsTheCompletionInItsTransactionGoesOnAfterAPause(TestDatabase database) throws Exception {
+    void aTransactionContinuesAfterAPauseThatFollowsItsCompletion(TestDatabase database) throws Exception {
         JobService service = JobService.on(database);
         Arbiter arbiter = service.arbiter();
         service.enqueue(7);
@@ -248,7 +248,7 @@ class LastWordTest {
 
     @ParameterizedTest
     @EnumSource
-    void aConfirmedClaimStandsUntilTheTransactionEnds(TestDatabase database) throws Exception {
+    void aConfirmedClaimStaysCurrentUntilTheTransactionEnds(TestDatabase database) throws Exception {
         JobService service = JobService.on(database);
         Arbiter arbiter = service.arbiter();
         service.enqueue(7);
@@ -267,7 +267,7 @@ class LastWordTest {
 
     @ParameterizedTest
     @EnumSource
-    void aClaimThatCannotBeConfirmedEndsTheExecution(TestDatabase database) throws Exception {
+    void aRefusedConfirmationCancelsTheExecution(TestDatabase database) throws Exception {
         JobService service = JobService.on(database);
         service.enqueue(7);
         Claim stale = service.claimAndLapse(7);

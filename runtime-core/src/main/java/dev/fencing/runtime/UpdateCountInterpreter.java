@@ -1,0 +1,199 @@
+package dev.fencing.runtime;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.OptionalLong;
+
+/**
+ * Executes a fenced write and converts its update count to an outcome. The expected count needs no further statement. A
+ * count of 0 needs one locking read, which distinguishes a fenced-out row from a missing one.
+ */
+final class UpdateCountInterpreter {
+
+    /** The SQLSTATE with which guards refuse a write; see docs/guards.md. */
+    private static final String REFUSED_BY_GUARD = "45FEN";
+
+    private final Connection connection;
+    private final Dialect dialect;
+    private final FencedStatement statement;
+    private final Bindings bindings;
+    private final long expected;
+
+    /** @param expected the expected update count */
+    UpdateCountInterpreter(Connection connection, Dialect dialect, FencedStatement statement, Bindings bindings, long expected) {
+        this.connection = connection;
+        this.dialect = dialect;
+        this.statement = statement;
+        this.bindings = bindings;
+        this.expected = expected;
+    }
+
+    /** Executes the write and returns its outcome. */
+    WriteOutcome run() throws SQLException {
+        if (hasAmbiguousCount(statement, dialect)) {
+            return runWithAmbiguousCount();
+        }
+        return interpret(update(statement.sql()));
+    }
+
+    /** Whether the update count cannot show if the write was applied. */
+    static boolean hasAmbiguousCount(FencedStatement statement, Dialect dialect) {
+        return statement.kind() == FencedStatement.Kind.UPSERT && dialect.upsertCountsUnchangedRows();
+    }
+
+    /**
+     * Reads the row before and after the write, because it may already have the token's epoch. The first read needs no
+     * lock, since only this claim can have stored that epoch, and locking a missing row would block other inserts. A
+     * newer epoch in that read may still be rolled back, so the write itself checks for one.
+     */
+    private WriteOutcome runWithAmbiguousCount() throws SQLException {
+        FencedRows row = statement.rows().get(0);
+        StoredEpochs before = StoredEpochs.readUnlocked(connection, dialect, row, bindings);
+        if (before.own() > 0 && before.refusing() > 0) {
+            return fencedOut(row, before);
+        }
+        try {
+            long unused = update(statement.sql());
+        } catch (SQLException refused) {
+            return interpretGuardError(row, refused);
+        }
+        return checkStoredEpoch();
+    }
+
+    /**
+     * MySQL, unlike MariaDB, fires triggers for an upsert that leaves the row unchanged. A guard then raises an error
+     * for a write that the predicate has already rejected.
+     */
+    private WriteOutcome interpretGuardError(FencedRows row, SQLException refused) throws SQLException {
+        if (REFUSED_BY_GUARD.equals(refused.getSQLState())) {
+            StoredEpochs stored = read(row);
+            if (stored.refusing() > 0) {
+                return fencedOut(row, stored);
+            }
+        }
+        throw refused;
+    }
+
+    /** Returns the outcome for an update count. */
+    WriteOutcome interpret(long count) throws SQLException {
+        return count > 0 ? counted(count) : interpretZero();
+    }
+
+    /** Checks the epochs of the rows without writing. */
+    WriteOutcome checkAssertion() throws SQLException {
+        FencedRows target = statement.rows().get(0);
+        StoredEpochs stored = read(target);
+        if (stored.refusing() > 0) {
+            return fencedOut(target, stored);
+        }
+        return stored.rows() > 0 ? applied(stored.rows()) : missing(target);
+    }
+
+    private WriteOutcome counted(long count) throws SQLException {
+        boolean anyCount = statement.kind() == FencedStatement.Kind.INSERT;
+        return anyCount || count == expected ? applied(count) : partial(count);
+    }
+
+    /** The transaction must roll back in any case. One more read shows whether the claim is lost too. */
+    private WriteOutcome partial(long count) throws SQLException {
+        FencedRows target = statement.rows().get(0);
+        long newest = read(target).newest();
+        OptionalLong newer = newest > token().epoch() ? OptionalLong.of(newest) : OptionalLong.empty();
+        return new WriteOutcome.Partial(token(), bindings.describe(target), count, expected, newer);
+    }
+
+    /** The write was applied if and only if the row now has the token's epoch. */
+    private WriteOutcome checkStoredEpoch() throws SQLException {
+        FencedRows row = statement.rows().get(0);
+        StoredEpochs stored = read(row);
+        if (stored.own() > 0) {
+            return applied(1);
+        }
+        if (stored.refusing() > 0) {
+            return fencedOut(row, stored);
+        }
+        WriteOutcome byJobRow = checkJobRow(row);
+        if (stored.rows() > 0 && byJobRow instanceof WriteOutcome.MissingRow) {
+            throw discarded(row, stored);
+        }
+        return byJobRow;
+    }
+
+    private WriteOutcome interpretZero() throws SQLException {
+        FencedRows target = statement.rows().get(0);
+        StoredEpochs stored = read(target);
+        if (stored.refusing() > 0) {
+            return fencedOut(target, stored);
+        }
+        if (statement.kind() == FencedStatement.Kind.INSERT) {
+            // The job's row may have an older epoch than the token, as after a restore from a backup.
+            WriteOutcome refused = stored.rows() > 0 ? fencedOut(target, stored) : missing(target);
+            return stored.own() > 0 ? applied(0) : refused;
+        }
+        WriteOutcome byJobRow = checkJobRow(target);
+        return stored.rows() > 0 && byJobRow instanceof WriteOutcome.MissingRow
+                ? retryWritableRow(target, stored)
+                : byJobRow;
+    }
+
+    /** Returns fenced out if the statement checks the job's row and that has a newer epoch; otherwise a missing row. */
+    private WriteOutcome checkJobRow(FencedRows target) throws SQLException {
+        if (statement.rows().size() < 2) {
+            return missing(target);
+        }
+        FencedRows arbiter = statement.rows().get(1);
+        StoredEpochs stored = read(arbiter);
+        return stored.refusing() > 0 ? fencedOut(arbiter, stored) : missing(target);
+    }
+
+    /**
+     * Handles a count of 0 for a row that exists and accepts the token's epoch. The row may have been inserted after
+     * the write, so the write is repeated now that the row is locked. If the count is still 0, either the driver does
+     * not count unchanged rows, or a trigger or another condition prevents the write.
+     */
+    private WriteOutcome retryWritableRow(FencedRows target, StoredEpochs stored) throws SQLException {
+        long count = update(statement.sql());
+        if (count > 0) {
+            return counted(count);
+        }
+        boolean mayBeUnchanged = dialect.mayCountChangedRows() && stored.own() == stored.rows();
+        if (mayBeUnchanged && update(target.rewriteOwnEpoch()) == 0) {
+            return applied(stored.rows());
+        }
+        throw discarded(target, stored);
+    }
+
+    private long update(NamedSql sql) throws SQLException {
+        try (PreparedStatement prepared = connection.prepareStatement(sql.text())) {
+            bindings.bind(prepared, sql, dialect);
+            return prepared.executeUpdate();
+        }
+    }
+
+    private StoredEpochs read(FencedRows target) throws SQLException {
+        return StoredEpochs.lock(connection, dialect, target, bindings);
+    }
+
+    private WriteOutcome applied(long rows) {
+        return new WriteOutcome.Applied(token(), rows);
+    }
+
+    private WriteOutcome fencedOut(FencedRows target, StoredEpochs stored) {
+        return new WriteOutcome.FencedOut(token(), bindings.describe(target), stored.newest());
+    }
+
+    private WriteOutcome missing(FencedRows target) {
+        return new WriteOutcome.MissingRow(token(), bindings.describe(target));
+    }
+
+    private IllegalStateException discarded(FencedRows target, StoredEpochs stored) {
+        return new IllegalStateException(bindings.describe(target) + " exists at epoch " + stored.newest() + ", but "
+                + token() + " wrote nothing. Check for a trigger or rule that discards the write, a NULL epoch, or a"
+                + " condition of the statement that is missing from .where(…).");
+    }
+
+    private FencingToken token() {
+        return bindings.token();
+    }
+}

@@ -1,0 +1,24 @@
+package dev.fencing.runtime;
+
+/** Lets an execution stop a write before it runs, and react when it is fenced out. */
+interface WriteHooks {
+
+    /** For a write that is not bound to an execution. */
+    WriteHooks NONE = new WriteHooks() {
+        private final FencingListener listener = Listeners.flightRecorder();
+
+        @Override
+        public void beforeWrite() {}
+
+        @Override
+        public void fencedOut(WriteOutcome.FencedOut outcome) {
+            listener.fencedOut(outcome);
+        }
+    };
+
+    /** Throws if the execution is cancelled. */
+    void beforeWrite();
+
+    /** Called when a write is fenced out. */
+    void fencedOut(WriteOutcome.FencedOut outcome);
+}
