@@ -34,7 +34,8 @@ record Acknowledger(DataSource dataSource, Dialect dialect, JobStatements statem
             throws SQLException {
         try {
             Acknowledgement answer = Jdbc.inOwnStatement(dataSource, work);
-            if (answer instanceof Acknowledgement.NotHeld notHeld && statements.setsStatus(statement, notHeld.status())) {
+            if (answer instanceof Acknowledgement.NotHeld notHeld
+                    && statements.setsStatus(statement, notHeld.status())) {
                 return new Acknowledgement.Accepted(token);
             }
             boolean hidesEffect = answer instanceof Acknowledgement.MissingJob

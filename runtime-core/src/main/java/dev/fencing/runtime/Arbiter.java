@@ -1,12 +1,8 @@
 package dev.fencing.runtime;
 
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -39,8 +35,6 @@ import org.jspecify.annotations.Nullable;
  */
 @CheckReturnValue
 public final class Arbiter {
-
-    private static final Logger LOGGER = System.getLogger(Arbiter.class.getName());
 
     private final DataSource dataSource;
     private final JobTable jobs;
@@ -124,7 +118,13 @@ public final class Arbiter {
      */
     public Arbiter withFilter(String column, Object... values) {
         return new Arbiter(
-                dataSource, epochs, dialect, listener, filter.and(column, List.of(values)), new ClaimScanCursor(), takeover);
+                dataSource,
+                epochs,
+                dialect,
+                listener,
+                filter.and(column, List.of(values)),
+                new ClaimScanCursor(),
+                takeover);
     }
 
     Arbiter withFilterOf(Claim claim) {
@@ -148,15 +148,7 @@ public final class Arbiter {
      * @return the claim, or empty if the job is held, locked, finished, not yet due or missing
      */
     public Optional<Claim> claim(JobId job, String worker, Duration lease) throws SQLException {
-        return claimOne(ClaimRequest.ofJob(job, worker, micros(lease), false), lease);
-    }
-
-    Optional<Claim> claimOne(ClaimRequest request, Duration lease) throws SQLException {
-        List<Claim> claims = claim(request, lease);
-        if (claims.isEmpty() && takeover.makeClaimable(request.job().orElseThrow())) {
-            claims = claim(request.takingOver(), lease);
-        }
-        return claims.stream().findFirst();
+        return claimer().claimOne(ClaimRequest.ofJob(job, worker, micros(lease), false), lease);
     }
 
     /**
@@ -173,30 +165,7 @@ public final class Arbiter {
         if (limit < 1) {
             throw new IllegalArgumentException("The claim limit must be at least 1, not " + limit + ".");
         }
-        Optional<Instant> begin = sweepAndBegin();
-        ClaimRequest request = ClaimRequest.ofDue(limit, worker, micros(lease), begin, filter);
-        List<Claim> claims = claim(request, lease);
-        if (begin.isEmpty() || claims.size() == limit) {
-            return claims;
-        }
-        ClaimRequest rest = request.fromBeginning(limit - claims.size());
-        return claims.isEmpty() ? claim(rest, lease) : withRest(claims, rest, lease);
-    }
-
-    /** Returns where the scan starts. The sweep comes first, because its wait would shorten new leases. */
-    private Optional<Instant> sweepAndBegin() throws SQLException {
-        return cursor.isSweepDue() && takeover.sweep(filter) ? Optional.empty() : cursor.begin();
-    }
-
-    /** Ignores a failure, so that the jobs already claimed are not lost. A lasting one recurs in the next claim. */
-    private List<Claim> withRest(List<Claim> claims, ClaimRequest rest, Duration lease) {
-        List<Claim> all = new ArrayList<>(claims);
-        try {
-            all.addAll(claim(rest, lease));
-        } catch (SQLException e) {
-            LOGGER.log(Level.DEBUG, "Claiming further jobs failed. Returning those already claimed.", e);
-        }
-        return List.copyOf(all);
+        return claimer().claimDue(limit, worker, lease);
     }
 
     /**
@@ -211,49 +180,7 @@ public final class Arbiter {
      */
     public Optional<Claim> completeAndClaimNext(FencingToken done, String worker, Duration lease) throws SQLException {
         epochs.requireOwn(done);
-        ClaimRequest request = ClaimRequest.ofDue(1, worker, micros(lease), sweepAndBegin(), filter);
-        done.state().sending();
-        List<Claim> claims = claim(request.completing(done), lease);
-        if (claims.isEmpty()) {
-            // The completion was refused or is a repetition, or the scanned part of the queue was empty.
-            acknowledger
-                    .send(done, connection -> statements.completeIfHeld(connection, done))
-                    .orThrow();
-            claims = claim(request.fromBeginning(1), lease);
-        }
-        done.state().set(ClaimState.Step.ENDED);
-        return claims.stream().findFirst();
-    }
-
-    private List<Claim> claim(ClaimRequest request, Duration lease) throws SQLException {
-        long asked = System.nanoTime();
-        List<Route> route = new ArrayList<>(1);
-        Jdbc.Work<List<ClaimedJob>> claiming = connection -> {
-            List<ClaimedJob> rows = dialect.claim(connection, jobs, request);
-            if (!rows.isEmpty()) {
-                route.add(Route.of(connection, rows.get(0).schema()));
-            }
-            for (ClaimedJob row : rows) {
-                takeover.replaced(connection, request, row);
-            }
-            return rows;
-        };
-        List<ClaimedJob> claimed = dialect.claimsInOneStatement(jobs, request)
-                ? Jdbc.inOwnStatement(dataSource, claiming)
-                : Jdbc.inShortTransaction(dataSource, dialect, lease, claiming);
-        if (request.job().isEmpty()) {
-            cursor.found(request, claimed);
-        }
-        Deadline deadline = Deadline.of(asked, lease);
-        List<Claim> claims = claimed.stream()
-                .map(row -> new Claim(epochs.token(row.job(), row.epoch()), lease, deadline, Optional.of(this)))
-                .toList();
-        claims.forEach(claim -> claim.token().state().route(route.get(0)));
-        if (request.isNamedLease()) {
-            claims.forEach(claim -> claim.token().state().markAsNamedLease());
-        }
-        claims.forEach(claim -> listener.claimed(claim.token()));
-        return claims;
+        return claimer().completeAndClaimNext(done, worker, lease);
     }
 
     /**
@@ -410,6 +337,10 @@ public final class Arbiter {
     /** Returns a job's status, or empty if it has no row. */
     Optional<String> status(JobId job) throws SQLException {
         return Jdbc.inOwnStatement(dataSource, connection -> statements.status(connection, job));
+    }
+
+    Claimer claimer() {
+        return new Claimer(this, epochs, acknowledger, filter, cursor);
     }
 
     void requireOwn(FencingToken token) {

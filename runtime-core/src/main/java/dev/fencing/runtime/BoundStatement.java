@@ -88,7 +88,8 @@ public final class BoundStatement {
 
     private WriteOutcome run(Connection connection) throws SQLException {
         Dialect dialect = Dialect.of(connection);
-        UpdateCountInterpreter interpreter = new UpdateCountInterpreter(connection, dialect, statement, bindings, expected);
+        UpdateCountInterpreter interpreter =
+                new UpdateCountInterpreter(connection, dialect, statement, bindings, expected);
         return statement.kind() == FencedStatement.Kind.ASSERTION ? interpreter.checkAssertion() : interpreter.run();
     }
 

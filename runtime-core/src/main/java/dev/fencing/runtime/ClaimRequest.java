@@ -9,7 +9,8 @@ import java.util.Optional;
  * @param job the job, or empty for the next ones that are due
  * @param limit the maximum number of jobs
  * @param leaseMicros the duration of the lease, in microseconds
- * @param scanStart if present, only pending jobs with this due time or a later one are scanned; see {@link ClaimScanCursor}
+ * @param scanStart if present, only pending jobs with this due time or a later one are scanned; see
+ *     {@link ClaimScanCursor}
  * @param done if present, the claim whose job is completed first; if that is refused, nothing is claimed
  * @param mayTakeOver if false, a dialect may ignore a job whose lease has expired, to save round trips
  */
@@ -37,7 +38,8 @@ record ClaimRequest(
                 isNamedLease);
     }
 
-    static ClaimRequest ofDue(int limit, String worker, long leaseMicros, Optional<Instant> scanStart, JobFilter filter) {
+    static ClaimRequest ofDue(
+            int limit, String worker, long leaseMicros, Optional<Instant> scanStart, JobFilter filter) {
         return new ClaimRequest(
                 Optional.empty(), limit, worker, leaseMicros, scanStart, Optional.empty(), filter, true, false);
     }

@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** The SQL and behaviour that differ between databases. Each database has one implementation. */
-sealed interface Dialect extends Sessions permits PostgreSql, MariaDb, H2 {
+sealed interface Dialect permits PostgreSql, MariaDb, H2 {
 
     /**
      * Returns the dialect of a connection's database.
@@ -23,6 +23,9 @@ sealed interface Dialect extends Sessions permits PostgreSql, MariaDb, H2 {
             default -> throw new UnsupportedDatabaseException(product);
         };
     }
+
+    /** Returns the operations on the database sessions of a claim. */
+    Sessions sessions();
 
     /** Returns the SQL expression for the database's current time. */
     String now();

@@ -18,7 +18,7 @@ import java.util.Optional;
  * are read. Without an index on the sort order, a claim therefore briefly locks more rows than it takes, and concurrent
  * claims find fewer.
  */
-final class H2 implements Dialect {
+final class H2 implements Dialect, Sessions {
 
     private static final String CLAIM_ONE = """
             SELECT {id}, {epoch}
@@ -148,6 +148,11 @@ final class H2 implements Dialect {
         return Jdbc.exists(
                 connection,
                 "SELECT 1 FROM INFORMATION_SCHEMA.SESSIONS WHERE SESSION_ID = SESSION_ID() AND CONTAINS_UNCOMMITTED");
+    }
+
+    @Override
+    public Sessions sessions() {
+        return this;
     }
 
     /** H2 has no advisory locks, and bounds every lock wait by its {@code LOCK_TIMEOUT}. */

@@ -151,7 +151,7 @@ final class Jdbc {
     static <T> T inShortTransaction(DataSource dataSource, Dialect dialect, Duration idleLimit, Work<T> work)
             throws SQLException {
         try (OwnConnection own = OwnConnection.forTransaction(dataSource)) {
-            own.afterTransaction(dialect.limitIdleTime(own.connection(), NetworkTimeout.seconds(idleLimit)));
+            own.afterTransaction(dialect.sessions().limitIdleTime(own.connection(), NetworkTimeout.seconds(idleLimit)));
             T result = work.run(own.connection());
             own.commit();
             return result;

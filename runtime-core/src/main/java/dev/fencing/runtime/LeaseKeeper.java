@@ -182,7 +182,9 @@ public final class LeaseKeeper implements AutoCloseable {
         }
     }
 
-    /** A fenced-out write cancels the execution even if it was bound only to the token. Another claim's loss does not. */
+    /**
+     * A fenced-out write cancels the execution even if it was bound only to the token. Another claim's loss does not.
+     */
     private static Exception reasonFor(Exception thrown, Claim claim, Cancellation cancellation) {
         if (thrown instanceof ExecutionCancelledException lost && claim.token().equals(lost.token())) {
             cancellation.cancel(lost);

@@ -77,7 +77,7 @@ public final class NamedLeases {
         JobId id = JobId.of(name);
         ClaimRequest request = ClaimRequest.ofJob(id, worker, Arbiter.micros(lease), true);
         Jdbc.inOwnStatement(arbiter.dataSource(), connection -> prepare(connection, id));
-        return arbiter.claimOne(request, lease);
+        return arbiter.claimer().claimOne(request, lease);
     }
 
     /**

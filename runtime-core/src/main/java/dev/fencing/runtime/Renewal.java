@@ -98,7 +98,7 @@ final class Renewal {
     void signal() {
         try {
             use(connection -> {
-                arbiter.dialect().signal(connection, ClaimMark.of(arbiter.jobs(), token));
+                arbiter.dialect().sessions().signal(connection, ClaimMark.of(arbiter.jobs(), token));
                 return true;
             });
         } catch (SQLException | RuntimeException e) {

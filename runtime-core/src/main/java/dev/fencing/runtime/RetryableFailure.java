@@ -5,8 +5,8 @@ import java.sql.SQLTransactionRollbackException;
 import java.util.Set;
 
 /**
- * Recognises deadlocks, serialization failures and lock timeouts, and converts them to JDBC's {@link
- * SQLTransactionRollbackException}. The database has aborted the work, so they do not show whether the claim is
+ * Recognises deadlocks, serialization failures and lock timeouts, and converts them to JDBC's
+ * {@link SQLTransactionRollbackException}. The database has aborted the work, so they do not show whether the claim is
  * current.
  *
  * <p>Sources: SQLSTATE class 40 (ISO 9075); PostgreSQL, "Appendix A. Error Codes" (40001, 40P01, 55P03); MariaDB,

@@ -40,7 +40,7 @@ final class StaleSessions {
     void reportLockTimeout(Connection connection, ClaimMark claim) throws SQLException {
         report(
                 claim,
-                ids(dialect.blockingSessions(connection, claim)),
+                ids(dialect.sessions().blockingSessions(connection, claim)),
                 "a fenced transaction timed out waiting for a lock");
     }
 
@@ -49,7 +49,7 @@ final class StaleSessions {
         List<ClaimMark> unreported = new ArrayList<>();
         for (ClaimMark claim : claims) {
             Reported report = reported.get(claim);
-            if (report == null || !report.sessions().equals(dialect.markedSessions(connection, claim))) {
+            if (report == null || !report.sessions().equals(dialect.sessions().markedSessions(connection, claim))) {
                 unreported.add(claim);
             }
         }
@@ -58,9 +58,9 @@ final class StaleSessions {
 
     /** As {@link #end}, for a claim that will be found again. Returns whether its locks are being released. */
     boolean endOrRemember(Connection connection, ClaimMark claim) throws SQLException {
-        List<Long> marked = dialect.markedSessions(connection, claim);
+        List<Long> marked = dialect.sessions().markedSessions(connection, claim);
         if (marked.isEmpty()) {
-            List<Long> blocking = dialect.blockingSessions(connection, claim);
+            List<Long> blocking = dialect.sessions().blockingSessions(connection, claim);
             report(
                     claim,
                     blocking.isEmpty() ? List.of(OptionalLong.empty()) : ids(blocking),
@@ -76,11 +76,11 @@ final class StaleSessions {
     boolean end(Connection connection, ClaimMark claim) {
         List<Long> marked = List.of();
         try {
-            marked = dialect.markedSessions(connection, claim);
+            marked = dialect.sessions().markedSessions(connection, claim);
             if (!endsSessions) {
                 report(claim, ids(marked), "session termination is switched off");
             } else if (!marked.isEmpty()) {
-                dialect.endSessions(connection, claim).forEach(session -> ended(claim, session));
+                dialect.sessions().endSessions(connection, claim).forEach(session -> ended(claim, session));
             }
             return endsSessions;
         } catch (SQLException e) {

@@ -64,7 +64,7 @@ final class Takeover {
         }
         ClaimMark stale =
                 new ClaimMark(jobs, claimed.job(), claimed.replacedEpoch().getAsLong());
-        if (request.isNamedLease() && !dialect.recordsOutcomes()) {
+        if (request.isNamedLease() && !dialect.sessions().recordsOutcomes()) {
             expired.recordTakeover(connection, stale);
         }
         sessions.end(connection, stale);
@@ -118,7 +118,7 @@ final class Takeover {
             if (claims.isEmpty()) {
                 quiet = new Quiet(source, Deadline.after(QUIET_TIME));
             }
-            return claims.isEmpty() || !dialect.isWaiting(connection, waiting)
+            return claims.isEmpty() || !dialect.sessions().isWaiting(connection, waiting)
                     ? List.of()
                     : endUnlocked(connection, sessions.unreported(connection, claims), waiting);
         });
@@ -137,7 +137,7 @@ final class Takeover {
         List<ClaimMark> locked = new ArrayList<>();
         for (ClaimMark claim : claims) {
             if (claim.job().toString().equals(waiting.job().toString())
-                    || dialect.markedSessions(connection, claim).isEmpty()) {
+                    || dialect.sessions().markedSessions(connection, claim).isEmpty()) {
                 continue;
             }
             if (expired.isBlocked(connection, claim)) {
@@ -178,7 +178,7 @@ final class Takeover {
 
     /** The limit keeps a pause of this process from stopping other successors. */
     private boolean endSilent(Connection connection, ClaimMark claim) throws SQLException {
-        Jdbc.Cleanup limit = dialect.limitIdleTime(connection, IDLE_SECONDS);
+        Jdbc.Cleanup limit = dialect.sessions().limitIdleTime(connection, IDLE_SECONDS);
         Jdbc.Cleanup restore = () -> Discard.unless(connection, limit);
         try (restore) {
             return sessions.endOrRemember(connection, claim);
@@ -206,7 +206,7 @@ final class Takeover {
     private List<ClaimMark> silent(Connection connection, List<ClaimMark> claims) throws SQLException {
         List<ClaimMark> silent = new ArrayList<>();
         for (ClaimMark claim : claims) {
-            if (expired.isBlocked(connection, claim) && !dialect.isSignalled(connection, claim)) {
+            if (expired.isBlocked(connection, claim) && !dialect.sessions().isSignalled(connection, claim)) {
                 silent.add(claim);
             }
         }

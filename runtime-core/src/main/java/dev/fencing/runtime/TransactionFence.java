@@ -69,10 +69,10 @@ public final class TransactionFence {
         Runnable snapshot = () -> {};
         try {
             int lockWait = NetworkTimeout.seconds(token.state().lease());
-            marked = arbiter.dialect().mark(transaction, ClaimMark.of(arbiter.jobs(), token), lockWait);
+            marked = arbiter.dialect().sessions().mark(transaction, ClaimMark.of(arbiter.jobs(), token), lockWait);
             // A successor that came before the mark will not look for it again, so no lock may be taken after one.
             execution.ifPresent(Execution::throwIfCancelled);
-            if (arbiter.dialect().failsOnChangedRows(transaction, marked)) {
+            if (arbiter.dialect().sessions().failsOnChangedRows(transaction, marked)) {
                 snapshot = keepRowUnchanged(transaction);
             }
             T result = fenced.<T, X>runAndCheck(

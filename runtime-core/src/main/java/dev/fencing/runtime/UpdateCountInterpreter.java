@@ -21,7 +21,8 @@ final class UpdateCountInterpreter {
     private final long expected;
 
     /** @param expected the expected update count */
-    UpdateCountInterpreter(Connection connection, Dialect dialect, FencedStatement statement, Bindings bindings, long expected) {
+    UpdateCountInterpreter(
+            Connection connection, Dialect dialect, FencedStatement statement, Bindings bindings, long expected) {
         this.connection = connection;
         this.dialect = dialect;
         this.statement = statement;

@@ -105,8 +105,7 @@ class IsolationTest {
 
     @ParameterizedTest
     @MethodSource("everyWriteAtEveryLevel")
-    void aStaleWriteThatWaitedForANewerOneIsNotApplied(Write write, TestDatabase database, int level)
-            throws Exception {
+    void aStaleWriteThatWaitedForANewerOneIsNotApplied(Write write, TestDatabase database, int level) throws Exception {
         JobService service = JobService.on(database);
         service.enqueue(7);
         service.stock("A", 10);
