@@ -112,6 +112,10 @@ public final class SchemaChanges {
         Deque<NestedSql> pending = new ArrayDeque<>(nested);
         int at = 0;
         while (at < tokens.size()) {
+            if (!mayStartChange(tokens.get(at))) {
+                at++;
+                continue;
+            }
             parseNested(tokens, pending, tokens.get(at).start(), dialect, into);
             int object = objectAt(tokens, at);
             if (object < 0) {
@@ -132,6 +136,12 @@ public final class SchemaChanges {
             at = end;
         }
         parseNested(tokens, pending, tokens.end(), dialect, into);
+    }
+
+    /** A quick test that rejects most tokens: all keywords that start a change begin with one of four letters. */
+    private static boolean mayStartChange(Token token) {
+        return token.kind() == TokenKind.WORD
+                && "CADEcade".indexOf(token.value().charAt(0)) >= 0;
     }
 
     /** Parses the nested SQL that starts before an offset. */

@@ -55,9 +55,10 @@ public final class Chars implements CharSequence {
 
     @Override
     public char charAt(int index) {
-        if (string != null) {
-            return string.charAt(index);
-        }
+        return string != null ? string.charAt(index) : charInPieces(index);
+    }
+
+    private char charInPieces(int index) {
         Piece piece = recent;
         if (index < piece.start || index >= piece.end) {
             piece = pieces.get(pieceAt(Objects.checkIndex(index, length)));

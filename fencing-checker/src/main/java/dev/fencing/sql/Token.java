@@ -13,10 +13,20 @@ public record Token(TokenKind kind, int start, int end, String value) {
 
     /** Returns whether this is the given keyword or symbol. Unquoted words match ignoring case. */
     public boolean is(String keyword) {
-        return value.length() == keyword.length()
-                && (kind == TokenKind.WORD
-                        ? value.equalsIgnoreCase(keyword)
-                        : kind == TokenKind.SYMBOL && value.equals(keyword));
+        // Nearly all calls fail here, and a method this short is inlined.
+        return value.length() == keyword.length() && hasText(keyword);
+    }
+
+    private boolean hasText(String keyword) {
+        if (kind != TokenKind.WORD) {
+            return kind == TokenKind.SYMBOL && value.equals(keyword);
+        }
+        return (value.isEmpty() || mayMatch(value.charAt(0), keyword.charAt(0))) && value.equalsIgnoreCase(keyword);
+    }
+
+    /** The two cases of an ASCII letter differ in one bit. */
+    private static boolean mayMatch(char one, char other) {
+        return (one | 0x20) == (other | 0x20) || (one | other) > 127;
     }
 
     /** Returns whether the word is capitalised as in prose: {@code Delete}, not {@code DELETE} or {@code delete}. */

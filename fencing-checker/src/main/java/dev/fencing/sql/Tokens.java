@@ -1,6 +1,5 @@
 package dev.fencing.sql;
 
-import dev.fencing.sql.lex.Lexer;
 import java.util.List;
 import java.util.Locale;
 
@@ -8,24 +7,18 @@ import java.util.Locale;
 public final class Tokens {
 
     private final SqlText text;
-    private final List<Token> tokens;
+    private final TokenList tokens;
     private final int start;
     private final int end;
 
     public Tokens(SqlText text, List<Token> tokens) {
-        this(
-                text,
-                tokens,
-                tokens.isEmpty() ? 0 : tokens.get(0).start(),
-                tokens.isEmpty()
-                        ? 0
-                        : Math.max(
-                                tokens.get(0).start(),
-                                tokens.get(tokens.size() - 1).end()));
+        this.text = text;
+        this.tokens = TokenList.copyOf(tokens);
+        this.start = this.tokens.start();
+        this.end = this.tokens.end();
     }
 
-    /** Tokens whose ends are known before they are read. */
-    public Tokens(SqlText text, List<Token> tokens, int start, int end) {
+    private Tokens(SqlText text, TokenList tokens, int start, int end) {
         this.text = text;
         this.tokens = tokens;
         this.start = start;
@@ -59,7 +52,7 @@ public final class Tokens {
 
     /** Returns whether the token at {@code index} exists and is the given keyword or symbol. */
     public boolean is(int index, String keyword) {
-        return index >= 0 && index < tokens.size() && tokens.get(index).is(keyword);
+        return tokens.is(index, keyword);
     }
 
     /** Returns whether any token has the given kind. */
@@ -72,9 +65,9 @@ public final class Tokens {
         return false;
     }
 
-    /** Returns the same tokens with lazy lexing completed, for faster access. */
+    /** Returns the same tokens, lexing them now if that was deferred. */
     public Tokens lexed() {
-        return new Tokens(text, Lexer.unwrap(tokens), start, end);
+        return new Tokens(text, tokens.subList(0, size()), start, end);
     }
 
     /** Returns the tokens from index {@code from} up to {@code to}, exclusive. */
@@ -86,7 +79,7 @@ public final class Tokens {
      * Returns a sequence with this one's start and end but other tokens of the same text, which need not be contiguous.
      */
     public Tokens standingFor(List<Token> others) {
-        return new Tokens(text, List.copyOf(others), start, end);
+        return new Tokens(text, TokenList.copyOf(others), start, end);
     }
 
     /**

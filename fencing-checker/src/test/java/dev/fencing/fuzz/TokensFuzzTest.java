@@ -23,7 +23,7 @@ class TokensFuzzTest {
         int end = 0;
         for (Token token : tokens.list()) {
             if (token.start() < end || token.end() <= token.start()) {
-                throw new AssertionError(token + " does not stand behind what ends at " + end);
+                throw new AssertionError(token + " is empty or overlaps the token that ends at " + end);
             }
             end = token.end();
             if (token.kind() == TokenKind.STRING) {
@@ -31,8 +31,5 @@ class TokensFuzzTest {
             }
         }
         assertThat(end).isLessThanOrEqualTo(source.text().length());
-        Lexer.comments(source.text(), 0, source.text().length(), source.dialect())
-                .forEach(comment -> assertThat(comment.end())
-                        .isBetween(comment.start(), source.text().length()));
     }
 }

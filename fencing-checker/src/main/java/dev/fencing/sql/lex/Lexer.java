@@ -6,18 +6,20 @@ import dev.fencing.sql.Limit;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
+import dev.fencing.sql.TokenList;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.script.Statement;
-import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.RandomAccess;
 import java.util.function.IntConsumer;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.IntStream;
 
 /** Splits SQL text into tokens. */
 public final class Lexer {
+
+    /** About half of all tokens are one ASCII character, and share these strings. */
+    private static final String[] SINGLE_CHARACTERS =
+            IntStream.range(0, 128).mapToObj(Character::toString).toArray(String[]::new);
 
     private Lexer() {}
 
@@ -53,8 +55,8 @@ public final class Lexer {
 
     /** Returns the size limit that lexing a lazy token sequence would exceed; empty for any other sequence. */
     public static Optional<Limit> exceeded(Tokens tokens) {
-        return tokens.list() instanceof Lazy lazy
-                ? exceeded(tokens.text(), lazy.from, lazy.to, lazy.dialect)
+        return tokens.list() instanceof TokenList list && list.source().orElse(null) instanceof Range range
+                ? exceeded(tokens.text(), range.start, range.end, range.dialect)
                 : Optional.empty();
     }
 
@@ -75,24 +77,9 @@ public final class Lexer {
         return Optional.empty();
     }
 
-    /** Returns the comments between {@code from} and {@code to}. Neither offset may be inside a token. */
-    public static List<Statement.Comment> comments(SqlText text, int from, int to, Dialect dialect) {
-        List<Statement.Comment> comments = new ArrayList<>();
-        Scanner scanner = new Scanner(text.chars(), from, to, dialect);
-        scanner.collectComments(comments);
-        while (scanner.next()) {
-            // The scanner collects the comments as it skips them.
-        }
-        return comments;
-    }
-
     /** Returns the tokens between two offsets, which are lexed on first access. */
     public static Tokens lazily(SqlText text, int from, int to, Dialect dialect) {
-        return new Tokens(text, new Lazy(text.chars(), from, to, dialect), from, to);
-    }
-
-    public static List<Token> unwrap(List<Token> tokens) {
-        return tokens instanceof Lazy lazy ? lazy.tokens() : tokens;
+        return new Tokens(text, TokenList.lazy(new Range(text.chars(), from, to, dialect)));
     }
 
     public static List<Token> list(Chars text, int from, int to, Dialect dialect) {
@@ -106,11 +93,18 @@ public final class Lexer {
 
     private static Token token(Chars text, Scanner at, Dialect dialect) {
         String value = switch (at.kind) {
-            case WORD, NUMBER, SYMBOL, HOLE, UNTERMINATED -> text.substring(at.start, at.end);
+            case WORD, NUMBER, SYMBOL, HOLE, UNTERMINATED -> verbatim(text, at.start, at.end);
             case QUOTED_NAME, STRING -> StringContents.value(text, at.start, at.end, dialect);
             case PARAMETER -> parameterName(text, at.start, at.end);
         };
         return new Token(at.kind, at.start, at.end, value);
+    }
+
+    private static String verbatim(Chars text, int start, int end) {
+        char first = text.charAt(start);
+        return end - start == 1 && first < SINGLE_CHARACTERS.length
+                ? SINGLE_CHARACTERS[first]
+                : text.substring(start, end);
     }
 
     /**
@@ -135,39 +129,11 @@ public final class Lexer {
         return (comma < 0 ? name : name.substring(0, comma)).strip();
     }
 
-    /** Lexes a statement on first access, because most statements write no protected table and are never examined. */
-    private static final class Lazy extends AbstractList<Token> implements RandomAccess {
-
-        private final Chars text;
-        private final int from;
-        private final int to;
-        private final Dialect dialect;
-        private volatile @Nullable List<Token> tokens;
-
-        Lazy(Chars text, int from, int to, Dialect dialect) {
-            this.text = text;
-            this.from = from;
-            this.to = to;
-            this.dialect = dialect;
-        }
-
-        private List<Token> tokens() {
-            List<Token> known = tokens;
-            if (known == null) {
-                known = list(text, from, to, dialect);
-                tokens = known;
-            }
-            return known;
-        }
-
+    /** A statement that is lexed on first access, because most statements of a dump are never examined. */
+    private record Range(Chars text, int start, int end, Dialect dialect) implements TokenList.Source {
         @Override
-        public Token get(int index) {
-            return tokens().get(index);
-        }
-
-        @Override
-        public int size() {
-            return tokens().size();
+        public List<Token> lex() {
+            return list(text, start, end, dialect);
         }
     }
 }

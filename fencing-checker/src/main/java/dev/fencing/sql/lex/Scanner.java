@@ -4,9 +4,6 @@ import dev.fencing.sql.Chars;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.TokenKind;
-import dev.fencing.sql.script.Statement;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Scans SQL text token by token, without allocating an object per token.
@@ -28,12 +25,13 @@ public final class Scanner {
     private final boolean dashesNeedSpace;
     private final boolean hashBeginsName;
     private final boolean hashInNames;
+    private final boolean foreignSources;
 
     private int position;
     private int unclosed;
     private boolean inExecutableComment;
     private String delimiter = "";
-    private @Nullable List<Statement.Comment> comments;
+    private int sourceStart = ForeignSource.NONE;
 
     public TokenKind kind = TokenKind.SYMBOL;
     public int start;
@@ -52,11 +50,7 @@ public final class Scanner {
         this.dashesNeedSpace = dialect.dashesNeedSpace();
         this.hashBeginsName = dialect.hashBeginsName();
         this.hashInNames = dialect.hashInNames();
-    }
-
-    /** From now on, adds each skipped comment to {@code into}. */
-    void collectComments(List<Statement.Comment> into) {
-        comments = into;
+        this.foreignSources = dialect.bodies() == Dialect.Bodies.PLSQL || dialect.bodies() == Dialect.Bodies.ANY;
     }
 
     /** Continues scanning at {@code offset}. */
@@ -91,6 +85,12 @@ public final class Scanner {
 
     /** Advances to the next token; returns false at the end of the text. */
     public boolean next() {
+        if (position == sourceStart && position < limit) {
+            start = position;
+            finish(ForeignSource.end(text, position, limit), TokenKind.STRING);
+            position = end;
+            return true;
+        }
         skipBlanks();
         start = position;
         if (position >= limit) {
@@ -120,9 +120,9 @@ public final class Scanner {
             } else if (!delimiter.isEmpty() && text.startsWith(delimiter, position)) {
                 return;
             } else if (c == '-' && at(1) == '-' && (!dashesNeedSpace || isBlankOrEnd(2) || beginsStatement())) {
-                comment(endOfLine(position));
+                position = endOfLine(position);
             } else if (c == '#' && (hashBeginsComment || beginsStatement()) && placeholders.end(position) < 0) {
-                comment(endOfLine(position));
+                position = endOfLine(position);
             } else if (c == '/' && at(1) == '*') {
                 if (!blockComment()) {
                     return;
@@ -162,15 +162,8 @@ public final class Scanner {
         if (close < 0) {
             return false;
         }
-        comment(close);
-        return true;
-    }
-
-    private void comment(int close) {
-        if (comments != null) {
-            comments.add(new Statement.Comment(position, close, text.substring(position, close)));
-        }
         position = close;
+        return true;
     }
 
     private int endOfLine(int from) {
@@ -194,6 +187,9 @@ public final class Scanner {
         }
         end = i;
         kind = TokenKind.WORD;
+        if (foreignSources && isWord("CREATE")) {
+            sourceStart = ForeignSource.start(text, end, limit);
+        }
         if (i < limit && i - position <= 2) {
             char c = text.charAt(i);
             if (c == '\'' || c == '&' || c == '"') {

@@ -52,7 +52,7 @@ public final class StringContents {
         new StringContents(text, dialect, new Sink() {
                     @Override
                     public void plain(int from, int to) {
-                        content.append(text, from, to);
+                        content.append(text.substring(from, to));
                     }
 
                     @Override
@@ -75,7 +75,14 @@ public final class StringContents {
                 int tag = text.indexOf('$', start + 1) + 1 - start;
                 sink.plain(start + tag, end - tag);
             }
-            default -> prefixed(start, end);
+            default -> {
+                if (Characters.isBlank(first)) {
+                    // See ForeignSource.
+                    sink.plain(start, end);
+                } else {
+                    prefixed(start, end);
+                }
+            }
         }
     }
 

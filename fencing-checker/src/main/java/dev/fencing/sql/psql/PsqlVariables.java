@@ -21,7 +21,6 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 
 /**
  * Substitutes psql variables as psql does: after {@code \set name text}, the text replaces {@code :name},
@@ -71,10 +70,14 @@ public final class PsqlVariables {
     private Filled filledIn(List<Statement> statements, Dialect dialect) {
         Tokens before = Tokens.none(script);
         int from = 0;
+        int colon = text.indexOf(':');
         for (Statement statement : statements) {
             Tokens next = statement.tokens();
             run(before, from, next.start());
-            if (IntStream.range(next.start(), next.end()).anyMatch(at -> text.charAt(at) == ':')) {
+            if (colon >= 0 && colon < next.start()) {
+                colon = text.indexOf(':', next.start());
+            }
+            if (colon >= 0 && colon < next.end()) {
                 fillStatement(statement, dialect);
             }
             before = Lexer.exceeded(next).isEmpty() ? next : Tokens.none(script);

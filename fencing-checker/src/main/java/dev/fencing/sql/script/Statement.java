@@ -11,13 +11,4 @@ import dev.fencing.sql.Tokens;
  * @param rowsRun whether the client executes its result rows as statements ({@code \gexec})
  * @param batch the statements that it shares its variables with
  */
-public record Statement(Tokens tokens, boolean dataOnly, boolean copyData, boolean rowsRun, Batch batch) {
-
-    /**
-     * An SQL comment.
-     *
-     * @param start the start offset, including the comment markers
-     * @param end the end offset, exclusive, including the comment markers
-     */
-    public record Comment(int start, int end, String text) {}
-}
+public record Statement(Tokens tokens, boolean dataOnly, boolean copyData, boolean rowsRun, Batch batch) {}

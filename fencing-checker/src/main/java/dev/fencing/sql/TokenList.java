@@ -1,0 +1,112 @@
+package dev.fencing.sql;
+
+import java.util.AbstractList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.RandomAccess;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The immutable list inside {@link Tokens}: a slice of an array, which may be lexed on first access. Internal.
+ *
+ * <p>Parsers access tokens millions of times. With one list class, and no views of views, the JVM inlines each access.
+ */
+public final class TokenList extends AbstractList<Token> implements RandomAccess {
+
+    /** A range of text that can be lexed later. It starts with a token and ends with one. */
+    public interface Source {
+        int start();
+
+        int end();
+
+        List<Token> lex();
+    }
+
+    /** Its fields are final, so a data race on {@link #slice} can only cause a range to be lexed twice. */
+    private static final class Slice {
+        final Token[] array;
+        final int offset;
+        final int size;
+
+        Slice(Token[] array, int offset, int size) {
+            this.array = array;
+            this.offset = offset;
+            this.size = size;
+        }
+    }
+
+    private final @Nullable Source source;
+    private @Nullable Slice slice;
+
+    private TokenList(@Nullable Source source, @Nullable Slice slice) {
+        this.source = source;
+        this.slice = slice;
+    }
+
+    /** Returns a list that lexes its source on first access. */
+    public static TokenList lazy(Source source) {
+        return new TokenList(source, null);
+    }
+
+    static TokenList copyOf(List<Token> tokens) {
+        return tokens instanceof TokenList same ? same : new TokenList(null, sliceOf(tokens));
+    }
+
+    private static Slice sliceOf(List<Token> tokens) {
+        return new Slice(tokens.toArray(new Token[tokens.size()]), 0, tokens.size());
+    }
+
+    /** Returns the source of a list that was created by {@link #lazy}. */
+    public Optional<Source> source() {
+        return Optional.ofNullable(source);
+    }
+
+    int start() {
+        if (source != null) {
+            return source.start();
+        }
+        return isEmpty() ? 0 : get(0).start();
+    }
+
+    int end() {
+        if (source != null) {
+            return source.end();
+        }
+        return isEmpty() ? 0 : Math.max(get(0).start(), get(size() - 1).end());
+    }
+
+    private Slice slice() {
+        Slice known = slice;
+        return known != null ? known : lex();
+    }
+
+    private Slice lex() {
+        Slice lexed = sliceOf(Objects.requireNonNull(source).lex());
+        slice = lexed;
+        return lexed;
+    }
+
+    @Override
+    public Token get(int index) {
+        Slice tokens = slice();
+        return tokens.array[tokens.offset + Objects.checkIndex(index, tokens.size)];
+    }
+
+    boolean is(int index, String keyword) {
+        Slice tokens = slice();
+        return index >= 0 && index < tokens.size && tokens.array[tokens.offset + index].is(keyword);
+    }
+
+    @Override
+    public int size() {
+        return slice().size;
+    }
+
+    @Override
+    public TokenList subList(int from, int to) {
+        Slice tokens = slice();
+        Objects.checkFromToIndex(from, to, tokens.size);
+        return new TokenList(null, new Slice(tokens.array, tokens.offset + from, to - from));
+    }
+}
