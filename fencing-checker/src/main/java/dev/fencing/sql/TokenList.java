@@ -28,13 +28,18 @@ public final class TokenList extends AbstractList<Token> implements RandomAccess
         final Token[] array;
         final int offset;
         final int size;
+        final @Nullable Attachment attachment;
 
-        Slice(Token[] array, int offset, int size) {
+        Slice(Token[] array, int offset, int size, @Nullable Attachment attachment) {
             this.array = array;
             this.offset = offset;
             this.size = size;
+            this.attachment = attachment;
         }
     }
+
+    /** A value that was attached to the list which starts at {@code offset} of the array. */
+    private record Attachment(Object value, int offset) {}
 
     private final @Nullable Source source;
     private @Nullable Slice slice;
@@ -49,17 +54,39 @@ public final class TokenList extends AbstractList<Token> implements RandomAccess
         return new TokenList(source, null);
     }
 
+    public static TokenList of(Tokens tokens) {
+        return copyOf(tokens.list());
+    }
+
     static TokenList copyOf(List<Token> tokens) {
         return tokens instanceof TokenList same ? same : new TokenList(null, sliceOf(tokens));
     }
 
     private static Slice sliceOf(List<Token> tokens) {
-        return new Slice(tokens.toArray(new Token[tokens.size()]), 0, tokens.size());
+        return new Slice(tokens.toArray(new Token[tokens.size()]), 0, tokens.size(), null);
     }
 
     /** Returns the source of a list that was created by {@link #lazy}. */
     public Optional<Source> source() {
         return Optional.ofNullable(source);
+    }
+
+    /** Returns the same tokens with a value that all their sublists share, such as the results of parsing them. */
+    public TokenList attach(Object value) {
+        Slice tokens = slice();
+        return new TokenList(
+                null, new Slice(tokens.array, tokens.offset, tokens.size, new Attachment(value, tokens.offset)));
+    }
+
+    public @Nullable Object attachment() {
+        Attachment attachment = slice().attachment;
+        return attachment == null ? null : attachment.value;
+    }
+
+    /** Returns the index of this list's first token in the list that {@link #attach} returned. */
+    public int offset() {
+        Slice tokens = slice();
+        return tokens.offset - Objects.requireNonNull(tokens.attachment).offset;
     }
 
     int start() {
@@ -93,7 +120,8 @@ public final class TokenList extends AbstractList<Token> implements RandomAccess
         return tokens.array[tokens.offset + Objects.checkIndex(index, tokens.size)];
     }
 
-    boolean is(int index, String keyword) {
+    /** Returns whether the token at {@code index} exists and is the given keyword or symbol. */
+    public boolean is(int index, String keyword) {
         Slice tokens = slice();
         return index >= 0 && index < tokens.size && tokens.array[tokens.offset + index].is(keyword);
     }
@@ -107,6 +135,6 @@ public final class TokenList extends AbstractList<Token> implements RandomAccess
     public TokenList subList(int from, int to) {
         Slice tokens = slice();
         Objects.checkFromToIndex(from, to, tokens.size);
-        return new TokenList(null, new Slice(tokens.array, tokens.offset + from, to - from));
+        return new TokenList(null, new Slice(tokens.array, tokens.offset + from, to - from, tokens.attachment));
     }
 }

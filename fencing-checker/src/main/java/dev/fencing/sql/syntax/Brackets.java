@@ -2,6 +2,7 @@ package dev.fencing.sql.syntax;
 
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
+import dev.fencing.sql.TokenList;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -24,14 +25,14 @@ final class Brackets {
         this.unmatched = unmatched;
     }
 
-    static Brackets match(Token[] tokens) {
-        int[] partners = new int[tokens.length];
+    static Brackets match(TokenList tokens) {
+        int[] partners = new int[tokens.size()];
         Arrays.fill(partners, NONE);
         int[] open = new int[16];
         int depth = 0;
         int parentheses = 0;
         int unpaired = 0;
-        for (int i = 0; i < tokens.length; i++) {
+        for (int i = 0; i < tokens.size(); i++) {
             char symbol = symbol(tokens, i);
             if (symbol == ';') {
                 depth = 0;
@@ -61,7 +62,7 @@ final class Brackets {
         return new Brackets(partners, unmatched(tokens, partners, unpaired));
     }
 
-    private static int[] unmatched(Token[] tokens, int[] partners, int count) {
+    private static int[] unmatched(TokenList tokens, int[] partners, int count) {
         int[] unmatched = new int[count];
         for (int i = 0, found = 0; found < count; i++) {
             char symbol = symbol(tokens, i);
@@ -73,8 +74,8 @@ final class Brackets {
     }
 
     /** Classifies a token: its bracket or semicolon, angle brackets for CASE and END, ? if unterminated, else blank. */
-    private static char symbol(Token[] tokens, int i) {
-        Token token = tokens[i];
+    private static char symbol(TokenList tokens, int i) {
+        Token token = tokens.get(i);
         if (token.kind() == TokenKind.SYMBOL) {
             return token.value().length() == 1
                             && "()[]{};".indexOf(token.value().charAt(0)) >= 0
@@ -83,7 +84,7 @@ final class Brackets {
         }
         if (token.kind() == TokenKind.WORD) {
             char keyword = token.is("CASE") ? '<' : token.is("END") ? '>' : ' ';
-            return keyword != ' ' && i > 0 && tokens[i - 1].is(".") ? ' ' : keyword;
+            return keyword != ' ' && i > 0 && tokens.get(i - 1).is(".") ? ' ' : keyword;
         }
         return token.kind() == TokenKind.UNTERMINATED ? '?' : ' ';
     }

@@ -3,6 +3,7 @@ package dev.fencing.sql.syntax;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
+import dev.fencing.sql.TokenList;
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.dialect.Dialects;
 import java.util.ArrayList;
@@ -21,37 +22,40 @@ public final class TokenCursor {
 
     private final Tokens tokens;
     private final TokenList list;
+    private final ParseCache cache;
     private final Brackets brackets;
     private final int offset;
     private final int size;
 
-    private TokenCursor(Tokens tokens, TokenList list) {
+    private TokenCursor(Tokens tokens, TokenList list, ParseCache cache) {
         this.tokens = tokens;
         this.list = list;
-        this.brackets = list.brackets();
+        this.cache = cache;
+        this.brackets = cache.brackets;
         this.offset = list.offset();
         this.size = list.size();
     }
 
     /** Returns a cursor with the dialect of the statement that the tokens belong to, or {@code auto} if unknown. */
     public static TokenCursor of(Tokens tokens) {
-        Tokens lexed = tokens.list() instanceof TokenList ? tokens : tokens.lexed();
-        return lexed.list() instanceof TokenList list
-                ? new TokenCursor(lexed, list)
-                : of(lexed, Dialects.named("auto"));
+        TokenList list = TokenList.of(tokens);
+        return list.attachment() instanceof ParseCache cache
+                ? new TokenCursor(tokens, list, cache)
+                : of(tokens, Dialects.named("auto"));
     }
 
     public static TokenCursor of(Tokens tokens, Dialect dialect) {
-        Tokens lexed = tokens.list() instanceof TokenList ? tokens : tokens.lexed();
-        if (lexed.list() instanceof TokenList list && list.dialect() == dialect) {
-            return new TokenCursor(lexed, list);
+        TokenList list = TokenList.of(tokens);
+        if (list.attachment() instanceof ParseCache cache && cache.dialect == dialect) {
+            return new TokenCursor(tokens, list, cache);
         }
-        TokenList list = TokenList.of(lexed.list(), dialect);
-        return new TokenCursor(new Tokens(tokens.text(), list, tokens.start(), tokens.end()), list);
+        ParseCache cache = new ParseCache(list, dialect);
+        TokenList attached = list.attach(cache);
+        return new TokenCursor(tokens.standingFor(attached), attached, cache);
     }
 
     public Dialect dialect() {
-        return list.dialect();
+        return cache.dialect;
     }
 
     /** Returns the tokens. Their slices share this cursor's brackets. */
@@ -72,7 +76,7 @@ public final class TokenCursor {
     }
 
     public boolean is(int i, String keyword) {
-        return has(i) && list.get(i).is(keyword);
+        return list.is(i, keyword);
     }
 
     public boolean isAny(int i, String... keywords) {
@@ -185,7 +189,8 @@ public final class TokenCursor {
 
     /** Returns the position of a slice of this cursor's tokens, such as a node that was parsed from them. */
     public Range rangeOf(Tokens slice) {
-        if (!(slice.list() instanceof TokenList other) || !list.isOfSameStatement(other)) {
+        TokenList other = TokenList.of(slice);
+        if (other.attachment() != cache) {
             throw new IllegalArgumentException("Not a slice of this statement: " + slice);
         }
         return new Range(other.offset() - offset, other.offset() - offset + other.size());
@@ -238,6 +243,6 @@ public final class TokenCursor {
     }
 
     <T> T parseOnce(Class<T> type, boolean variant, Supplier<T> parser) {
-        return list.parseOnce(type, variant, parser);
+        return cache.parseOnce(type, variant, offset, size, parser);
     }
 }
