@@ -48,8 +48,11 @@ public @interface ClaimTable {
      */
     String[] claimedStatuses() default {"claimed"};
 
-    /** The column with the lease's expiry time by the database's clock, or {@code "-"} if claims never expire. */
+    /** The column with the lease's expiry or last heartbeat, or {@code "-"} if claims never expire. */
     String leaseColumn() default "lease_expires_at";
+
+    /** Whether {@link #leaseColumn()} holds an expiry or a heartbeat. */
+    LeaseKind leaseKind() default LeaseKind.INFERRED;
 
     /** The container for repeated {@link ClaimTable} annotations. */
     @Documented

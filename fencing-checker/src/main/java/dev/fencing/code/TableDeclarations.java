@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The tables that the annotations of a module declare: on its classes and packages, whatever the order of its files.
@@ -108,11 +109,15 @@ public final class TableDeclarations {
                 .map(value -> module.strings(value, in))
                 .orElse(List.of(TableOptions.CLAIMED_STATUS));
         return new ClaimTable(
-                table(annotation, in, onPackage),
-                column(text(annotation, "epochColumn", in).orElse(TableOptions.CLAIM_EPOCH_COLUMN)),
-                column(text(annotation, "statusColumn", in).orElse(TableOptions.STATUS_COLUMN)),
-                statuses,
-                column(text(annotation, "leaseColumn", in).orElse(TableOptions.LEASE_COLUMN)));
+                        table(annotation, in, onPackage),
+                        column(text(annotation, "epochColumn", in).orElse(TableOptions.CLAIM_EPOCH_COLUMN)),
+                        column(text(annotation, "statusColumn", in).orElse(TableOptions.STATUS_COLUMN)),
+                        statuses,
+                        column(text(annotation, "leaseColumn", in).orElse(TableOptions.LEASE_COLUMN)))
+                .withLease(Stream.of(ClaimTable.LeaseKind.values())
+                        .filter(kind -> isConstant(annotation, "leaseKind", kind.name()))
+                        .findFirst()
+                        .orElse(ClaimTable.LeaseKind.UNKNOWN));
     }
 
     private static String column(String written) {

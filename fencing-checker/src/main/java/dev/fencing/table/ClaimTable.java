@@ -9,7 +9,7 @@ import java.util.Optional;
  * @param epochColumn the counter that each claim increments, in lower case
  * @param statusColumn the status column in lower case; {@link #NONE} if only the lease shows whether a row is claimed
  * @param claimedStatuses the statuses of a claimed job
- * @param leaseColumn the column with the lease's expiry time, in lower case; {@link #NONE} if claims do not expire
+ * @param leaseColumn the expiry time or last heartbeat, in lower case; {@link #NONE} if claims do not expire
  * @param declaredKey the columns that identify a job, in lower case; empty if they are not declared
  * @param holderColumn the column that names the holder, in lower case, if it is declared
  */
@@ -20,7 +20,35 @@ public record ClaimTable(
         List<String> claimedStatuses,
         String leaseColumn,
         List<String> declaredKey,
-        Optional<String> holderColumn) {
+        Optional<String> holderColumn,
+        LeaseKind leaseKind) {
+
+    /** What the lease column holds. A proof treats an unknown kind as an expiry. */
+    public enum LeaseKind {
+        UNKNOWN,
+        EXPIRY,
+        HEARTBEAT
+    }
+
+    /** A table whose kind of lease is not declared. */
+    public ClaimTable(
+            TableName name,
+            String epochColumn,
+            String statusColumn,
+            List<String> claimedStatuses,
+            String leaseColumn,
+            List<String> declaredKey,
+            Optional<String> holderColumn) {
+        this(
+                name,
+                epochColumn,
+                statusColumn,
+                claimedStatuses,
+                leaseColumn,
+                declaredKey,
+                holderColumn,
+                LeaseKind.UNKNOWN);
+    }
 
     /** Creates a claim table with the default key and no holder column. */
     public ClaimTable(
@@ -53,11 +81,29 @@ public record ClaimTable(
 
     /** Returns the same table with these key columns. */
     public ClaimTable withKey(List<String> columns) {
-        return new ClaimTable(name, epochColumn, statusColumn, claimedStatuses, leaseColumn, columns, holderColumn);
+        return new ClaimTable(
+                name, epochColumn, statusColumn, claimedStatuses, leaseColumn, columns, holderColumn, leaseKind);
     }
 
     /** Returns the same table with this holder column. */
     public ClaimTable withHolder(Optional<String> column) {
-        return new ClaimTable(name, epochColumn, statusColumn, claimedStatuses, leaseColumn, declaredKey, column);
+        return new ClaimTable(
+                name, epochColumn, statusColumn, claimedStatuses, leaseColumn, declaredKey, column, leaseKind);
+    }
+
+    /** Returns the same table with this kind of lease. */
+    public ClaimTable withLease(LeaseKind kind) {
+        return new ClaimTable(
+                name, epochColumn, statusColumn, claimedStatuses, leaseColumn, declaredKey, holderColumn, kind);
+    }
+
+    /** Returns the table as a view or synonym exposes it. */
+    public ClaimTable renamed(TableName as, String epoch) {
+        return new ClaimTable(
+                as, epoch, statusColumn, claimedStatuses, leaseColumn, declaredKey, holderColumn, leaseKind);
+    }
+
+    public boolean hasHeartbeat() {
+        return leaseKind == LeaseKind.HEARTBEAT;
     }
 }

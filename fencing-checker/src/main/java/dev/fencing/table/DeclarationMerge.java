@@ -54,13 +54,22 @@ final class DeclarationMerge {
                 String.join("|", other.claimedStatuses()));
         requireEqual(one.name(), "lease column", one.leaseColumn(), other.leaseColumn());
         Optional<String> holder = either(one.name(), "holder column", one.holderColumn(), other.holderColumn());
+        ClaimTable.LeaseKind lease = either(one.name(), "kind of lease", leaseKind(one), leaseKind(other))
+                .map(ClaimTable.LeaseKind::valueOf)
+                .orElse(ClaimTable.LeaseKind.UNKNOWN);
         if (one.declaredKey().isEmpty()) {
-            return other.withHolder(holder);
+            return other.withHolder(holder).withLease(lease);
         }
         if (!other.declaredKey().isEmpty()) {
             requireEqual(one.name(), "key", String.join("|", one.declaredKey()), String.join("|", other.declaredKey()));
         }
-        return one.withHolder(holder);
+        return one.withHolder(holder).withLease(lease);
+    }
+
+    private static Optional<String> leaseKind(ClaimTable table) {
+        return Optional.of(table.leaseKind())
+                .filter(kind -> kind != ClaimTable.LeaseKind.UNKNOWN)
+                .map(Enum::name);
     }
 
     private static Optional<String> either(

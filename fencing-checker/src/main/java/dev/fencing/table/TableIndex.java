@@ -31,6 +31,8 @@ public final class TableIndex {
     private static final String CLAIM = "claim";
     private static final String KEY = "key";
     private static final String HOLDER = "holder";
+    private static final String EXPIRY = "expiry";
+    private static final String HEARTBEAT = "heartbeat";
 
     private TableIndex() {}
 
@@ -73,6 +75,17 @@ public final class TableIndex {
                             "",
                             "",
                             ""));
+            if (table.leaseKind() != ClaimTable.LeaseKind.UNKNOWN) {
+                line(
+                        text,
+                        table.hasHeartbeat() ? HEARTBEAT : EXPIRY,
+                        table.name().schema().orElse(""),
+                        table.name().name(),
+                        "",
+                        "",
+                        "",
+                        "");
+            }
             for (String column : table.declaredKey()) {
                 line(text, KEY, table.name().schema().orElse(""), table.name().name(), column, "", "", "");
             }
@@ -107,6 +120,7 @@ public final class TableIndex {
         Map<TableName, Spelling> spellings = new HashMap<>();
         Map<TableName, List<String>> keys = new HashMap<>();
         Map<TableName, String> holders = new HashMap<>();
+        Map<TableName, ClaimTable.LeaseKind> leases = new HashMap<>();
         List<FencedTable> fenced = new ArrayList<>();
         List<ClaimTable> claims = new ArrayList<>();
         for (String line : lines.subList(1, lines.size())) {
@@ -139,6 +153,8 @@ public final class TableIndex {
                             fields.get(4),
                             List.of(fields.get(5).split("\n")),
                             fields.get(6)));
+                case EXPIRY -> leases.put(name, ClaimTable.LeaseKind.EXPIRY);
+                case HEARTBEAT -> leases.put(name, ClaimTable.LeaseKind.HEARTBEAT);
                 case HOLDER -> holders.put(name, fields.get(3));
                 case KEY ->
                     keys.computeIfAbsent(name, table -> new ArrayList<>()).add(fields.get(3));
@@ -146,7 +162,8 @@ public final class TableIndex {
             }
         }
         claims.replaceAll(table -> table.withKey(keys.getOrDefault(table.name(), List.of()))
-                .withHolder(Optional.ofNullable(holders.get(table.name()))));
+                .withHolder(Optional.ofNullable(holders.get(table.name())))
+                .withLease(leases.getOrDefault(table.name(), ClaimTable.LeaseKind.UNKNOWN)));
         return new Declarations(fenced, claims, spellings);
     }
 

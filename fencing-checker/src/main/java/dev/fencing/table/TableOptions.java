@@ -46,7 +46,9 @@ public final class TableOptions {
 
     private static final Kind FENCED = new Kind("tables", "table:epochColumn:STRICT|REENTRANT:sequenceColumn", 4);
     private static final Kind CLAIM = new Kind(
-            "claimTables", "table:epochColumn:statusColumn:claimed|running:leaseColumn:keyColumns:holderColumn", 7);
+            "claimTables",
+            "table:epochColumn:statusColumn:claimed|running:leaseColumn:keyColumns:holderColumn:EXPIRY|HEARTBEAT",
+            8);
 
     private TableOptions() {}
 
@@ -73,7 +75,9 @@ public final class TableOptions {
         for (Entry entry : entries(claimTables, CLAIM)) {
             claims.add(claim(entry)
                     .withKey(entry.isAbsent(5) ? List.of() : entry.columns(5))
-                    .withHolder(entry.isAbsent(6) ? Optional.empty() : entry.column(6)));
+                    .withHolder(entry.isAbsent(6) ? Optional.empty() : entry.column(6))
+                    .withLease(
+                            entry.field(7).map(field -> leaseKind(entry, field)).orElse(ClaimTable.LeaseKind.UNKNOWN)));
             spellings.put(
                     entry.table(),
                     Spelling.of(entry.fields().get(0), entry.field(1).orElse(""), ""));
@@ -127,6 +131,14 @@ public final class TableOptions {
                 entry.isAbsent(2) ? ClaimTable.NONE : entry.column(2).orElse(STATUS_COLUMN),
                 entry.field(3).map(field -> statuses(entry, field)).orElse(List.of(CLAIMED_STATUS)),
                 entry.isAbsent(4) ? ClaimTable.NONE : entry.column(4).orElse(LEASE_COLUMN));
+    }
+
+    private static ClaimTable.LeaseKind leaseKind(Entry entry, String field) {
+        return switch (field.toUpperCase(Locale.ROOT)) {
+            case "EXPIRY" -> ClaimTable.LeaseKind.EXPIRY;
+            case "HEARTBEAT" -> ClaimTable.LeaseKind.HEARTBEAT;
+            default -> throw entry.invalid("'" + field + "' is not a kind of lease: write EXPIRY or HEARTBEAT");
+        };
     }
 
     private static List<String> statuses(Entry entry, String field) {

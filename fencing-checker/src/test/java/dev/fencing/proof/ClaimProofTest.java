@@ -35,7 +35,10 @@ class ClaimProofTest {
                 "id = (SELECT id FROM (SELECT id FROM jobs WHERE status = 'pending' LIMIT 1 FOR UPDATE) AS due)"
             })
     void aClaimTakesWhatNobodyHolds(String condition) {
-        assertThat(JOBS.claim(CLAIM + condition)).isEqualTo(new ClaimVerdict.Sound(true, false, java.util.List.of()));
+        assertThat(JOBS.claim(CLAIM + condition))
+                .isInstanceOfSatisfying(
+                        ClaimVerdict.Sound.class,
+                        sound -> assertThat(sound.claims()).isTrue());
     }
 
     @ParameterizedTest
@@ -160,7 +163,11 @@ class ClaimProofTest {
     }
 
     private static void claims(String sql) {
-        assertThat(JOBS.claim(sql)).as(sql).isEqualTo(new ClaimVerdict.Sound(true, false, java.util.List.of()));
+        assertThat(JOBS.claim(sql))
+                .as(sql)
+                .isInstanceOfSatisfying(
+                        ClaimVerdict.Sound.class,
+                        sound -> assertThat(sound.claims()).isTrue());
     }
 
     private static void acknowledges(String sql) {
@@ -172,7 +179,9 @@ class ClaimProofTest {
     }
 
     private static void free(String sql) {
-        assertThat(JOBS.claim(sql)).as(sql).isEqualTo(new ClaimVerdict.Sound(false, false, java.util.List.of()));
+        assertThat(JOBS.claim(sql))
+                .as(sql)
+                .isEqualTo(new ClaimVerdict.Sound(java.util.Optional.empty(), false, java.util.List.of(), false));
     }
 
     private static void unfencedClaim(String sql) {

@@ -83,7 +83,7 @@ final class ClaimMessagesTest {
     @Test
     void aNumericStatusGetsBothFixes() {
         String cancel = "UPDATE n SET phase = 9 WHERE id = :i ";
-        String condition = "AND (phase NOT IN (1, 2) OR due < CURRENT_TIMESTAMP)";
+        String condition = "AND (phase NOT IN (1, 2) OR due < CURRENT_TIMESTAMP - INTERVAL '<timeout>' SECOND)";
 
         assertThat(fix(cancel)).contains("gen = :epoch", condition);
         assertThat(findings(cancel + condition)).isEmpty();

@@ -60,8 +60,10 @@ public final class LockedValues {
                     Expression origin = variables.definition(base.orElse(value));
                     return new BoundValue(
                             variables.isStable(origin) ? file.written(origin.span()) : binding + "@" + origin.span(),
-                            base.isPresent(),
-                            result(origin).flatMap(result -> selected(result, write)));
+                            base.isPresent() ? 1 : 0,
+                            result(origin).flatMap(result -> selected(result, write)),
+                            Optional.empty(),
+                            false);
                 });
     }
 
@@ -170,7 +172,8 @@ public final class LockedValues {
         return held
                 ? Optional.of(new BoundValue.Selected(
                         Lexer.tokens(texts.get(0), Dialects.detect(texts.get(0))),
-                        result.column().orElse("1")))
+                        result.column().orElse("1"),
+                        token -> Optional.empty()))
                 : Optional.empty();
     }
 

@@ -15,10 +15,12 @@ import dev.fencing.write.Condition;
 import dev.fencing.write.TableReference;
 import dev.fencing.write.Write;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Decides whether a write to a claim table keeps the order of the claims. See {@link Transition} for the rules. */
@@ -28,6 +30,7 @@ public final class ClaimProof {
     private final ClaimTable table;
     private final ProofRules rules;
     private final ClaimSetting setting;
+    private final Set<LeaseEvidence> evidence = EnumSet.noneOf(LeaseEvidence.class);
 
     private ClaimProof(Write.ToTable write, ClaimTable table, ProofRules rules, ClaimSetting setting) {
         this.setting = setting;
@@ -37,7 +40,7 @@ public final class ClaimProof {
     }
 
     /**
-     * The verdict on one write.
+     * Returns the verdict on one write.
      *
      * @param table the claim table that it writes
      */
@@ -48,6 +51,14 @@ public final class ClaimProof {
     /** The same, with what the surrounding code establishes. */
     public static ClaimVerdict judge(Write.ToTable write, ClaimTable table, ProofRules rules, ClaimSetting setting) {
         return new ClaimProof(write, table, rules, setting).verdict();
+    }
+
+    /** Returns what a write, correct or not, shows about the table's kind of lease. */
+    public static Set<LeaseEvidence> leaseEvidence(
+            Write.ToTable write, ClaimTable table, ProofRules rules, ClaimSetting setting) {
+        ClaimProof proof = new ClaimProof(write, table, rules, setting);
+        proof.verdict();
+        return proof.evidence;
     }
 
     private ClaimVerdict verdict() {
@@ -68,7 +79,7 @@ public final class ClaimProof {
             return merged(merge);
         }
         if (write instanceof Write.NeverFenced never && addsRowsWithoutEpoch(never)) {
-            return free();
+            return ClaimVerdict.Sound.UNCLAIMED;
         }
         return new ClaimVerdict.UnfencedAcknowledgement("it cannot have a condition on " + table.epochColumn());
     }
@@ -83,13 +94,25 @@ public final class ClaimProof {
         Map<String, List<Tokens>> values = insert.columns().isPresent() && rows.isPresent()
                 ? InsertedRows.values(insert.columns().get(), rows.get())
                 : new HashMap<>();
+        values = new HashMap<>(values);
+        values.replaceAll((column, all) -> all.stream()
+                .map(value -> RowChange.inlined(column, value, table, setting))
+                .toList());
         Scope scope = scope(sources);
         ClaimVerdict existing = existing(insert, scope, values);
         return added(insert.columns().orElse(List.of()), rows.orElse(List.of()), scope, existing);
     }
 
     private ClaimVerdict changed(Scope scope, List<Assignment> assignments, List<Tokens> where, boolean inOrder) {
-        return gravest(new ConditionalUpdate(table, scope, setting, inOrder).verdicts(assignments, where));
+        return worst(new ConditionalUpdate(table, scope, setting, inOrder)
+                .transitions(RowChange.inlined(assignments, table, setting), where).stream()
+                        .map(this::verdictOn)
+                        .toList());
+    }
+
+    private ClaimVerdict verdictOn(Transition transition) {
+        transition.leaseEvidence().ifPresent(evidence::add);
+        return transition.verdict();
     }
 
     private ClaimVerdict existing(Write.Insert insert, Scope scope, Map<String, List<Tokens>> values) {
@@ -108,7 +131,7 @@ public final class ClaimProof {
                     .orElse(scope);
             return changed(aliased.with(Scope.INCOMING, values), assigns.assignments(), List.of(), true);
         }
-        return free();
+        return ClaimVerdict.Sound.UNCLAIMED;
     }
 
     private ClaimVerdict merged(Write.Merge merge) {
@@ -122,7 +145,7 @@ public final class ClaimProof {
                 verdicts.add(changed(scope, List.of(), parts(deletes.condition(), on), false));
             }
         }
-        ClaimVerdict verdict = gravest(verdicts);
+        ClaimVerdict verdict = worst(verdicts);
         Tokens none = write.at().part(0, 0);
         for (Write.Branch branch : merge.branches()) {
             if (branch instanceof Write.Branch.Inserts inserts) {
@@ -144,8 +167,9 @@ public final class ClaimProof {
                     : existing;
         }
         boolean takesOver = existing instanceof ClaimVerdict.Sound sound && sound.claims();
-        NewRow check = new NewRow(write, table, scope, columns, takesOver);
-        return gravest(Stream.concat(Stream.of(existing), rows.stream().map(check::verdict))
+        NewRow check = new NewRow(write, table, scope, columns, takesOver, setting);
+        rows.forEach(row -> check.leaseEvidence(row).ifPresent(evidence::add));
+        return worst(Stream.concat(Stream.of(existing), rows.stream().map(check::verdict))
                 .toList());
     }
 
@@ -170,13 +194,9 @@ public final class ClaimProof {
         return parts;
     }
 
-    private static ClaimVerdict free() {
-        return new ClaimVerdict.Sound(false, false, List.of());
-    }
-
-    private static ClaimVerdict gravest(List<ClaimVerdict> verdicts) {
+    private static ClaimVerdict worst(List<ClaimVerdict> verdicts) {
         boolean constant = false;
-        boolean claims = false;
+        List<Grant> grants = new ArrayList<>();
         boolean acknowledges = false;
         List<Verdict.TokenUse> uses = new ArrayList<>();
         for (ClaimVerdict verdict : verdicts) {
@@ -187,10 +207,11 @@ public final class ClaimProof {
                         .orElse(verdict);
             }
             constant |= sound.startsAtConstant();
-            claims |= sound.claims();
+            sound.grant().ifPresent(grants::add);
             acknowledges |= sound.acknowledges();
             uses.addAll(sound.uses());
         }
-        return new ClaimVerdict.Sound(claims, acknowledges && !claims, uses, constant);
+        Optional<Grant> grant = grants.stream().reduce((one, other) -> Grant.opaque(one.certain() && other.certain()));
+        return new ClaimVerdict.Sound(grant, acknowledges && grant.isEmpty(), uses, constant);
     }
 }

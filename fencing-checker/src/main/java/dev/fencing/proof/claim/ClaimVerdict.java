@@ -2,6 +2,7 @@ package dev.fencing.proof.claim;
 
 import dev.fencing.proof.fence.Verdict;
 import java.util.List;
+import java.util.Optional;
 
 /** Whether a write to a claim table keeps the order of the claims. */
 public sealed interface ClaimVerdict {
@@ -9,15 +10,18 @@ public sealed interface ClaimVerdict {
     /**
      * It does.
      *
-     * @param claims whether it obtains work (and so belongs into a {@code @ClaimStatement} method)
-     * @param acknowledges whether it carries the epoch of a claim, so that its count says whether that claim still
+     * @param grant present if it is a claim, and so belongs in a {@code @ClaimStatement} method
+     * @param acknowledges whether it compares the epoch of a claim, so that its count shows whether that claim still
      *     holds
      * @param startsAtConstant whether it creates the row for a claim, with an epoch that is the same every time
      */
-    record Sound(boolean claims, boolean acknowledges, List<Verdict.TokenUse> uses, boolean startsAtConstant)
+    record Sound(Optional<Grant> grant, boolean acknowledges, List<Verdict.TokenUse> uses, boolean startsAtConstant)
             implements ClaimVerdict {
-        public Sound(boolean claims, boolean acknowledges, List<Verdict.TokenUse> uses) {
-            this(claims, acknowledges, uses, false);
+        /** A write that neither claims nor needs a claim. */
+        static final Sound UNCLAIMED = new Sound(Optional.empty(), false, List.of(), false);
+
+        public boolean claims() {
+            return grant.isPresent();
         }
 
         public Sound {
@@ -28,6 +32,6 @@ public sealed interface ClaimVerdict {
     /** A claim that does not increment the epoch, or takes what is not free. {@code why} completes "… because …". */
     record UnfencedClaim(String why) implements ClaimVerdict {}
 
-    /** A write to a held job that does not carry the epoch of its claim. */
+    /** A write to a held job that does not compare the epoch of its claim. */
     record UnfencedAcknowledgement(String why) implements ClaimVerdict {}
 }

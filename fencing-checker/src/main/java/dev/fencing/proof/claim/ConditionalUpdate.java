@@ -29,8 +29,8 @@ record ConditionalUpdate(ClaimTable table, Scope scope, ClaimSetting setting, bo
     /** Functions that may return another value for each column of one row. */
     private static final Set<String> VOLATILE = Set.of("clock_timestamp", "sysdate", "rand", "random", "nextval", ":=");
 
-    /** Returns the verdict on each outcome that changes the row. */
-    List<ClaimVerdict> verdicts(List<Assignment> assignments, List<Tokens> where) {
+    /** Returns the transition for each outcome that changes the row. */
+    List<Transition> transitions(List<Assignment> assignments, List<Tokens> where) {
         Map<List<String>, Tokens> distinct = new LinkedHashMap<>();
         assignments.stream()
                 .flatMap(each -> choices(each.value()).stream())
@@ -38,12 +38,11 @@ record ConditionalUpdate(ClaimTable table, Scope scope, ClaimSetting setting, bo
                 .filter(test -> Collections.disjoint(Equality.key(test), VOLATILE))
                 .forEach(test -> distinct.putIfAbsent(Equality.key(test), test));
         List<Tokens> tests = distinct.values().stream().limit(MOST_CONDITIONS).toList();
-        ClaimVerdict whole =
-                new Transition(new RowChange(table, scope, assignments), where, List.of(), setting).verdict();
-        if (tests.isEmpty() || whole instanceof ClaimVerdict.Sound) {
+        Transition whole = new Transition(new RowChange(table, scope, assignments), where, List.of(), setting);
+        if (tests.isEmpty() || whole.verdict() instanceof ClaimVerdict.Sound) {
             return List.of(whole);
         }
-        List<ClaimVerdict> verdicts = new ArrayList<>();
+        List<Transition> transitions = new ArrayList<>();
         for (int outcome = 0; outcome < 1 << tests.size(); outcome++) {
             List<Tokens> passed = new ArrayList<>(where);
             List<Tokens> failed = new ArrayList<>();
@@ -55,10 +54,10 @@ record ConditionalUpdate(ClaimTable table, Scope scope, ClaimSetting setting, bo
             }
             List<Assignment> changes = resolve(assignments, truths);
             if (!changes.isEmpty()) {
-                verdicts.add(new Transition(new RowChange(table, scope, changes), passed, failed, setting).verdict());
+                transitions.add(new Transition(new RowChange(table, scope, changes), passed, failed, setting));
             }
         }
-        return verdicts;
+        return transitions;
     }
 
     private List<Assignment> resolve(List<Assignment> assignments, Map<List<String>, Boolean> truths) {

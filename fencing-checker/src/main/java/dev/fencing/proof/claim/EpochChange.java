@@ -89,6 +89,39 @@ record EpochChange(Scope scope, EpochBounds facts, ClaimSetting setting, Predica
                                 .isPresent()));
     }
 
+    /** Whether a value of the program, without its increment, is the epoch that the row has before the write. */
+    boolean isBefore(BoundValue value, Predicate<BoundValue> isLocked) {
+        return isCompared(value.identity()) || isLocked.test(value);
+    }
+
+    /** Whether a value of the program is the epoch that an assignment stores, given that it raises the epoch. */
+    boolean isAfter(BoundValue value, Assignment assignment, Predicate<BoundValue> isLocked) {
+        Term term = assignment.value().isEmpty()
+                ? TermParser.read(assignment.added().orElseThrow())
+                : TermParser.read(assignment.value());
+        if (term instanceof Term.Call call && call.name().equals("last_insert_id")) {
+            term = call.argument(0).orElse(term);
+        }
+        Optional<BoundValue> stored = setting.boundTo(term);
+        if (stored.filter(each -> each.identity().equals(value.identity()) && each.increment() == value.increment())
+                .isPresent()) {
+            return true;
+        }
+        List<Term> parts = term instanceof Term.Sum sum ? List.of(sum.left(), sum.right()) : List.of(term);
+        boolean sameStep = stored.map(each -> each.increment() == value.increment() && isBefore(each, isLocked))
+                .orElseGet(() -> parts.contains(new Term.Numeral(String.valueOf(value.increment())))
+                        && parts.stream().allMatch(part -> isPositive(part) || isStored(part, isLocked)));
+        return value.incremented() && sameStep && isBefore(value, isLocked);
+    }
+
+    /** Whether the term is exactly the row's epoch. */
+    private boolean isStored(Term term, Predicate<BoundValue> isLocked) {
+        return scope.isEpoch(term)
+                || setting.boundTo(term)
+                        .filter(each -> !each.incremented() && isBefore(each, isLocked))
+                        .isPresent();
+    }
+
     /** Whether the value is at least the row's epoch. */
     private boolean isCurrent(Term term, Tokens at) {
         if (term instanceof Term.Call call
@@ -121,7 +154,7 @@ record EpochChange(Scope scope, EpochBounds facts, ClaimSetting setting, Predica
         return parameters.stream()
                         .map(token -> setting.bound()
                                 .apply(token)
-                                .map(value -> value.identity() + value.incremented())
+                                .map(value -> value.identity() + "+" + value.increment())
                                 .orElse("? at " + token.start()))
                         .distinct()
                         .count()

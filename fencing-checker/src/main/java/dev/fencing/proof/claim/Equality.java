@@ -6,8 +6,10 @@ import dev.fencing.proof.TermParser;
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.syntax.BooleanExpression;
 import dev.fencing.sql.syntax.BooleanExpression.Operator;
+import dev.fencing.table.ClaimTable;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** A conjunct {@code column = value} that holds for every row which a condition admits. */
@@ -50,5 +52,30 @@ record Equality(String column, Tokens value) {
                     case WORD, QUOTED_NAME, NUMBER, SYMBOL, UNTERMINATED -> value.nameOf(token);
                 })
                 .toList();
+    }
+
+    /** Whether a condition is a conjunction of equalities that all pass the test. */
+    static boolean consistsOf(List<Tokens> condition, Scope scope, Predicate<Equality> test) {
+        return condition.stream()
+                .allMatch(part -> consistsOf(
+                        BooleanExpression.of(part, scope.tokens().rules().pipesMayBeOr()), scope, test));
+    }
+
+    private static boolean consistsOf(BooleanExpression logic, Scope scope, Predicate<Equality> test) {
+        return logic instanceof BooleanExpression.And and
+                ? and.parts().stream().allMatch(part -> consistsOf(part, scope, test))
+                : in(logic, scope).anyMatch(test);
+    }
+
+    /** Whether both require the same value. Two statements may bind different values to parameters of the same name. */
+    boolean isSameAs(Equality other) {
+        return column.equals(other.column)
+                && key(value).equals(key(other.value))
+                && (value.text() == other.value.text()
+                        || StatusValue.literal(value).isPresent());
+    }
+
+    Equality inlined(ClaimSetting setting, ClaimTable table) {
+        return new Equality(column, setting.inlined(value, table));
     }
 }

@@ -9,12 +9,15 @@ import dev.fencing.sql.BoundValue;
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.syntax.Query;
 import dev.fencing.sql.syntax.Select;
+import dev.fencing.sql.syntax.SelectItem;
 import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.TableName;
 import dev.fencing.write.TableReference;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -24,24 +27,44 @@ import java.util.function.Predicate;
  */
 final class LockedRows {
 
-    /** @param row identifies the result row, so that two columns can be known to belong together */
-    private record Origin(String column, Predicate<RowState> states, String row) {}
+    /**
+     * A column of a locked row.
+     *
+     * @param row identifies the result row, so that two columns can be known to belong together
+     * @param required the equalities that the locking query requires of the row
+     */
+    private record Origin(String column, Predicate<RowState> states, String row, List<Equality> required) {}
 
+    private final Map<String, Optional<Origin>> joins = new HashMap<>();
     private final ClaimTable table;
     private final Scope scope;
     private final RowChange change;
     private final ClaimSetting setting;
     private final Optional<List<TokenUse>> uses;
+    private final List<Equality> required;
+    private final JoinKey key;
 
     /** Queries left to follow. They may refer to each other; past this, a row does not count as locked. */
     private int budget = 64;
 
-    LockedRows(RowChange change, ClaimSetting setting, Optional<List<TokenUse>> uses) {
+    /** @param required the equalities that the write requires of its rows */
+    LockedRows(RowChange change, ClaimSetting setting, Optional<List<TokenUse>> uses, List<Equality> required) {
+        this.required = required;
+        this.key = new JoinKey(change.table(), change.scope());
         this.table = change.table();
         this.scope = change.scope();
         this.change = change;
         this.setting = setting;
         this.uses = uses;
+    }
+
+    ClaimSetting setting() {
+        return setting;
+    }
+
+    /** Returns the columns that join the write to a locking query, if they were rejected for not being the key. */
+    List<String> rejectedJoin() {
+        return key.rejected();
     }
 
     RowCondition conditionsIn(Scope names) {
@@ -56,28 +79,31 @@ final class LockedRows {
                         : expression);
         value = value.is(0, "ARRAY") ? value.part(1, value.size()) : value;
         if (value.is(0, "(") && Query.startsAt(TokenCursor.of(value), 1)) {
-            return in(List.of(column), value);
+            return in(List.of(column), value, names);
         }
         return names.equals(scope) ? key(column, value).map(Origin::states).orElse(RowCondition.ANY) : RowCondition.ANY;
     }
 
-    Predicate<RowState> in(List<String> columns, Tokens query) {
-        Predicate<RowState> states = RowCondition.ANY;
+    Predicate<RowState> in(List<String> columns, Tokens query, Scope names) {
+        Optional<Origin> row = Optional.empty();
         for (int i = 0; i < columns.size(); i++) {
             Optional<Origin> origin = result(query, String.valueOf(i + 1));
             if (origin.isEmpty() || !origin.get().column().equals(columns.get(i))) {
                 return RowCondition.ANY;
             }
-            states = isKey(columns.get(i)) ? origin.get().states() : states;
+            row = origin;
         }
-        return states;
+        List<Equality> own = names.equals(scope) ? required : List.of();
+        return row.filter(origin -> key.identifies(columns, own, origin.required()))
+                .map(Origin::states)
+                .orElse(RowCondition.ANY);
     }
 
     /** Returns what the earlier queries of a routine, and the tests of their results, establish about the row. */
-    Predicate<RowState> inRoutine(List<Equality> required) {
+    Predicate<RowState> inRoutine() {
         List<Predicate<RowState>> known = new ArrayList<>();
         for (RoutineLock lock : setting.locks()) {
-            if (isSameRow(lock, required)) {
+            if (isSameRow(lock)) {
                 column(lock.select(), new Term.Column(List.of(), table.epochColumn()))
                         .ifPresent(origin -> known.add(origin.states()));
                 RowCondition tests = new RowCondition(
@@ -90,23 +116,66 @@ final class LockedRows {
     }
 
     /** Whether the value is the epoch that a locking query returned for the row that is written. */
-    boolean isEpoch(Term value, List<Equality> required) {
+    boolean isEpoch(Term value) {
         return origin(value)
                 .filter(epoch -> epoch.column().equals(table.epochColumn()))
-                .filter(epoch -> required.stream()
-                                .flatMap(each -> key(each.column(), each.value()).stream())
-                                .anyMatch(key -> key.row().equals(epoch.row()))
+                .filter(epoch -> isWritten(epoch)
                         || setting.locks().stream()
-                                .anyMatch(lock -> lock.column(value).isPresent() && isSameRow(lock, required)))
+                                .anyMatch(lock -> lock.column(value).isPresent() && isSameRow(lock)))
                 .isPresent();
     }
 
-    private boolean isSameRow(RoutineLock lock, List<Equality> required) {
-        if (required.stream()
-                .anyMatch(each -> isKey(each.column())
-                        && variable(lock, TermParser.read(each.value()))
+    /** The same for a value of the program, apart from its increment. */
+    boolean isEpoch(BoundValue value) {
+        return value.selected()
+                .flatMap(this::selected)
+                .filter(epoch -> epoch.column().equals(table.epochColumn()) && isWritten(epoch))
+                .isPresent();
+    }
+
+    /**
+     * Whether the condition is certain to select a row that an earlier statement has locked: it names the row's key,
+     * and otherwise only repeats what the query required or returned.
+     */
+    boolean findsLockedRow(List<Tokens> condition) {
+        Optional<Origin> row = required.stream()
+                .filter(each -> setting.boundTo(TermParser.read(each.value())).isPresent())
+                .flatMap(each -> key(each.column(), each.value()).stream())
+                .findFirst();
+        return row.isPresent()
+                && Equality.consistsOf(
+                        condition,
+                        scope,
+                        each -> joined(each)
+                                        .filter(origin ->
+                                                origin.row().equals(row.get().row()))
+                                        .isPresent()
+                                || row.get().required().stream().anyMatch(each.inlined(setting, table)::isSameAs));
+    }
+
+    /** Whether the write selects the row to which the column belongs. */
+    private boolean isWritten(Origin column) {
+        List<String> joined = required.stream()
+                .filter(each -> joined(each)
+                        .filter(origin -> origin.row().equals(column.row()))
+                        .isPresent())
+                .map(Equality::column)
+                .toList();
+        return key.identifies(joined, required, column.required());
+    }
+
+    private boolean isSameRow(RoutineLock lock) {
+        List<Origin> joined = required.stream()
+                .flatMap(
+                        each -> variable(lock, TermParser.read(each.value()))
                                 .filter(origin -> origin.column().equals(each.column()))
-                                .isPresent())) {
+                                .stream())
+                .toList();
+        if (!joined.isEmpty()
+                && key.identifies(
+                        joined.stream().map(Origin::column).toList(),
+                        required,
+                        joined.get(0).required())) {
             return true;
         }
         // Otherwise both statements must select the row by the same parameters. A query with a limit has no unique key.
@@ -118,28 +187,32 @@ final class LockedRows {
             return false;
         }
         List<Equality> keys = Equality.in(List.of(lock.select().where()), scopeOf(source.get())).stream()
-                .filter(each -> isKey(each.column())
+                .filter(each -> key.mayInclude(each.column())
                         && new OperandParser(scope).read(each.value()).token().isPresent())
                 .toList();
-        return !keys.isEmpty()
-                && keys.stream()
-                        .allMatch(key -> required.stream()
-                                .anyMatch(each -> each.column().equals(key.column())
-                                        && Equality.key(each.value()).equals(Equality.key(key.value()))));
-    }
-
-    /** Any column without another role is taken for a key, which includes row ids such as ctid. */
-    private boolean isKey(String column) {
-        return !List.of(table.epochColumn(), table.statusColumn(), table.leaseColumn())
-                .contains(column);
+        return keys.stream().allMatch(each -> required.stream().anyMatch(each::isSameAs))
+                && key.identifies(keys.stream().map(Equality::column).toList(), List.of(), List.of());
     }
 
     private Optional<Origin> key(String column, Tokens value) {
-        Term term = TermParser.read(value);
-        return isKey(column)
-                        && setting.boundTo(term).filter(BoundValue::incremented).isEmpty()
-                ? origin(term).filter(origin -> origin.column().equals(column))
-                : Optional.empty();
+        return joined(new Equality(column, value))
+                .filter(origin -> key.isDeclared()
+                        ? key.identifies(List.of(column), required, origin.required()) || isWritten(origin)
+                        : key.mayInclude(column));
+    }
+
+    /** Returns the origin of the value, if it is the same column of a locked row. */
+    private Optional<Origin> joined(Equality equality) {
+        String name = equality.value().start() + equality.column();
+        Optional<Origin> known = joins.get(name);
+        if (known == null) {
+            Term term = TermParser.read(equality.value());
+            known = setting.boundTo(term).filter(BoundValue::incremented).isEmpty()
+                    ? origin(term).filter(origin -> origin.column().equals(equality.column()))
+                    : Optional.empty();
+            joins.put(name, known);
+        }
+        return known;
     }
 
     private Optional<Origin> origin(Term term) {
@@ -167,7 +240,8 @@ final class LockedRows {
 
     /** The parameters of another statement are not those of the write, so its epoch comparisons do not count. */
     private Optional<Origin> selected(BoundValue.Selected value) {
-        return new LockedRows(change, ClaimSetting.NONE, Optional.empty()).result(value.query(), value.column());
+        return new LockedRows(change, ClaimSetting.of(value.bound()), Optional.empty(), List.of())
+                .result(value.query(), value.column());
     }
 
     private Optional<Origin> variable(RoutineLock lock, Term term) {
@@ -211,7 +285,7 @@ final class LockedRows {
         }
         int index = column.matches("\\d{1,4}")
                 ? Integer.parseInt(column) - 1
-                : labels(query, first).indexOf(column);
+                : first.items().stream().map(SelectItem::name).toList().indexOf(Optional.of(column));
         List<Origin> origins = new ArrayList<>();
         for (Select select : branches) {
             if (index >= 0
@@ -223,26 +297,9 @@ final class LockedRows {
         return origins.size() == branches.size()
                         && origins.stream().map(Origin::column).distinct().count() == 1
                 ? origins.stream()
-                        .reduce((one, other) ->
-                                new Origin(one.column(), one.states().or(other.states()), one.row() + other.row()))
+                        .reduce((one, other) -> new Origin(
+                                one.column(), one.states().or(other.states()), one.row() + other.row(), List.of()))
                 : Optional.empty();
-    }
-
-    private static List<String> labels(Tokens query, Select select) {
-        List<String> labels = new ArrayList<>();
-        int i = 0;
-        for (Tokens item : select.values()) {
-            while (i < query.size() && query.get(i).start() < item.end()) {
-                i++;
-            }
-            int alias = query.is(i, "AS") ? i + 1 : i;
-            boolean aliased = alias < query.size()
-                    && query.get(alias).isName()
-                    && !query.is(alias, "FROM")
-                    && !query.is(alias, "INTO");
-            labels.add(query.nameOf(query.get(aliased ? alias : Math.max(0, i - 1))));
-        }
-        return labels;
     }
 
     private Optional<Origin> column(Select select, Term.Column column) {
@@ -252,7 +309,7 @@ final class LockedRows {
 
     private Optional<Origin> column(Select select, QuerySource source, String column) {
         if (source.table().isEmpty()) {
-            return result(source.tokens(), column);
+            return result(source.source().body(), column);
         }
         TableName name = source.table().get();
         Optional<TableReference> query = named(name.toString());
@@ -268,12 +325,15 @@ final class LockedRows {
                         "@"
                                 + select.tokens()
                                         .text()
-                                        .sourceOffset(select.from().tokens().start())))
+                                        .sourceOffset(select.from().tokens().start()),
+                        Equality.in(List.of(select.where()), scopeOf(source)).stream()
+                                .map(each -> each.inlined(setting, table))
+                                .toList()))
                 : Optional.empty();
     }
 
     private static Origin via(String alias, Origin origin) {
-        return new Origin(origin.column(), origin.states(), alias + "/" + origin.row());
+        return new Origin(origin.column(), origin.states(), alias + "/" + origin.row(), origin.required());
     }
 
     private Scope scopeOf(QuerySource source) {

@@ -19,16 +19,37 @@ import java.util.stream.IntStream;
  *
  * @param takesOver whether the statement claims the row if it exists
  */
-record NewRow(Write.ToTable write, ClaimTable table, Scope scope, List<String> columns, boolean takesOver) {
+record NewRow(
+        Write.ToTable write,
+        ClaimTable table,
+        Scope scope,
+        List<String> columns,
+        boolean takesOver,
+        ClaimSetting setting) {
 
-    ClaimVerdict verdict(Select row) {
-        RowChange change = new RowChange(
+    /** Returns what the row shows about the lease. It may be a seed that nobody holds, so the evidence is weak. */
+    Optional<LeaseEvidence> leaseEvidence(Select row) {
+        RowChange change = change(row);
+        boolean held = change.status() == StatusValue.CLAIMED || !table.hasStatus();
+        return LeaseEvidence.of(change, RowState.all(table), setting)
+                .filter(evidence -> held)
+                .map(evidence -> evidence == LeaseEvidence.CLAIMS_AT_PRESENT ? LeaseEvidence.STORES_PRESENT : evidence);
+    }
+
+    private RowChange change(Select row) {
+        return new RowChange(
                 table,
                 scope,
                 IntStream.range(0, columns.size())
                         .mapToObj(i -> new Assignment(
-                                Optional.empty(), columns.get(i), row.values().get(i)))
+                                Optional.empty(),
+                                columns.get(i),
+                                RowChange.inlined(columns.get(i), row.values().get(i), table, setting)))
                         .toList());
+    }
+
+    ClaimVerdict verdict(Select row) {
+        RowChange change = change(row);
         StatusValue status = change.status();
         boolean leased = status == StatusValue.KEPT && change.setsLease();
         boolean claimed = takesOver || status == StatusValue.CLAIMED || (leased && change.setsHolder(List.of()));
@@ -39,7 +60,7 @@ record NewRow(Write.ToTable write, ClaimTable table, Scope scope, List<String> c
             boolean onDemand = !table.hasStatus()
                     && index >= 0
                     && !(write instanceof Write.Insert insert && insert.onExisting() instanceof Write.OnExisting.Fails);
-            return new ClaimVerdict.Sound(false, false, List.of(), claimed || onDemand);
+            return new ClaimVerdict.Sound(Optional.empty(), false, List.of(), claimed || onDemand);
         }
         if (EpochChange.isPositive(epoch) && takeoverUsesSequence()) {
             return new ClaimVerdict.UnfencedClaim(
@@ -47,14 +68,22 @@ record NewRow(Write.ToTable write, ClaimTable table, Scope scope, List<String> c
         }
         boolean mayClaim = claimed || leased || (status == StatusValue.UNKNOWN && change.setsLease());
         if (epoch instanceof Term.NextValue || (mayClaim && EpochChange.isPositive(epoch))) {
-            return new ClaimVerdict.Sound(mayClaim, false, List.of(), EpochChange.isPositive(epoch));
+            boolean certain = row.from().isEmpty()
+                    && row.where().isEmpty()
+                    && write instanceof Write.Insert insert
+                    && insert.onExisting() instanceof Write.OnExisting.Fails;
+            return new ClaimVerdict.Sound(
+                    Optional.of(Grant.opaque(certain)).filter(grant -> mayClaim),
+                    false,
+                    List.of(),
+                    EpochChange.isPositive(epoch));
         }
         boolean copied = scope.tokens().rules().newRowsStartAtZero()
                 && !row.from().isEmpty()
                 && epoch instanceof Term.Column column
                 && column.name().equals(table.epochColumn());
         return copied
-                ? new ClaimVerdict.Sound(false, false, List.of())
+                ? ClaimVerdict.Sound.UNCLAIMED
                 : new ClaimVerdict.UnfencedClaim("it starts " + table.epochColumn() + " at "
                         + row.values().get(index).asWritten()
                         + (mayClaim
@@ -81,7 +110,7 @@ record NewRow(Write.ToTable write, ClaimTable table, Scope scope, List<String> c
     }
 
     private Term value(Tokens item) {
-        Term term = TermParser.read(StatusValue.withoutCast(item));
+        Term term = TermParser.read(StatusValue.withoutCast(setting.inlined(item, table)));
         if (term instanceof Term.Call call && call.name().equals("last_insert_id")) {
             return call.argument(0).orElse(term);
         }

@@ -3,13 +3,15 @@ package dev.fencing.proof.claim;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
+import java.util.regex.Pattern;
 
 /**
  * A point in time, as an offset from a known one. A duration counts as positive unless it is written with a minus sign.
  *
  * @param defaulted whether another value replaces a base that is NULL
+ * @param hasDuration whether a duration other than 0 is added or subtracted, which rounding down is not
  */
-record RelativeTime(Base base, boolean mayBeEarlier, boolean mayBeLater, boolean defaulted) {
+record RelativeTime(Base base, boolean mayBeEarlier, boolean mayBeLater, boolean defaulted, boolean hasDuration) {
 
     enum Base {
         DATABASE_CLOCK,
@@ -18,10 +20,12 @@ record RelativeTime(Base base, boolean mayBeEarlier, boolean mayBeLater, boolean
         UNKNOWN
     }
 
+    private static final Pattern ZERO = Pattern.compile("\\D*0[^1-9]*");
+
     static final RelativeTime UNKNOWN = of(Base.UNKNOWN);
 
     static RelativeTime of(Base base) {
-        return new RelativeTime(base, false, false, false);
+        return new RelativeTime(base, false, false, false, false);
     }
 
     boolean isNowOrEarlier() {
@@ -33,11 +37,11 @@ record RelativeTime(Base base, boolean mayBeEarlier, boolean mayBeLater, boolean
     }
 
     RelativeTime orDefault() {
-        return new RelativeTime(base, mayBeEarlier, mayBeLater, true);
+        return new RelativeTime(base, mayBeEarlier, mayBeLater, true, hasDuration);
     }
 
     RelativeTime shifted(boolean earlier, boolean later) {
-        return new RelativeTime(base, mayBeEarlier || earlier, mayBeLater || later, defaulted);
+        return new RelativeTime(base, mayBeEarlier || earlier, mayBeLater || later, defaulted, hasDuration);
     }
 
     RelativeTime shifted(Tokens duration, boolean subtracted) {
@@ -53,7 +57,15 @@ record RelativeTime(Base base, boolean mayBeEarlier, boolean mayBeLater, boolean
             return shifted(true, true);
         }
         boolean earlier = subtracted != (signs == 1);
-        return shifted(earlier, !earlier);
+        return new RelativeTime(
+                base, mayBeEarlier || earlier, mayBeLater || !earlier, defaulted, hasDuration || !isZero(duration));
+    }
+
+    /** Whether a duration is written with 0 as its only number, as in {@code INTERVAL '0 seconds'}. */
+    static boolean isZero(Tokens duration) {
+        return duration.list().stream()
+                        .noneMatch(token -> token.kind() == TokenKind.PARAMETER || token.kind() == TokenKind.HOLE)
+                && ZERO.matcher(duration.asWritten()).matches();
     }
 
     /** Whether the token is a binary plus or minus. */

@@ -57,6 +57,29 @@ record RowChange(ClaimTable table, Scope scope, List<Assignment> assignments) {
         return to(table.leaseColumn()).anyMatch(each -> moment(each).mayBeLater());
     }
 
+    boolean setsLeaseToPresent(ClaimSetting setting) {
+        return to(table.leaseColumn())
+                .anyMatch(
+                        each -> (moment(each).isNowOrEarlier() && !moment(each).hasDuration())
+                                || setting.isPresentTime(each.value()));
+    }
+
+    /** Replaces the parameters that are bound to a constant status or to NULL with their literals. */
+    static List<Assignment> inlined(List<Assignment> assignments, ClaimTable table, ClaimSetting setting) {
+        return assignments.stream()
+                .map(each -> new Assignment(
+                        each.qualifier(),
+                        each.column(),
+                        inlined(each.column(), each.value(), table, setting),
+                        each.added()))
+                .toList();
+    }
+
+    static Tokens inlined(String column, Tokens value, ClaimTable table, ClaimSetting setting) {
+        Tokens literal = setting.inlined(value, table);
+        return column.equals(table.statusColumn()) || isCleared(literal) ? literal : value;
+    }
+
     /** Whether it stores a holder other than one that the condition requires the row to have already. */
     boolean setsHolder(List<Equality> required) {
         return assignments.stream()

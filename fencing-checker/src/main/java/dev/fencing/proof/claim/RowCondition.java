@@ -31,10 +31,10 @@ final class RowCondition {
     private final StatusTest status;
 
     /**
-     * A reader for the conditions of one scope.
+     * Analyses the conditions of one scope.
      *
      * @param columns returns the column of the row that a name refers to
-     * @param uses collects the tokens that the epoch is compared with; empty if their bindings cannot be checked
+     * @param uses collects the parameters that the epoch is compared with; empty if their bindings cannot be checked
      */
     RowCondition(
             Scope scope,
@@ -48,7 +48,7 @@ final class RowCondition {
         this.locked = locked;
         this.columns = columns;
         this.uses = uses;
-        this.status = new StatusTest(table);
+        this.status = new StatusTest(table, locked.setting());
     }
 
     static Predicate<RowState> all(List<Predicate<RowState>> parts) {
@@ -142,31 +142,37 @@ final class RowCondition {
                             .orElseGet(() -> inQuery(left, right));
         }
         if (operator == Operator.LESS || operator == Operator.LESS_OR_EQUAL) {
-            return expired(left, right, orUnknown);
+            return expired(left, right, false, orUnknown);
         }
         // now() - lease > amount. Less than a whole unit may be rounded to 0, so >= proves nothing.
         boolean overdue = operator == Operator.GREATER
                 && !RelativeTime.UNKNOWN.shifted(right, false).mayBeEarlier();
         return overdue
                 ? TimeBetween.read(left)
-                        .map(time -> expired(time.from(), time.to(), orUnknown))
+                        .map(time -> expired(time.from(), time.to(), !RelativeTime.isZero(right), orUnknown))
                         .orElse(ANY)
                 : ANY;
     }
 
-    private Predicate<RowState> expired(Tokens earlier, Tokens later, boolean orUnknown) {
+    /** @param apart whether the condition requires some time to lie between the two */
+    private Predicate<RowState> expired(Tokens earlier, Tokens later, boolean apart, boolean orUnknown) {
         RelativeTime lease = RelativeTimeParser.read(earlier, scope, this::isLease);
         if (!lease.isLeaseOrLater()) {
             return ANY;
         }
         RelativeTime time = RelativeTimeParser.read(later, scope, this::isLease);
+        boolean timeout = apart || lease.hasDuration() || (time.hasDuration() && !time.mayBeLater());
         // lease < :until only keeps the lease from getting shorter.
-        boolean byCaller = time.base() == RelativeTime.Base.CALLER && !change.stores(table.leaseColumn(), later);
+        boolean byCaller =
+                time.base() == RelativeTime.Base.CALLER && (timeout || !change.stores(table.leaseColumn(), later));
         if (!time.isNowOrEarlier() && !byCaller) {
             return ANY;
         }
+        // The caller may have subtracted the timeout already, unless it is known to pass the present time.
+        boolean admitsRecent = !timeout && (!byCaller || locked.setting().isPresentTime(later));
         return row -> switch (row.lease()) {
             case EXPIRED -> true;
+            case JUST_PASSED -> admitsRecent;
             case EXPIRED_FOR_CALLER -> byCaller;
             case NULL -> orUnknown || lease.defaulted();
             case RUNNING -> false;
@@ -196,9 +202,8 @@ final class RowCondition {
             return list && holds && !orUnknown ? inQuery(operand, tokens.part(at + 1, size)) : ANY;
         }
         if (list && !Query.startsAt(TokenCursor.of(tokens), at + 2)) {
-            List<Optional<String>> values = cursor.split(at + 2, size - 1).stream()
-                    .map(StatusValue::literal)
-                    .toList();
+            List<Optional<String>> values =
+                    cursor.split(at + 2, size - 1).stream().map(status::literal).toList();
             return orUnknown && values.contains(Optional.<String>empty())
                     ? ANY
                     : orNull(status.in(values, holds), orUnknown);
@@ -221,7 +226,8 @@ final class RowCondition {
                     row.terms().stream()
                             .map(term -> columns.apply(term).orElse(""))
                             .toList(),
-                    query);
+                    query,
+                    scope);
         }
         return ANY;
     }

@@ -12,13 +12,16 @@ import java.util.Optional;
  * @param status its claimed status; empty for every other status, and in a table without statuses
  * @param expected whether the status equals a value that the caller supplies
  * @param vacant whether a column in which the write stores a holder is NULL
- * @param ownEpoch whether the epoch equals a token of the caller
+ * @param ownEpoch whether the epoch equals one that the caller supplies
  */
 record RowState(Optional<String> status, Lease lease, boolean expected, boolean vacant, boolean ownEpoch) {
 
     enum Lease {
         NULL,
+        /** In the past by more than any timeout. */
         EXPIRED,
+        /** In the past by less than a timeout: an expiry has ended, but a heartbeat is fresh. */
+        JUST_PASSED,
         /** Expired by the caller's clock, which may be ahead of the database's. */
         EXPIRED_FOR_CALLER,
         RUNNING
@@ -45,12 +48,17 @@ record RowState(Optional<String> status, Lease lease, boolean expected, boolean 
 
     /** Whether it is certain that nobody holds the row. */
     boolean isFree(ClaimTable table) {
-        return hasFreeStatus(table) || lease == Lease.EXPIRED || (!table.hasStatus() && lease == Lease.NULL);
+        return hasFreeStatus(table)
+                || lease == Lease.EXPIRED
+                || (lease == Lease.JUST_PASSED && !table.hasHeartbeat())
+                || (!table.hasStatus() && lease == Lease.NULL);
     }
 
     /** Whether nothing suggests that the row is free. */
     boolean isHeld(ClaimTable table) {
-        return !hasFreeStatus(table) && lease == Lease.RUNNING && !vacant;
+        return !hasFreeStatus(table)
+                && (lease == Lease.RUNNING || (lease == Lease.JUST_PASSED && table.hasHeartbeat()))
+                && !vacant;
     }
 
     /** Whether a claim may take the row. A mistake here only ends a lease early, since the epoch still rises. */

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Determines which row states pass a test of the status column. */
-record StatusTest(ClaimTable table) {
+record StatusTest(ClaimTable table, ClaimSetting setting) {
 
     /** Compares with one value, or with PostgreSQL's {@code ANY (…)} or {@code ALL (…)}. */
     Predicate<RowState> compared(Operator operator, Tokens value) {
@@ -21,7 +21,12 @@ record StatusTest(ClaimTable table) {
                 : operator == Operator.DIFFERENT && value.is(0, "ALL");
         return list
                 ? in(members(StatusValue.withoutCast(value.part(1, value.size()))), operator == Operator.EQUAL)
-                : compared(operator, StatusValue.literal(value));
+                : compared(operator, literal(value));
+    }
+
+    /** Returns the status, if the value is a literal or a parameter that is bound to a constant. */
+    Optional<String> literal(Tokens value) {
+        return StatusValue.literal(setting.inlined(value, table));
     }
 
     /** @param values the literals of the list; empty for a value that the caller supplies */
@@ -69,12 +74,10 @@ record StatusTest(ClaimTable table) {
         };
     }
 
-    private static List<Optional<String>> members(Tokens array) {
+    private List<Optional<String>> members(Tokens array) {
         TokenCursor cursor = TokenCursor.of(array);
         if (array.is(0, "ARRAY") && array.is(1, "[") && cursor.groupEnd(1) == array.size() - 1) {
-            return cursor.split(2, array.size() - 1).stream()
-                    .map(StatusValue::literal)
-                    .toList();
+            return cursor.split(2, array.size() - 1).stream().map(this::literal).toList();
         }
         return StatusValue.literal(array)
                 .filter(text -> text.matches("\\{[^{}\\\\]*}"))

@@ -4,12 +4,16 @@ import dev.fencing.proof.EpochBoundsInference;
 import dev.fencing.proof.OperandParser;
 import dev.fencing.proof.Scope;
 import dev.fencing.proof.fence.Verdict.TokenUse;
+import dev.fencing.sql.Token;
+import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.write.Assignment;
 import dev.fencing.write.Condition;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -29,6 +33,8 @@ final class Transition {
     private final RowChange change;
     private final ClaimSetting setting;
     private final EpochChange epoch;
+    private final LockedRows locked;
+    private final List<Tokens> condition;
     private final List<TokenUse> uses = new ArrayList<>();
     private final List<RowState> before;
     private final StatusValue status;
@@ -47,22 +53,24 @@ final class Transition {
         this.setting = setting;
         Scope scope = change.scope();
         List<Equality> required = Equality.in(condition, scope);
-        LockedRows locked = new LockedRows(change, setting, Optional.of(uses));
+        this.condition = condition;
+        this.locked = new LockedRows(change, setting, Optional.of(uses), required);
         RowCondition reader = locked.conditionsIn(scope);
         Predicate<RowState> admitted = RowCondition.all(Stream.concat(
                         condition.stream().map(reader::where), excluded.stream().map(reader::whereNot))
                 .toList());
         this.before = RowState.all(table).stream()
-                .filter(admitted.and(locked.inRoutine(required)))
+                .filter(admitted.and(locked.inRoutine()))
                 .toList();
         this.epoch = new EpochChange(
-                scope,
-                new EpochBoundsInference(scope).where(new Condition(condition)),
-                setting,
-                value -> locked.isEpoch(value, required));
+                scope, new EpochBoundsInference(scope).where(new Condition(condition)), setting, locked::isEpoch);
         this.status = change.status();
         this.setsLease = change.setsLease();
         this.setsHolder = change.setsHolder(required);
+    }
+
+    Optional<LeaseEvidence> leaseEvidence() {
+        return LeaseEvidence.of(change, before, setting);
     }
 
     ClaimVerdict verdict() {
@@ -112,9 +120,10 @@ final class Transition {
             return accepted();
         }
         if (!always(row -> row.ownEpoch() || row.isClaimable(table))) {
-            return status == StatusValue.KEPT && !setsHolder
+            Optional<String> flaw = flaw();
+            return status == StatusValue.KEPT && !setsHolder && flaw.isEmpty()
                     ? notCompared()
-                    : new ClaimVerdict.UnfencedClaim("its condition does not require the row to be free");
+                    : new ClaimVerdict.UnfencedClaim(flaw.orElse("its condition does not require the row to be free"));
         }
         boolean mayComplete = status != StatusValue.CLAIMED
                 && !setsHolder
@@ -122,14 +131,47 @@ final class Transition {
                 && !(status == StatusValue.UNKNOWN && setsLease);
         return mayComplete && !always(row -> row.ownEpoch() || !row.isHeld(table))
                 ? notCompared()
-                : new ClaimVerdict.Sound(true, false, List.of());
+                : new ClaimVerdict.Sound(Optional.of(grant()), false, List.of(), false);
+    }
+
+    private Grant grant() {
+        Map<String, Token> stored = new HashMap<>();
+        change.assignments().stream()
+                .filter(each -> each.value().size() == 1 && each.value().has(TokenKind.PARAMETER))
+                .forEach(each -> stored.put(each.column(), each.value().get(0)));
+        List<Assignment> epochs = change.to(table.epochColumn()).toList();
+        return new Grant(
+                locked.findsLockedRow(condition),
+                value -> epochs.size() == 1 && epoch.isAfter(value, epochs.get(0), locked::isEpoch),
+                value -> !value.incremented() && epoch.isBefore(value, locked::isEpoch),
+                stored);
+    }
+
+    /** Explains a condition that is meant to select free rows, but admits held ones. */
+    private Optional<String> flaw() {
+        if (table.hasHeartbeat()
+                && always(row -> row.ownEpoch() || !row.isHeld(table) || row.lease() == RowState.Lease.JUST_PASSED)
+                && !always(row -> row.ownEpoch() || !row.isHeld(table))) {
+            return Optional.of(
+                    table.leaseColumn() + " holds a heartbeat, which is in the past even while its holder is alive");
+        }
+        return Optional.of(locked.rejectedJoin())
+                .filter(columns -> !columns.isEmpty())
+                .map(columns -> "it joins its locking query on " + String.join(", ", columns) + " instead of the key ("
+                        + String.join(", ", table.declaredKey())
+                        + "), which also selects rows that the query did not test");
     }
 
     private ClaimVerdict renewal() {
         if (always(RowState::ownEpoch) && !takesOver()) {
             return accepted();
         }
-        boolean byHolder = status == StatusValue.KEPT
+        // A status that the caller supplies for a row that is already claimed is the outcome of the job.
+        boolean outcome = status == StatusValue.UNKNOWN
+                && !setsHolder
+                && !change.setsFutureLease()
+                && always(row -> row.status().isPresent());
+        boolean byHolder = (status == StatusValue.KEPT || outcome)
                 && !(setsHolder && setsLease)
                 && !always(row -> row.ownEpoch() || !row.isHeld(table));
         return byHolder
@@ -153,14 +195,14 @@ final class Transition {
 
     private ClaimVerdict accepted() {
         return new ClaimVerdict.Sound(
-                false, !uses.isEmpty(), uses.stream().distinct().toList());
+                Optional.empty(), !uses.isEmpty(), uses.stream().distinct().toList(), false);
     }
 
     private ClaimVerdict notCompared() {
         boolean byCaller = always(row -> row.isFree(table) || row.lease() == RowState.Lease.EXPIRED_FOR_CALLER);
-        return new ClaimVerdict.UnfencedAcknowledgement(
-                byCaller
-                        ? "it tests expiry by the caller's clock, which may be ahead of the database's"
-                        : "it does not compare " + table.epochColumn() + " with the claim's epoch");
+        return new ClaimVerdict.UnfencedAcknowledgement(flaw().orElse(
+                        byCaller
+                                ? "it tests expiry by the caller's clock, which may be ahead of the database's"
+                                : "it does not compare " + table.epochColumn() + " with the claim's epoch"));
     }
 }

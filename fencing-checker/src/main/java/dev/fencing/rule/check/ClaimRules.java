@@ -1,5 +1,7 @@
 package dev.fencing.rule.check;
 
+import dev.fencing.proof.ProofRules;
+import dev.fencing.proof.claim.ClaimProof;
 import dev.fencing.proof.claim.ClaimSetting;
 import dev.fencing.proof.claim.ClaimVerdict;
 import dev.fencing.proof.claim.RoutineLock;
@@ -58,6 +60,26 @@ final class ClaimRules {
                                         value, place.context().configuredTables(), guards))
                         : ClaimSetting.NONE.bound(),
                 locks(step, write, dialect));
+    }
+
+    /**
+     * Records what a write shows about the table's lease, and returns the kind of lease under which to check it. Where
+     * both kinds give the same accepted result, none is assumed, which saves a second pass.
+     *
+     * @param seen the table under the name by which the statement writes it
+     */
+    ClaimTable.LeaseKind leaseKind(
+            Write.ToTable write, ClaimTable table, ClaimTable seen, ProofRules rules, ClaimSetting setting) {
+        if (table.leaseKind() != ClaimTable.LeaseKind.UNKNOWN || !table.hasLease()) {
+            return table.leaseKind();
+        }
+        restarts.addEvidence(table.name(), ClaimProof.leaseEvidence(write, seen, rules, setting));
+        boolean indifferent = ClaimProof.judge(write, seen, rules, setting) instanceof ClaimVerdict.Sound expiry
+                && ClaimProof.judge(write, seen.withLease(ClaimTable.LeaseKind.HEARTBEAT), rules, setting)
+                        instanceof ClaimVerdict.Sound heartbeat
+                && expiry.claims() == heartbeat.claims()
+                && !deletes(write);
+        return indifferent ? table.leaseKind() : restarts.assumeLease(table);
     }
 
     private List<RoutineLock> locks(ParsedScript.Step step, Write write, Dialect dialect) {

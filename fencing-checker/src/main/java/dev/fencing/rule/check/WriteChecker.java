@@ -261,19 +261,15 @@ public final class WriteChecker {
     }
 
     private Judged claims(Step step, Write.ToTable write, String kind, DeclaredTable.Claims guard, Hit hit) {
-        ClaimTable table = guard.table();
-        ClaimTable seen = hit.as().equals(table.name())
-                ? table
-                : new ClaimTable(
-                        hit.as(),
-                        hit.epochColumn().orElse(" "),
-                        table.statusColumn(),
-                        table.claimedStatuses(),
-                        table.leaseColumn(),
-                        table.declaredKey(),
-                        table.holderColumn());
+        ClaimTable declared = guard.table();
+        ClaimTable exposed = hit.as().equals(declared.name())
+                ? declared
+                : declared.renamed(hit.as(), hit.epochColumn().orElse(" "));
         Dialect dialect = step.unit().source().dialect();
         ClaimSetting setting = claimRules.setting(step, write, guards);
+        ClaimTable table =
+                declared.withLease(claimRules.leaseKind(write, declared, exposed, rules(step, write), setting));
+        ClaimTable seen = exposed.withLease(table.leaseKind());
         ClaimVerdict verdict = ClaimProof.judge(write, seen, rules(step, write), setting);
         boolean claims = verdict instanceof ClaimVerdict.UnfencedClaim;
         if (verdict instanceof ClaimVerdict.Sound sound) {

@@ -52,11 +52,8 @@ public final class ConfiguredTables {
                 .appendWithHoles("DELETE FROM " + unknown.get(0), 0)
                 .build();
         SqlText resolved = substitute(query, write, configured, guards);
-        return new BoundValue(
-                value.identity(),
-                value.incremented(),
-                Optional.of(
-                        new BoundValue.Selected(Lexer.tokens(resolved, Dialects.detect(resolved)), selected.column())));
+        return value.with(new BoundValue.Selected(
+                Lexer.tokens(resolved, Dialects.detect(resolved)), selected.column(), token -> Optional.empty()));
     }
 
     /** Replaces in {@code text} the unknown targets of {@code writes}. */

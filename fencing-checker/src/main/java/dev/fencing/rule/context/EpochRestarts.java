@@ -1,15 +1,43 @@
 package dev.fencing.rule.context;
 
+import dev.fencing.proof.claim.LeaseEvidence;
+import dev.fencing.table.ClaimTable;
 import dev.fencing.table.TableName;
 import java.util.Collections;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Collects, over several statements, the claim tables whose epoch restarts when a row is deleted. */
+/**
+ * Collects what only several statements show about a claim table: whether its epoch restarts when a row is deleted, and
+ * whether its lease is an expiry or a heartbeat.
+ */
 public final class EpochRestarts {
 
     private final Set<TableName> constant = ConcurrentHashMap.newKeySet();
     private final Set<TableName> acceptedDeletes = ConcurrentHashMap.newKeySet();
+
+    private final Map<TableName, Set<LeaseEvidence>> leases = new ConcurrentHashMap<>();
+
+    /** The tables, each with a kind of lease on which a result depends. */
+    private final Set<Assumption> assumed = ConcurrentHashMap.newKeySet();
+
+    private record Assumption(ClaimTable declared, ClaimTable.LeaseKind kind) {}
+
+    public void addEvidence(TableName table, Set<LeaseEvidence> evidence) {
+        leases.computeIfAbsent(table, name -> ConcurrentHashMap.newKeySet()).addAll(evidence);
+    }
+
+    /** Returns the kind of lease that the statements so far show, and records that a result depends on it. */
+    public ClaimTable.LeaseKind assumeLease(ClaimTable declared) {
+        ClaimTable.LeaseKind kind = lease(declared);
+        assumed.add(new Assumption(declared, kind));
+        return kind;
+    }
+
+    private ClaimTable.LeaseKind lease(ClaimTable declared) {
+        return LeaseEvidence.kindOf(declared, leases.getOrDefault(declared.name(), Set.of()));
+    }
 
     public void addConstantClaim(TableName table) {
         constant.add(table);
@@ -24,8 +52,9 @@ public final class EpochRestarts {
         return false;
     }
 
-    /** Whether a delete was accepted before the claim that makes it wrong was seen. */
+    /** Whether a statement was checked before another one that changes its result was seen. */
     public boolean needsSecondPass() {
-        return !Collections.disjoint(constant, acceptedDeletes);
+        return !Collections.disjoint(constant, acceptedDeletes)
+                || assumed.stream().anyMatch(each -> lease(each.declared()) != each.kind());
     }
 }

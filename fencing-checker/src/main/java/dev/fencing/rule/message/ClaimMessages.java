@@ -67,9 +67,14 @@ public final class ClaimMessages {
         if (!table.hasStatus()) {
             return free(table);
         }
-        String expired =
-                table.statusColumn() + " IN " + claimed(table) + " AND " + table.leaseColumn() + " < CURRENT_TIMESTAMP";
+        String expired = table.statusColumn() + " IN " + claimed(table) + " AND " + expired(table);
         return table.statusColumn() + " = <the waiting status>" + (table.hasLease() ? " OR " + expired : "");
+    }
+
+    /** Waiting for a timeout is also safe for an expiry, so it is the advice unless the column is known to hold one. */
+    private static String expired(ClaimTable table) {
+        return table.leaseColumn() + " < CURRENT_TIMESTAMP"
+                + (table.leaseKind() == ClaimTable.LeaseKind.EXPIRY ? "" : " - INTERVAL '<timeout>' SECOND");
     }
 
     private static String claimed(ClaimTable table) {
@@ -79,7 +84,7 @@ public final class ClaimMessages {
     }
 
     private static String free(ClaimTable table) {
-        String expired = table.leaseColumn() + " < CURRENT_TIMESTAMP";
+        String expired = expired(table);
         if (!table.hasStatus()) {
             return table.leaseColumn() + " IS NULL OR " + expired;
         }
@@ -110,7 +115,10 @@ public final class ClaimMessages {
                 "Keep the row and release it with UPDATE " + table.name() + " SET "
                         + (table.hasStatus()
                                 ? table.statusColumn() + " = <a free status>"
-                                : table.leaseColumn() + " = CURRENT_TIMESTAMP")
+                                : table.leaseColumn()
+                                        + (table.leaseKind() == ClaimTable.LeaseKind.EXPIRY
+                                                ? " = CURRENT_TIMESTAMP"
+                                                : " = NULL"))
                         + " WHERE …, or draw every epoch from a sequence.");
     }
 
