@@ -1,6 +1,6 @@
 import groovy.json.JsonSlurper
 
-// The rules that Java sources and a history of migrations break, as the console and SARIF tell them.
+// The findings in Java sources and migrations, on the console and in SARIF.
 def expected = [
     'src/main/java/shop/Stock.java:7:1 warning MutableFencedEntity',
     'src/main/java/shop/StockWriter.java:17:9 error FencedResultIgnored',

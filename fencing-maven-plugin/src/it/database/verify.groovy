@@ -22,7 +22,7 @@ assert log.contains('2 errors (1 EpochColumnChanged, 1 IndirectWrite)')
 assert new File(basedir, 'target/fencing/database.html').exists()
 assert !new File(basedir, 'target/fencing/index.html').exists()
 
-// Each table without guards is named, and is no place that could not be looked into.
+// Each table without guards is named, and is not counted as unread.
 assert log.count('has no guards, so any session') == 2
 assert !log.contains('ould not fully read')
 

@@ -1,4 +1,4 @@
-// Files that no editor would write, made here so that none of them has to be kept.
+// Generates malformed files, so that they need not be committed.
 def hostile = new File(basedir, 'hostile')
 hostile.mkdirs()
 def bytes = { String name, byte[] content -> new File(hostile, name).bytes = content }

@@ -23,7 +23,7 @@ assert log.contains("The option fencing.migrations names 'db/migratoin', which d
 assert log =~ /'STRCIT' is not a comparison: write STRICT or REENTRANT/
 assert log.contains('No table is declared, so there is nothing to protect')
 
-// Hostile files: each is answered where it stands.
+// Hostile files: each is reported at its position.
 def hostile = places(sarif('hostile.sarif'))
 def of = { name -> hostile.findAll { it.startsWith("hostile/${name}:") } }
 assert of('empty.sql') == []

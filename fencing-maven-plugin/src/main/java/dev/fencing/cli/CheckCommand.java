@@ -61,7 +61,7 @@ final class CheckCommand implements Callable<Integer> {
         junit.ifPresent(file -> requireReplaceable("--junit", file, "<testsuite"));
         Report report = OptionNames.translate(CheckRun.of(input.config(folder), terminal.err()::println));
         for (ConsoleReport.Message message : ConsoleReport.of(report)) {
-            // Only findings have several lines, and they are already translated.
+            // Only findings have several lines, and they already use the command line's option names.
             terminal.out()
                     .println(
                             message.text().contains("\n")

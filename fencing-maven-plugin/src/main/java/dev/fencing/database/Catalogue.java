@@ -9,8 +9,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** What a database keeps beside tables and can write them: triggers, routines, rules, views. Each is one class. */
-sealed interface Catalogue permits PostgreSqlCatalogue, MySqlCatalogue, H2Catalogue, OtherCatalogue {
+/** Reads the triggers, routines, rules and views of one kind of database. */
+sealed interface Catalogue permits PostgreSqlCatalogue, MySqlCatalogue, H2Catalogue, GenericJdbcCatalogue {
 
     static Catalogue of(Connection connection) throws SQLException {
         String product = connection.getMetaData().getDatabaseProductName();
@@ -19,21 +19,22 @@ sealed interface Catalogue permits PostgreSqlCatalogue, MySqlCatalogue, H2Catalo
             case "mariadb" -> new MySqlCatalogue("mariadb");
             case "mysql" -> new MySqlCatalogue("mysql");
             case "h2" -> new H2Catalogue();
-            default -> new OtherCatalogue(product);
+            default -> new GenericJdbcCatalogue(product);
         };
     }
 
     /** The dialect of the definitions. */
     Dialect dialect();
 
-    /** All that may write a table, and all that another name of one may be. */
+    /** Returns the objects that may write a table or be an alias of one. */
     List<Definition> definitions(Connection connection) throws SQLException;
 
-    /** What may write a table and cannot be read, each with the reason. */
+    /** Returns the objects that may write a table and cannot be read, each with the reason. */
     List<String> unread(Connection connection) throws SQLException;
 
-    /** Returns what this connection cannot see of the given schemas, although a suitable one could. */
-    default List<Hidden> hidden(Connection connection, Set<String> schemas) throws SQLException {
+    /** Returns the definitions in these schemas that the connection lacks the privileges to read. */
+    default List<UnreadableDefinitions> unreadableDefinitions(Connection connection, Set<String> schemas)
+            throws SQLException {
         return List.of();
     }
 

@@ -11,17 +11,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What is wrong with the epoch columns of a live schema, beside what a history of migrations shows: there, a column is
- * judged by its changes, here by what it is.
+ * Checks the epoch columns of a live schema. The rules for migrations check changes to a column; this checks its
+ * current definition.
  */
 public final class EpochColumns {
 
     private EpochColumns() {}
 
     /**
-     * The findings.
+     * Returns the findings.
      *
-     * @param schema what the definitions of {@code live} come to
+     * @param schema the schema that the definitions of {@code live} create
      */
     public static List<Finding> check(LiveSchema live, Schema schema) {
         List<Finding> findings = new ArrayList<>();
@@ -38,7 +38,7 @@ public final class EpochColumns {
         Optional<LiveColumn> column = table.column(declared.epoch());
         boolean isCounter = declared.order() == GuardedTable.Order.COUNTER;
         if (column.isEmpty()) {
-            // Of a fenced table the checks say so themselves.
+            // For a fenced table, the migration rules report the missing column.
             return isCounter ? List.of(withoutCounter(declared, table)) : List.of();
         }
         List<Finding> findings = new ArrayList<>();
@@ -100,7 +100,7 @@ public final class EpochColumns {
     }
 
     private static Finding at(Rule rule, GuardedTable declared, LiveTable table, LiveColumn column, String message) {
-        int start = table.placeOf(column);
+        int start = table.offsetOf(column);
         return at(
                 rule,
                 declared,

@@ -12,7 +12,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** H2, whose triggers and routines are Java. */
+/** Reads H2's catalogue. Its triggers and routines are Java code. */
 final class H2Catalogue implements Catalogue {
 
     private static final String VIEWS = """

@@ -21,12 +21,12 @@ final class InstalledGuards {
     private final List<String> notes = new ArrayList<>();
     private final List<Finding> findings = new ArrayList<>();
 
-    /** Guards are optional, so their absence is only a note. So are intact guards of an earlier release. */
+    /** Returns notes on absent guards, which are optional, and on intact guards of an earlier release. */
     List<String> notes() {
         return List.copyOf(notes);
     }
 
-    /** Guards that were installed and no longer do what the declaration says. */
+    /** Returns findings for installed guards that no longer match the declaration. */
     List<Finding> findings() {
         return List.copyOf(findings);
     }
@@ -47,13 +47,13 @@ final class InstalledGuards {
         List<GuardTrigger> installed = triggers.get().stream()
                 .filter(trigger -> trigger.name().contains("fencing_guard_"))
                 .toList();
-        List<String> faults = faults(installed, guards.triggers(declared, GuardVersion.CURRENT));
-        if (faults.isEmpty()) {
+        List<String> differences = differences(installed, guards.triggers(declared, GuardVersion.CURRENT));
+        if (differences.isEmpty()) {
             return;
         }
         if (installed.isEmpty()) {
             note(table, "has no guards, so any session can write it unfenced. " + REMEDY);
-        } else if (faults(installed, guards.triggers(declared, GuardVersion.JOBS_ONLY))
+        } else if (differences(installed, guards.triggers(declared, GuardVersion.JOBS_ONLY))
                 .isEmpty()) {
             note(table, "has the guards of an earlier release, which fence jobs but refuse NonJobWrite. " + REMEDY);
         } else {
@@ -63,8 +63,8 @@ final class InstalledGuards {
                     0,
                     0,
                     Optional.of(declared.name().toString()),
-                    "The guards of " + table.tableName() + " do not match its declaration: " + String.join(", ", faults)
-                            + ".",
+                    "The guards of " + table.tableName() + " do not match its declaration: "
+                            + String.join(", ", differences) + ".",
                     Optional.of(REMEDY + ".")));
         }
     }
@@ -73,20 +73,20 @@ final class InstalledGuards {
         notes.add(table.tableName() + " " + text);
     }
 
-    private static List<String> faults(List<GuardTrigger> installed, List<GuardTrigger> expected) {
-        Set<String> faults = new TreeSet<>();
+    private static List<String> differences(List<GuardTrigger> installed, List<GuardTrigger> expected) {
+        Set<String> differences = new TreeSet<>();
         for (GuardTrigger trigger : expected) {
             if (installed.stream().map(GuardTrigger::name).noneMatch(trigger.name()::equals)) {
-                faults.add(trigger.name() + " (missing)");
+                differences.add(trigger.name() + " (missing)");
             }
         }
         for (GuardTrigger trigger : installed) {
             if (!trigger.enabled()) {
-                faults.add(trigger.name() + " (disabled)");
+                differences.add(trigger.name() + " (disabled)");
             } else if (expected.stream().noneMatch(trigger::matches)) {
-                faults.add(trigger.name() + " (definition differs)");
+                differences.add(trigger.name() + " (definition differs)");
             }
         }
-        return List.copyOf(faults);
+        return List.copyOf(differences);
     }
 }

@@ -7,21 +7,23 @@ import java.util.regex.Pattern;
 /**
  * A column, as the driver describes it.
  *
- * @param type as SQL writes it, with its precision where that matters
- * @param startsAt what a row that says nothing of it gets, as the database keeps it; empty if that is nothing
+ * @param type the SQL type, with its precision where that matters
+ * @param defaultValue the default value as the database stores it, if there is one
  */
-record LiveColumn(String name, String type, boolean nullable, String startsAt) {
+record LiveColumn(String name, String type, boolean nullable, String defaultValue) {
 
-    /** A whole number as databases keep it: {@code 0}, {@code '0'::bigint}, {@code ((0))}. */
-    private static final Pattern WHOLE = Pattern.compile("[('\\s]*(-?\\d+)[)'\\s]*(::[\\w\\s]+)?");
+    /** An integer default as databases store it: {@code 0}, {@code '0'::bigint}, {@code ((0))}. */
+    private static final Pattern INTEGER = Pattern.compile("[('\\s]*(-?\\d+)[)'\\s]*(::[\\w\\s]+)?");
 
-    boolean isCalled(String other) {
+    boolean hasName(String other) {
         return name.toLowerCase(Locale.ROOT).equals(other);
     }
 
-    /** Its line in {@code CREATE TABLE}; of defaults only numbers are said, for others do not matter to an epoch. */
+    /**
+     * Returns its line in {@code CREATE TABLE}. Defaults other than numbers do not matter to an epoch and are omitted.
+     */
     String ddl(String quote) {
-        Matcher whole = WHOLE.matcher(startsAt);
+        Matcher whole = INTEGER.matcher(defaultValue);
         String start = whole.matches() ? " DEFAULT " + whole.group(1) : "";
         return quoted(name, quote) + " " + type + start + (nullable ? "" : " NOT NULL");
     }

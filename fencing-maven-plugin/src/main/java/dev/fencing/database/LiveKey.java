@@ -3,11 +3,11 @@ package dev.fencing.database;
 import java.util.List;
 
 /**
- * A foreign key of a table.
+ * A foreign key.
  *
- * @param parent the table that it leads to, quoted, with its schema
- * @param onDelete what becomes of a row when its parent's is deleted, as SQL writes it; empty if that is refused
- * @param onUpdate the same for a changed key
+ * @param parent the referenced table, quoted and with its schema
+ * @param onDelete the {@code ON DELETE} action; empty if the delete is refused
+ * @param onUpdate the same for {@code ON UPDATE}
  */
 record LiveKey(
         String name,

@@ -16,10 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * What a live database holds of the declared tables, and all in it that can write them, as SQL text with names in place
- * of files.
- */
+/** The declared tables of a live database and the objects that can write them, as SQL with made-up file paths. */
 public final class LiveSchema {
 
     private final Map<GuardedTable, List<LiveTable>> tables;
@@ -27,7 +24,7 @@ public final class LiveSchema {
     private final Dialect dialect;
     private final List<String> unread;
     private final InstalledGuards guards;
-    private final List<Hidden> hidden;
+    private final List<UnreadableDefinitions> unreadableDefinitions;
     private final List<StorageEngine> engines;
 
     private LiveSchema(
@@ -36,21 +33,21 @@ public final class LiveSchema {
             Dialect dialect,
             List<String> unread,
             InstalledGuards guards,
-            List<Hidden> hidden,
+            List<UnreadableDefinitions> unreadableDefinitions,
             List<StorageEngine> engines) {
         this.tables = tables;
         this.texts = texts;
         this.dialect = dialect;
         this.unread = List.copyOf(unread);
         this.guards = guards;
-        this.hidden = List.copyOf(hidden);
+        this.unreadableDefinitions = List.copyOf(unreadableDefinitions);
         this.engines = List.copyOf(engines);
     }
 
     /**
-     * Reads the database that a connection leads to, and changes nothing in it.
+     * Reads a database without changing it.
      *
-     * @throws SQLException if the database cannot be asked
+     * @throws SQLException if a query fails
      */
     public static LiveSchema read(Connection connection, Declarations declarations) throws SQLException {
         Catalogue catalogue = Catalogue.of(connection);
@@ -79,11 +76,11 @@ public final class LiveSchema {
                 catalogue.dialect(),
                 catalogue.unread(connection),
                 guards,
-                catalogue.hidden(connection, schemas),
+                catalogue.unreadableDefinitions(connection, schemas),
                 engines);
     }
 
-    /** The texts by their paths; definitions of one name, as overloaded routines are, get a number. */
+    /** Returns the definitions by path. Those with the same name, such as overloaded routines, are numbered. */
     private static Map<String, String> texts(List<Definition> definitions) {
         Map<String, String> texts = new LinkedHashMap<>();
         Map<String, Integer> seen = new HashMap<>();
@@ -96,31 +93,33 @@ public final class LiveSchema {
         return texts;
     }
 
-    /** The declared tables and what was found of each: none, one, or several in as many schemas. */
+    /** Returns the tables that match each declaration. There may be none, or one in each of several schemas. */
     Map<GuardedTable, List<LiveTable>> tables() {
         return tables;
     }
 
-    /** All definitions, tables first. */
+    /** Returns all definitions, tables first. */
     public List<SqlSource> sources() {
         return texts.entrySet().stream()
                 .map(text -> new SqlSource(text.getKey(), SqlText.of(text.getValue()), dialect))
                 .toList();
     }
 
-    /** The text of each definition, by what reports call its place. */
+    /** Returns the text of each definition by its path in reports. */
     public Map<String, String> texts() {
         return Map.copyOf(texts);
     }
 
-    /** What may write a table and cannot be read, each with the reason. */
+    /** Returns the objects that may write a table and cannot be read, each with the reason. */
     public List<String> unread() {
         return unread;
     }
 
     /** Returns a finding for each kind of definition that the connection cannot read. */
-    public List<Finding> hidden() {
-        return hidden.stream().map(Hidden::finding).toList();
+    public List<Finding> unreadableDefinitions() {
+        return unreadableDefinitions.stream()
+                .map(UnreadableDefinitions::finding)
+                .toList();
     }
 
     /** Returns a finding for each table that cannot roll back. */

@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A table that somebody declared.
+ * A declared table in a live database.
  *
- * @param schema where it stands, as the database spells it; empty if the database has no schemas
+ * @param schema as the database spells it; empty if the database has no schemas
  * @param name as the database spells it
- * @param quote what the database puts around names
+ * @param quote the database's identifier quote
  */
 record LiveTable(String schema, String name, String quote, List<LiveColumn> columns, List<LiveKey> keys) {
 
@@ -24,7 +24,7 @@ record LiveTable(String schema, String name, String quote, List<LiveColumn> colu
     }
 
     Optional<LiveColumn> column(String sought) {
-        return columns.stream().filter(c -> c.isCalled(sought)).findFirst();
+        return columns.stream().filter(c -> c.hasName(sought)).findFirst();
     }
 
     Definition definition() {
@@ -37,8 +37,8 @@ record LiveTable(String schema, String name, String quote, List<LiveColumn> colu
         return new Definition("table", schema, name, sql);
     }
 
-    /** Where a column's line begins in the definition's text. */
-    int placeOf(LiveColumn column) {
+    /** Returns the offset of a column's line in the table's definition. */
+    int offsetOf(LiveColumn column) {
         return definition().sql().indexOf("\n    " + column.ddl(quote)) + 5;
     }
 }

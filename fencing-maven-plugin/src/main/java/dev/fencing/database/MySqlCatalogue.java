@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** MySQL and MariaDB: the database that the connection is in. */
+/** Reads the catalogue of the connection's current MySQL or MariaDB database. */
 final class MySqlCatalogue implements Catalogue {
 
     private static final String VIEWS = """
@@ -93,28 +93,29 @@ final class MySqlCatalogue implements Catalogue {
 
     /** The catalogue silently omits what a user has no privilege on, so an empty result proves nothing. */
     @Override
-    public List<Hidden> hidden(Connection connection, Set<String> schemas) throws SQLException {
+    public List<UnreadableDefinitions> unreadableDefinitions(Connection connection, Set<String> schemas)
+            throws SQLException {
         String database = Query.rows(connection, "SELECT COALESCE(DATABASE(), '')", row -> row.getString(1))
                 .get(0);
-        List<Hidden> hidden = new ArrayList<>();
+        List<UnreadableDefinitions> unreadable = new ArrayList<>();
         schemas.stream()
                 .filter(schema -> !schema.equalsIgnoreCase(database))
                 .sorted()
-                .forEach(schema -> hidden.add(
-                        hidden(schema, "definitions", "Run verify-database with that database in fencing.url.")));
+                .forEach(schema -> unreadable.add(unreadableDefinitions(
+                        schema, "definitions", "Run verify-database with that database in fencing.url.")));
         if (database.isEmpty()) {
-            return hidden;
+            return unreadable;
         }
         MySqlGrants grants = MySqlGrants.read(connection);
         String scope = " ON " + LiveColumn.quoted(database, "`") + ".* to the user.";
         if (!grants.has("TRIGGER", database, "*")) {
-            hidden.add(hidden(database, "triggers", "Grant TRIGGER" + scope));
+            unreadable.add(unreadableDefinitions(database, "triggers", "Grant TRIGGER" + scope));
         }
         if (!grants.has("EVENT", database, "*")) {
-            hidden.add(hidden(database, "events", "Grant EVENT" + scope));
+            unreadable.add(unreadableDefinitions(database, "events", "Grant EVENT" + scope));
         }
         if (!grants.has("SHOW VIEW", database, "*") || !grants.has("SELECT", database, "*")) {
-            hidden.add(hidden(database, "views", "Grant SELECT, SHOW VIEW" + scope));
+            unreadable.add(unreadableDefinitions(database, "views", "Grant SELECT, SHOW VIEW" + scope));
         }
         boolean mariaDb = connection.getMetaData().getDatabaseProductVersion().contains("MariaDB");
         String remedy = "Grant " + (mariaDb ? "SELECT ON mysql.proc" : "SHOW_ROUTINE ON *.*") + " to the user.";
@@ -122,21 +123,22 @@ final class MySqlCatalogue implements Catalogue {
                 || Stream.of("SHOW_ROUTINE", "SHOW CREATE ROUTINE", "EXECUTE", "ALTER ROUTINE", "CREATE ROUTINE")
                         .anyMatch(privilege -> grants.has(privilege, database, "*"));
         if (!listsRoutines) {
-            hidden.add(hidden(database, "routines", remedy));
+            unreadable.add(unreadableDefinitions(database, "routines", remedy));
         }
         for (Definition listed : listed(connection)) {
             if (created(connection, listed).isEmpty()) {
-                hidden.add(new Hidden(listed.path(), "the body of " + listed.name(), remedy));
+                unreadable.add(new UnreadableDefinitions(listed.path(), "the body of " + listed.name(), remedy));
             }
         }
-        return hidden;
+        return unreadable;
     }
 
-    private static Hidden hidden(String database, String what, String remedy) {
-        return new Hidden("database/" + database + "/" + what + ".sql", "the " + what + " of " + database, remedy);
+    private static UnreadableDefinitions unreadableDefinitions(String database, String what, String remedy) {
+        return new UnreadableDefinitions(
+                "database/" + database + "/" + what + ".sql", "the " + what + " of " + database, remedy);
     }
 
-    /** Routines and events, with what they are in place of their statement. */
+    /** Lists the routines and events, each with its type instead of its definition. */
     private static List<Definition> listed(Connection connection) throws SQLException {
         List<Definition> listed = new ArrayList<>(Query.definitions(connection, "routine", ROUTINES));
         try {
@@ -149,7 +151,7 @@ final class MySqlCatalogue implements Catalogue {
         return listed;
     }
 
-    /** The text of a routine or event; empty if the user may not see it. */
+    /** Returns the definition of a routine or event, or empty if the user may not see it. */
     private static Optional<String> created(Connection connection, Definition listed) throws SQLException {
         String what = listed.sql();
         String sql = "SHOW CREATE " + what + " " + LiveColumn.quoted(listed.name(), "`");

@@ -56,7 +56,9 @@ final class MySqlGrants {
         return !matching.isEmpty() && matching.stream().noneMatch(Grant::revoked);
     }
 
-    /** The database of a grant is a LIKE pattern. It must not match the question for a global privilege. */
+    /**
+     * The database name in a grant is a LIKE pattern. It must not match {@code *}, which asks for a global privilege.
+     */
     private static Pattern databases(String written) {
         if (written.equals("*")) {
             return Pattern.compile(".*");

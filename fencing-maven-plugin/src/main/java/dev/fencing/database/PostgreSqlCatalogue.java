@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** PostgreSQL, which writes its definitions out by itself. What belongs to an extension is passed over. */
+/** Reads PostgreSQL's catalogue, whose functions print complete definitions. Objects of extensions are skipped. */
 final class PostgreSqlCatalogue implements Catalogue {
 
     private static final String VIEWS = """

@@ -9,17 +9,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** Asks a catalogue. */
+/** Runs catalogue queries. */
 final class Query {
 
     private Query() {}
 
-    /** The definitions that a query gives in three columns: schema, name and statement, which is not null. */
+    /** Returns the definitions from a query with three columns: schema, name and a non-null statement. */
     static List<Definition> definitions(Connection connection, String kind, String sql) throws SQLException {
         return rows(connection, sql, row -> new Definition(kind, row.getString(1), row.getString(2), row.getString(3)));
     }
 
-    /** The first column of a query with these parameters, in lower case. */
+    /** Returns the first column of a query, in lower case. */
     static Set<String> names(Connection connection, String sql, String... parameters) throws SQLException {
         return Set.copyOf(rows(connection, sql, row -> row.getString(1).toLowerCase(Locale.ROOT), parameters));
     }

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Reads declared tables with what every JDBC driver says of tables, columns and foreign keys. */
+/** Reads the columns and foreign keys of declared tables from JDBC metadata. */
 final class TableReader {
 
     private static final Set<String> OF_THE_SYSTEM = Set.of("pg_catalog", "information_schema", "sys", "mysql");
@@ -36,10 +36,10 @@ final class TableReader {
         this.quote = given == null || given.isBlank() ? "\"" : given.strip();
     }
 
-    /** Every table of the database that a declared name may mean. */
+    /** Returns every table that matches a declared name. */
     List<LiveTable> tables(GuardedTable declared) throws SQLException {
         List<Found> found = new ArrayList<>();
-        // Where databases stand in for schemas, a declared schema is another database on the same server.
+        // In a database without schemas, a declared schema is another database on the same server.
         String catalog =
                 hasSchemas ? connection.getCatalog() : declared.exactSchema().orElse(connection.getCatalog());
         try (ResultSet tables = metaData.getTables(catalog, null, "%", null)) {
@@ -68,7 +68,7 @@ final class TableReader {
         try (ResultSet columns =
                 metaData.getColumns(table.catalog(), pattern(table.schema()), pattern(table.name()), "%")) {
             while (columns.next()) {
-                // Patterns may match more than the one table.
+                // The name is a pattern, which may match other tables too.
                 if (columns.getString("TABLE_NAME").equals(table.name())) {
                     read.add(column(columns));
                 }
@@ -113,7 +113,7 @@ final class TableReader {
                 action(keys.getShort("UPDATE_RULE")));
     }
 
-    /** A key of several columns comes in as many rows. */
+    /** The driver returns one row for each column of a composite key. */
     private static LiveKey joined(LiveKey one, LiveKey other) {
         return new LiveKey(
                 one.name(),
@@ -139,7 +139,7 @@ final class TableReader {
         };
     }
 
-    /** A name where the driver wants a pattern. */
+    /** Escapes a name for use as a metadata pattern. */
     private @Nullable String pattern(@Nullable String name) throws SQLException {
         String escape = metaData.getSearchStringEscape();
         if (name == null || escape == null || escape.isEmpty()) {
@@ -148,7 +148,7 @@ final class TableReader {
         return name.replace(escape, escape + escape).replace("_", escape + "_").replace("%", escape + "%");
     }
 
-    /** A table where the driver says that it stands. */
+    /** A table, with the catalogue and schema that the driver reports. */
     private record Found(@Nullable String catalog, @Nullable String schema, String name) {
 
         String namespace() {

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Decides which baseline entries a run has checked. A run says nothing about the others, so they must be kept. */
+/** Decides which baseline entries a run has checked. The others must be kept. */
 final class BaselineScope {
 
     private static final Set<Rule> UNREAD = Set.of(Rule.UnparsableSql, Rule.UnreadInput);

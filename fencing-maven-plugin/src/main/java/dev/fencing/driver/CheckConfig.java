@@ -18,13 +18,13 @@ import java.util.OptionalInt;
  * @param sources files and folders that the user named for Java sources
  * @param usual the default locations; missing ones are ignored
  * @param project its resources and the configuration of its migration tools
- * @param used folders with the sources of other modules that these ones use: what they hold is known, and not checked
- * @param declaring where the index of declared tables counts
+ * @param used the source folders of the modules that this one depends on, which are read but not checked
+ * @param declaring the declarations from other modules and libraries
  * @param dialect a dialect's name, or {@code auto}
  * @param release the Java version that the sources are written in, if it is known
  * @param encoding of files without a byte order mark
  * @param baseline the baseline file, if the user named one
- * @param complete whether all of a build is here, so that no other module can use what is declared in it
+ * @param complete whether this is the whole build, so that no other module can use its declarations
  * @param allowEmpty whether to accept a run without declared tables or without input
  * @param controls severities and excludes
  */
@@ -56,63 +56,63 @@ public record CheckConfig(
         used = List.copyOf(used);
     }
 
-    /** The check of a folder that is no project: nothing is looked for that is not named. */
+    /** Returns the configuration for a folder without a project, in which only named paths are read. */
     public static CheckConfig in(Path folder) {
-        return new Change(folder).made();
+        return new Builder(folder).build();
     }
 
     public CheckConfig withTables(String fenced, String claims) {
-        Change change = new Change(this);
-        change.tables = fenced;
-        change.claimTables = claims;
-        return change.made();
+        Builder builder = new Builder(this);
+        builder.tables = fenced;
+        builder.claimTables = claims;
+        return builder.build();
     }
 
     public CheckConfig withMigrations(String... named) {
-        Change change = new Change(this);
-        change.migrations = List.of(named);
-        return change.made();
+        Builder builder = new Builder(this);
+        builder.migrations = List.of(named);
+        return builder.build();
     }
 
     public CheckConfig withMappers(String... named) {
-        Change change = new Change(this);
-        change.mappers = List.of(named);
-        return change.made();
+        Builder builder = new Builder(this);
+        builder.mappers = List.of(named);
+        return builder.build();
     }
 
     public CheckConfig withSources(String... named) {
-        Change change = new Change(this);
-        change.sources = List.of(named);
-        return change.made();
+        Builder builder = new Builder(this);
+        builder.sources = List.of(named);
+        return builder.build();
     }
 
     public CheckConfig withProject(Project described, List<Path> locations) {
-        Change change = new Change(this);
-        change.project = described;
-        change.usual = locations;
-        return change.made();
+        Builder builder = new Builder(this);
+        builder.project = described;
+        builder.usual = locations;
+        return builder.build();
     }
 
     public CheckConfig withDialect(String named) {
-        Change change = new Change(this);
-        change.dialect = named;
-        return change.made();
+        Builder builder = new Builder(this);
+        builder.dialect = named;
+        return builder.build();
     }
 
     public CheckConfig withBaseline(String named) {
-        Change change = new Change(this);
-        change.baseline = Optional.of(named);
-        return change.made();
+        Builder builder = new Builder(this);
+        builder.baseline = Optional.of(named);
+        return builder.build();
     }
 
     public CheckConfig withControls(Controls controls) {
-        Change change = new Change(this);
-        change.controls = controls;
-        return change.made();
+        Builder builder = new Builder(this);
+        builder.controls = controls;
+        return builder.build();
     }
 
-    /** A copy in the making, so that each change names only what it changes. */
-    private static final class Change {
+    /** A mutable copy, so that each {@code with} method sets only its own fields. */
+    private static final class Builder {
 
         private Path root;
         private Path folder;
@@ -133,13 +133,13 @@ public record CheckConfig(
         private boolean allowEmpty;
         private Controls controls = Controls.NONE;
 
-        Change(Path folder) {
+        Builder(Path folder) {
             this.root = folder;
             this.folder = folder;
             this.project = Project.none(folder);
         }
 
-        Change(CheckConfig from) {
+        Builder(CheckConfig from) {
             root = from.root;
             folder = from.folder;
             tables = from.tables;
@@ -160,7 +160,7 @@ public record CheckConfig(
             controls = from.controls;
         }
 
-        CheckConfig made() {
+        CheckConfig build() {
             return new CheckConfig(
                     root,
                     folder,

@@ -32,7 +32,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The whole check, from its configuration to its report. */
+/** Runs the check and returns its report. */
 public final class CheckRun {
 
     static final String NOTHING_DECLARED = "No table is declared, so there is nothing to protect: declare one with"
@@ -41,9 +41,9 @@ public final class CheckRun {
     private CheckRun() {}
 
     /**
-     * Reads what the configuration names and checks it.
+     * Reads and checks the configured inputs.
      *
-     * @throws ConfigurationException if an option cannot be followed, no table is declared, or nothing is there to scan
+     * @throws ConfigurationException if an option is invalid, no table is declared, or no input is found
      */
     public static Report of(CheckConfig config) {
         return of(config, line -> {});
@@ -63,7 +63,7 @@ public final class CheckRun {
                                 .toList())) {
             return readAndCheck(config, classPath, progress);
         } catch (OutOfMemoryError exhausted) {
-            // Everything that was read is unreachable here, so there is room to explain.
+            // The inputs can be garbage collected by now, so there is memory for the message.
             throw HeapLimit.exceeded(config);
         }
     }
@@ -152,7 +152,7 @@ public final class CheckRun {
                 .toList();
     }
 
-    /** All tables that are declared: by options, by the index of other modules, by annotations in the sources. */
+    /** Returns the tables that options, annotations and the indexes of other modules declare. */
     static Declarations declarations(CheckConfig config) {
         return declarations(config, inputs(config));
     }
@@ -189,7 +189,7 @@ public final class CheckRun {
         }
     }
 
-    /** @param afterwards the checker that knows what the migrations leave */
+    /** @param afterwards a checker that knows the schema after all migrations */
     private static CheckResult check(
             Inputs inputs,
             JavaSources sources,
@@ -223,7 +223,7 @@ public final class CheckRun {
         return TemplateStatements.resolve(ResultMerger.all(results), inputs.texts());
     }
 
-    /** The declared tables, as declared. */
+    /** Returns the sorted names of the declared tables. */
     public static List<String> names(Declarations declarations) {
         return Stream.concat(
                         declarations.fenced().stream().map(t -> t.name().toString()),

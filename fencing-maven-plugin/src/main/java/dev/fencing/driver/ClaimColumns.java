@@ -21,7 +21,7 @@ final class ClaimColumns {
     /**
      * Returns the warnings.
      *
-     * @param schema what the migrations leave, or what a database holds
+     * @param schema the schema after all migrations, or that of a live database
      */
     static List<String> unknown(Declarations declarations, Schema schema) {
         List<String> said = new ArrayList<>();
@@ -36,7 +36,7 @@ final class ClaimColumns {
         return said;
     }
 
-    /** Many tables have no lease, and some have nothing else: only then may the status be left out. */
+    /** The lease column is optional. The status column may be missing only if a lease column is declared instead. */
     private static Optional<String> missing(ClaimTable claims, Table table) {
         boolean hasLease = table.column(claims.leaseColumn()).isPresent();
         boolean isLeaseNamed = claims.hasLease()

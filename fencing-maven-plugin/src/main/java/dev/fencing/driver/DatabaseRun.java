@@ -16,17 +16,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** The check of a live database, from its configuration to its report. */
+/** Checks a live database and returns its report. */
 public final class DatabaseRun {
 
     private DatabaseRun() {}
 
     /**
-     * Reads the declared tables and all that can write them from the database, and checks that. Nothing is written
-     * there.
+     * Reads and checks the declared tables and the objects that can write them. The database is not changed.
      *
      * @throws ConfigurationException if no table is declared
-     * @throws SQLException if the database cannot be asked
+     * @throws SQLException if a query fails
      */
     public static Report of(CheckConfig config, Connection connection) throws SQLException {
         Declarations declarations = CheckRun.declarations(config);
@@ -34,7 +33,7 @@ public final class DatabaseRun {
             throw new ConfigurationException(CheckRun.NOTHING_DECLARED + ".");
         }
         LiveSchema live = LiveSchema.read(connection, declarations);
-        // All of it is there at once: one migration, whose routines, triggers and keys are judged as they stand.
+        // The definitions have no order, so they are checked as one migration, in their final state.
         List<Migration> all = List.of(new Migration("database", live.sources()));
         FenceChecker checker = new FenceChecker(declarations);
         Schema schema = checker.schemaAfter(all);
@@ -42,7 +41,7 @@ public final class DatabaseRun {
                 .and(new CheckResult(EpochColumns.check(live, schema), List.of()))
                 .and(new CheckResult(live.brokenGuards(), List.of()))
                 .and(new CheckResult(live.nonTransactionalTables(), List.of()))
-                .and(new CheckResult(live.hidden(), List.of()));
+                .and(new CheckResult(live.unreadableDefinitions(), List.of()));
 
         List<String> notes = new ArrayList<>(ClaimColumns.unknown(declarations, schema));
         notes.addAll(live.guardNotes());

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
-/** The tables that other modules declare, from the index in their jars and class folders. */
+/** Reads the tables that other modules declare from the indexes in their jars and class folders. */
 final class DeclaredElsewhere {
 
     private DeclaredElsewhere() {}

@@ -7,7 +7,7 @@ import dev.fencing.sql.dialect.Dialects;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The dialect of all files, if the user names one; otherwise each file's own. */
+/** Parses {@code fencing.dialect}: one dialect for all files, or detection for each file. */
 final class DialectOption {
 
     private DialectOption() {}
@@ -24,12 +24,12 @@ final class DialectOption {
             return (path, text) -> dialect;
         } catch (IllegalArgumentException unknown) {
             throw new ConfigurationException("The option fencing.dialect is invalid: "
-                    + meant(option.strip().toLowerCase(Locale.ROOT)).orElse(String.valueOf(unknown.getMessage())));
+                    + suggestion(option.strip().toLowerCase(Locale.ROOT)).orElse(String.valueOf(unknown.getMessage())));
         }
     }
 
-    /** The usual short name of a database, or its name with a version. */
-    private static Optional<String> meant(String option) {
+    /** Suggests the dialect for an abbreviated name, or for a name with a version. */
+    private static Optional<String> suggestion(String option) {
         return Dialects.ids().stream()
                 .filter(id -> (option.length() > 3 && id.startsWith(option)) || option.startsWith(id))
                 .findFirst()

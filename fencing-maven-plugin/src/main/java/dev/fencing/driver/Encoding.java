@@ -4,7 +4,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.IllegalCharsetNameException;
 import java.nio.charset.UnsupportedCharsetException;
 
-/** The encoding of files, as the user names it. */
+/** Parses the encoding option. */
 public final class Encoding {
 
     private Encoding() {}

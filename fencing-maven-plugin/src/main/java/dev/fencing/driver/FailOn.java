@@ -24,7 +24,7 @@ public enum FailOn {
                 "The option fencing.failOn is '" + name + "': use one of error, warning, never.");
     }
 
-    /** What fails the build, counted rule by rule. */
+    /** Describes the findings that fail the build, counted by rule. */
     public String verdict(Report report) {
         Map<String, Long> rules = report.findings().stream()
                 .filter(f -> this != ERROR || f.severity() == Severity.ERROR)

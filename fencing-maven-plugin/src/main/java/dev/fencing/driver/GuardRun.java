@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The guards of the declared tables, from a configuration to the scripts. */
+/** Generates the guard scripts for the declared tables. */
 public final class GuardRun {
 
     private static final Pattern VERSIONED = Pattern.compile("V(.+?__.*)");
@@ -38,7 +38,9 @@ public final class GuardRun {
         return GuardDialect.named(dialects.get(0)).scripts(tables);
     }
 
-    /** Where what undoes a migration stands if nobody says: Flyway's name for it, or the same name with its purpose. */
+    /**
+     * Returns the default path of the undo script: Flyway's undo name, or else the script's name with {@code -undo}.
+     */
     public static Path undoBeside(Path install) {
         String name = String.valueOf(install.getFileName());
         Matcher versioned = VERSIONED.matcher(name);

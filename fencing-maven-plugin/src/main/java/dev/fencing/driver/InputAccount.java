@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Sums up what a check analysed, excluded and left unread. */
+/** Summarises what a check analysed, excluded and left unread. */
 final class InputAccount {
 
     private final Inputs inputs;

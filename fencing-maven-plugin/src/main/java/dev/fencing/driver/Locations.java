@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The files and folders that a configuration names, and the usual ones that are there. */
+/** Resolves the configured files and folders, and the default ones that exist. */
 public final class Locations {
 
     private static final int LONGEST = 120;
@@ -23,7 +23,7 @@ public final class Locations {
         return locations;
     }
 
-    /** Those of the folders that are there. */
+    /** Returns the folders that exist. */
     static List<Location> there(List<Path> folders) {
         return folders.stream()
                 .filter(Files::exists)
@@ -37,7 +37,7 @@ public final class Locations {
         }
     }
 
-    /** The file or folder of that name, from the module's folder or else from the root's. */
+    /** Resolves a name against the module's folder, or else against the root of the build. */
     static Path existing(String option, String name, CheckConfig config) {
         if (name.isBlank()) {
             throw new ConfigurationException("The option " + option
@@ -68,7 +68,7 @@ public final class Locations {
                 : "correct the path or remove it.";
     }
 
-    /** So much of a name as a reader needs to find it. */
+    /** Shortens and cleans a name for an error message. */
     static String shown(String name) {
         String clean = name.replaceAll("\\p{Cntrl}", "?");
         return clean.length() > LONGEST ? clean.substring(0, LONGEST) + "…" : clean;

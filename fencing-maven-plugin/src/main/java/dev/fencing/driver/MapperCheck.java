@@ -21,9 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/**
- * Checks a mapper's statements, each in all the texts that it can come to, and says once what is wrong in any of them.
- */
+/** Checks every variant of each mapper statement, and reports each problem once. */
 final class MapperCheck {
 
     private static final Set<Rule> OF_STATEMENTS =
@@ -34,9 +32,9 @@ final class MapperCheck {
     private final Map<String, JavaPlace> methods;
 
     /**
-     * A check.
+     * Creates a check.
      *
-     * @param methods the methods of mappers' interfaces that are among the sources, by their fully qualified names
+     * @param methods the mapper interface methods in the sources, by fully qualified name
      */
     MapperCheck(FenceChecker checker, Declarations declarations, Map<String, JavaPlace> methods) {
         this.checker = checker;
@@ -50,7 +48,7 @@ final class MapperCheck {
                 statements.stream().map(this::of).toList());
     }
 
-    /** The methods whose statement is right, and of which the number of rows says whether it was fenced out. */
+    /** Returns the methods whose statement is valid and whose update count shows whether it was fenced out. */
     Set<String> answering(List<MapperStatement> statements) {
         return statements.stream()
                 .filter(each -> methods.containsKey(each.method()))
@@ -61,7 +59,7 @@ final class MapperCheck {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** No method is there that could carry an epoch: the rule is the one for what a provider writes by itself. */
+    /** The provider runs this statement itself and cannot bind an epoch, so the findings become UnfencedWrite. */
     private static CheckResult withoutPlace(CheckResult found) {
         return new CheckResult(
                 found.findings().stream()

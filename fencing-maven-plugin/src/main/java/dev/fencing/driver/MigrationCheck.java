@@ -25,11 +25,11 @@ import org.jspecify.annotations.Nullable;
 /** Checks migration histories, and places Java migrations in them. */
 final class MigrationCheck {
 
-    /** What outlives the migration that creates it. */
+    /** Matches a routine, trigger or rule, which still runs after the migration that creates it. */
     private static final Pattern LASTING =
             Pattern.compile("(?i)\\bcreate\\b[^;(]{0,100}\\b(?:function|procedure|trigger|rule|event|package)\\b");
 
-    /** The findings for a write, which do not apply before its table is protected. */
+    /** The rules for writes, which do not apply before a table is protected. */
     private static final Set<Rule> OF_WRITES = EnumSet.of(
             Rule.UnfencedWrite,
             Rule.UnverifiableWrite,

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 /**
  * The files that a report is written to.
  *
- * @param junit written only if it is named
+ * @param junit empty unless it is configured
  */
 public record Outputs(Path sarif, Path html, Optional<Path> junit, SarifReport.Options sarifOptions) {
 
@@ -25,11 +25,11 @@ public record Outputs(Path sarif, Path html, Optional<Path> junit, SarifReport.O
     }
 
     /**
-     * Writes a report to all of them.
+     * Writes a report to each file.
      *
-     * @param title what was checked
-     * @param version of the tool that checked it
-     * @throws ConfigurationException if one cannot be written
+     * @param title the name of what was checked
+     * @param version the version of Fencing
+     * @throws ConfigurationException if a file cannot be written
      */
     public void write(Report report, String title, String version) {
         write(BuildReport.of(report, title), version);
@@ -49,7 +49,7 @@ public record Outputs(Path sarif, Path html, Optional<Path> junit, SarifReport.O
         junit.ifPresent(file -> write(file, JUnitReport.of(report)));
     }
 
-    /** Writes all of a text or, if that cannot be done, leaves what was there. */
+    /** Replaces a file with a text. If that fails, the old content remains. */
     public static void write(Path file, String text) {
         if (Files.exists(file) && !Files.isRegularFile(file)) {
             throw new ConfigurationException(

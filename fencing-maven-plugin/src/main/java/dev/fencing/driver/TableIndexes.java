@@ -7,8 +7,8 @@ import java.util.List;
 /**
  * The declarations that come from outside the sources and options of a goal.
  *
- * @param built of modules whose sources are read: where these declare a table, they are newer than the index
- * @param others of libraries
+ * @param built the class folders of modules whose sources are read; the sources override their indexes
+ * @param others the jars of libraries
  * @param annotated the tables that annotations declare in modules whose sources the goal does not read
  * @param configured the tables that other POM configuration declares; annotations, libraries and the goal's own options
  *     override them
@@ -28,7 +28,7 @@ public record TableIndexes(List<Path> built, List<Path> others, Declarations ann
         return new TableIndexes(List.of(), List.of());
     }
 
-    /** The tables that are declared here, and those that only an index tells. */
+    /** Adds these declarations to those of the goal's own sources and options. */
     public Declarations and(Declarations here) {
         Declarations all = here.and(annotated).and(DeclaredElsewhere.in(others));
         all = all.and(configured.without(all));

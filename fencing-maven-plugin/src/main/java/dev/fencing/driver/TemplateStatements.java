@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 final class TemplateStatements {
     private static final Pattern BARE_ANNOTATION = Pattern.compile("@Sql(?:Update|Batch)");
 
-    /** A method's name follows its type, which tells it from an annotation's. */
+    /** Matches a method's name, which follows a type, unlike an annotation's name. */
     private static final Pattern METHOD = Pattern.compile("[\\w>\\]]\\s++(\\w++)\\s*+\\(");
 
     private TemplateStatements() {}

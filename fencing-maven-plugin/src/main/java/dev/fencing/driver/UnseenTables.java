@@ -24,7 +24,7 @@ final class UnseenTables {
 
     private static final Pattern WORD = Pattern.compile("[\\p{L}_][\\p{L}\\p{N}_$]*+");
 
-    /** Naming a table there is not using it. */
+    /** Annotations that name a table without using it. */
     private static final List<String> ANNOTATIONS =
             List.of("FencedTable", "ClaimTable", "FencedWrite", "UnfencedWriteAllowed");
 
@@ -48,10 +48,10 @@ final class UnseenTables {
     /**
      * Returns the warnings.
      *
-     * @param declared the tables that are declared here
-     * @param all the tables that are declared here or elsewhere
+     * @param declared the tables that this module declares
+     * @param all the tables that any module declares
      * @param fencedWrites the tables that {@code @FencedWrite} annotations name
-     * @param texts all that was read
+     * @param texts the text of every input
      */
     static List<String> in(
             Declarations declared, Declarations all, Set<TableName> fencedWrites, Collection<Chars> texts) {
@@ -85,10 +85,10 @@ final class UnseenTables {
         return names;
     }
 
-    /** Those of the tables that no text names, in the order of their names. */
+    /** Returns the tables that no input mentions, sorted by name. */
     private Collection<TableName> unseen(Set<TableName> tables) {
         TreeSet<TableName> unseen = new TreeSet<>(Comparator.comparing(TableName::toString));
-        // A name that is no word is not looked for among words.
+        // Only names that are a single word can be searched for.
         tables.stream().filter(table -> WORD.matcher(table.name()).matches()).forEach(unseen::add);
         Set<String> wanted = new HashSet<>();
         unseen.forEach(table -> wanted.add(joined(table.name())));
@@ -133,7 +133,7 @@ final class UnseenTables {
         return found;
     }
 
-    /** A class and its table may be called ReportLine and report_line. */
+    /** Normalises a name, so that the class ReportLine matches the table report_line. */
     private static String joined(String name) {
         return name.replace("_", "").toLowerCase(Locale.ROOT);
     }

@@ -14,7 +14,7 @@ final class Comparison {
      *
      * @param presented the epoch that the session presents, or {@code NULL}
      * @param nonJob true if the session is a declared non-job writer; otherwise false or {@code NULL}
-     * @param changed a format that tells, null-safely, whether an update changes a column
+     * @param changed a format string for a null-safe test of whether an update changes a column
      */
     record Syntax(UnaryOperator<String> quoted, String presented, String nonJob, String changed) {}
 
@@ -49,7 +49,7 @@ final class Comparison {
         return byWriter(changed, staleUpdate());
     }
 
-    /** Whether a job's update leaves the epoch as it is. */
+    /** Returns the condition that a job's update leaves the epoch unchanged. */
     String sameEpoch() {
         return byWriter("false", compare(epoch, "="));
     }

@@ -1,6 +1,6 @@
 package dev.fencing.guard;
 
-/** What a guard says when it refuses. */
+/** The error messages of a table's guards. */
 final class GuardMessage {
 
     private final GuardedTable table;

@@ -2,7 +2,7 @@ package dev.fencing.guard;
 
 import dev.fencing.table.TableName;
 
-/** Names for what belongs to a table's guards, short enough for the database. */
+/** Names a table's triggers and functions within the database's length limit. */
 final class GuardName {
 
     static final String PREFIX = "fencing_guard_";
@@ -10,9 +10,9 @@ final class GuardName {
     private GuardName() {}
 
     /**
-     * The name of one of a table's guards.
+     * Returns the name of a trigger or function.
      *
-     * @param longest how many characters the database takes; a longer name is cut, and told from others by a number
+     * @param longest the maximum length; a longer name is shortened and ends in a hash, to keep it unique
      */
     static String of(TableName table, String suffix, int longest) {
         String name = PREFIX + table.name() + suffix;

@@ -3,14 +3,14 @@ package dev.fencing.guard;
 import dev.fencing.rule.Rule;
 
 /**
- * Guards as SQL scripts, each of which may be run again without harm.
+ * The SQL scripts for some guards. Both can be run repeatedly.
  *
- * @param install what puts the guards into the database, in place of any that are there
- * @param undo what takes them out again
+ * @param install creates the guards, replacing any existing ones
+ * @param undo drops them
  */
 public record GuardScript(String install, String undo) {
 
-    /** How users read what guards do. */
+    /** The command that prints the guide to guards. */
     public static final String PAGE = Rule.EXPLAIN + "guards";
 
     static String header(String database) {

@@ -10,26 +10,26 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A declared table, as its guards see it.
+ * The part of a table's declaration that its guards depend on.
  *
- * @param epoch the column whose value must not go back
+ * @param epoch the column whose value must not decrease
  * @param sequence the column that orders the writes of one claim
  */
 public record GuardedTable(TableName name, String epoch, Optional<String> sequence, Order order, Spelling spelling) {
 
-    /** What the epoch of a row may do when the row is updated. */
+    /** How an update may change a row's epoch. */
     public enum Order {
-        /** It grows with each write: an equal one is refused. */
+        /** Every write must increase it. */
         STRICT,
-        /** It stays as it is while one claim writes the row again. */
+        /** It may stay the same, because one claim may write a row again. */
         REENTRANT,
-        /** It counts claims: any write may leave it alone, and rows may go. */
+        /** It counts claims and must not decrease. Writes may leave it unchanged, and rows may be deleted. */
         COUNTER,
         /** There is no epoch: every write needs a fenced transaction or a declared non-job writer. */
         TRANSACTION
     }
 
-    /** All declared tables; one that is fenced and the arbiter of others is guarded as a fenced one. */
+    /** Returns all declared tables. One that is both a fenced table and a claim table is guarded as a fenced table. */
     public static List<GuardedTable> of(Declarations declarations) {
         List<GuardedTable> tables = new ArrayList<>();
         declarations.fenced().forEach(table -> tables.add(of(table, declarations.spelling(table.name()))));

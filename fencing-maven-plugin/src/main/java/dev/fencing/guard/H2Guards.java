@@ -6,10 +6,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Guards for H2, from version 2.
+ * Guards for H2 2.0 and later.
  *
- * <p>A trigger of H2 is a Java class; its source stands in the migration, and the database compiles it, for which it
- * runs on a JDK ("CREATE TRIGGER"). The triggers fire after an update, when no other can change the row any more. A
+ * <p>An H2 trigger is a Java class. The migration holds its source, which the database compiles, so it needs a JDK (see
+ * "CREATE TRIGGER" in the manual). Update triggers fire after the update, when no other trigger can change the row. A
  * session presents its epoch as {@code @fencing_epoch}.
  */
 final class H2Guards implements GuardDialect {
@@ -64,7 +64,7 @@ final class H2Guards implements GuardDialect {
             }
             """;
 
-    /** Whether an update with the row's own epoch must be refused for its sequence number. */
+    /** The condition under which an update with an equal epoch is refused for its sequence number. */
     private static final String NOT_LATER =
             "now.getObject(\"{sequence}\") == null || old.getObject(\"{sequence}\") != null"
                     + " && now.getLong(\"{sequence}\") <= old.getLong(\"{sequence}\")";
@@ -145,7 +145,7 @@ final class H2Guards implements GuardDialect {
         return isSequenced ? "after < before || after.equals(before) && " + EARLIER : "after < before";
     }
 
-    /** Left bare, a name is whatever case the database keeps names in. */
+    /** Leaves a simple name unquoted, so that it matches whichever case the database stores names in. */
     private static String plain(String name) {
         return PLAIN.matcher(name).matches() ? name : quoted(name);
     }
@@ -154,7 +154,7 @@ final class H2Guards implements GuardDialect {
         return '"' + name.replace("\"", "\"\"") + '"';
     }
 
-    /** What stands for a text between the quotes of a Java string. */
+    /** Escapes text for a Java string literal. */
     private static String inJava(String text) {
         return text.replace("\\", "\\\\").replace("\"", "\\\"");
     }

@@ -5,17 +5,17 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Guards for MySQL, from version 8.0, and MariaDB.
+ * Guards for MySQL 8.0 and later, and for MariaDB.
  *
- * <p>The triggers fire after an update, when no other can change the row any more. There is no trigger on
- * {@code TRUNCATE}, none fires for what a foreign key cascades ("Trigger Restrictions"), and none can tell whether a
- * statement stored the epoch that the row had. A session presents its epoch as {@code @fencing_epoch}.
+ * <p>Update triggers fire after the update, when no other trigger can change the row. No trigger fires for
+ * {@code TRUNCATE} or for a foreign key's cascade (see "Trigger Restrictions" in the manual). Nor can a trigger tell
+ * whether a statement set an epoch to its existing value. A session presents its epoch as {@code @fencing_epoch}.
  */
 final class MySqlGuards implements GuardDialect {
 
     private static final RowTriggers TRIGGERS = new RowTriggers(64, MySqlGuards::quoted, MySqlGuards::quoted);
 
-    /** Of {@code MESSAGE_TEXT}; a longer one would be another error. */
+    /** The limit of {@code MESSAGE_TEXT}. A longer message would raise a different error. */
     private static final int LONGEST_MESSAGE = 128;
 
     private static final Comparison.Syntax SYNTAX = new Comparison.Syntax(
@@ -82,7 +82,7 @@ final class MySqlGuards implements GuardDialect {
         return '`' + name.replace("`", "``") + '`';
     }
 
-    /** What stands for a message between the quotes of a string. */
+    /** Shortens and escapes a message for a string literal. */
     private static String text(String message) {
         String cut = message.length() > LONGEST_MESSAGE ? message.substring(0, LONGEST_MESSAGE) : message;
         return cut.replace("\\", "\\\\").replace("'", "''");

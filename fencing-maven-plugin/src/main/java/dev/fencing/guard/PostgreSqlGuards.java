@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Guards for PostgreSQL, from version 13.
+ * Guards for PostgreSQL 13 and later.
  *
- * <p>Each condition stands in a trigger's {@code WHEN}, so that a write that is let through calls no function. Triggers
- * fire in the order of their names ("Overview of Trigger Behavior"): {@code zz_} lets them see what others made of the
- * row. A session presents its epoch as {@code fencing.epoch}.
+ * <p>Each condition is in a trigger's {@code WHEN} clause, so an accepted write calls no function. Triggers fire in
+ * name order (see "Overview of Trigger Behavior" in the manual), so the prefix {@code zz_} lets the guards see the
+ * changes that other triggers make to the row. A session presents its epoch as {@code fencing.epoch}.
  */
 final class PostgreSqlGuards implements GuardDialect {
 
@@ -97,7 +97,7 @@ final class PostgreSqlGuards implements GuardDialect {
                     message.of(event)));
         }
         if (table.order() == Order.REENTRANT) {
-            // An equal epoch is right if the statement stored it, and wrong if the statement left the column out.
+            // An equal epoch is valid if the statement set it, but not if the statement omitted the column.
             String same = when(comparison.sameEpoch());
             triggers.add(
                     new Trigger("_stored", "BEFORE UPDATE OF " + quoted(table.exactEpoch()), same, Routine.STORED, ""));

@@ -1,6 +1,6 @@
 package dev.fencing.guard;
 
-/** No guards are written for this database. */
+/** Thrown for a dialect that has no guards. */
 public final class UnguardedDialectException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

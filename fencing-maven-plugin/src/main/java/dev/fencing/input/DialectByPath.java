@@ -10,8 +10,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Takes a file's dialect from the names of the file and its folders ({@code db/migration/mysql},
- * {@code schema-postgresql.sql}), the nearest first, and where they say nothing, from the text.
+ * Takes a file's dialect from its name or the nearest folder that names a database ({@code schema-postgresql.sql},
+ * {@code db/migration/mysql}), or else from its text.
  */
 public final class DialectByPath implements DialectChoice {
 
@@ -34,12 +34,12 @@ public final class DialectByPath implements DialectChoice {
 
     @Override
     public Dialect of(String path, SqlText text) {
-        // The last word that names a database stands nearest to the file.
+        // The last database name in the path is the nearest to the file.
         String nearest = "";
         Matcher words = WORD.matcher(path.toLowerCase(Locale.ROOT));
         while (words.find()) {
             String word = words.group();
-            // A number behind a database's name is its version: oracle10g, mysql8.
+            // A version may follow the name: oracle10g, mysql8.
             nearest = NAMES.getOrDefault(
                     word, NAMES.getOrDefault(VERSION.matcher(word).replaceFirst(""), nearest));
         }

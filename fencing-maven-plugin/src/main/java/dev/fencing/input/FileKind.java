@@ -28,19 +28,19 @@ enum FileKind {
     SQL,
     /** A shell script, which may pass SQL to a client. */
     SHELL,
-    /** YAML that says how programs are run: Kubernetes, Compose, a workflow. */
+    /** YAML that runs programs: Kubernetes, Compose or a CI workflow. */
     DEPLOYMENT,
-    /** A MyBatis mapper, or one of iBATIS. */
+    /** A MyBatis or iBATIS mapper. */
     MAPPER,
     /** A file that maps classes to tables, and may hold SQL that the provider runs. */
     MAPPING,
-    /** Texts that a program looks up by their names, some of which may be SQL. */
+    /** Named values that a program looks up, some of which may be SQL. */
     VALUES,
-    /** Code that is run for itself, in a language of which only strings are read. */
+    /** A script, such as Python, of which only the strings are analysed. */
     SCRIPT_CODE,
-    /** Code that may run SQL, in a language of which no more than strings is read. */
+    /** JVM code other than Java, of which only the strings are analysed. */
     JVM_CODE,
-    /** Nothing that is run as SQL. */
+    /** A file that runs no SQL. */
     OTHER;
 
     private static final Map<String, FileKind> CODE = Map.ofEntries(
@@ -151,7 +151,7 @@ enum FileKind {
                 .orElse(other);
     }
 
-    /** The local name of the first element behind comments, instructions and the document type. */
+    /** Returns the local name of the root element, skipping comments, instructions and the document type. */
     private static Optional<String> rootElement(Chars text) {
         int at = 0;
         while (true) {

@@ -183,7 +183,7 @@ abstract class AbstractFencingMojo extends AbstractMojo {
 
     private void runInModules() throws MojoExecutionException, MojoFailureException {
         EveryModule modules = modules();
-        if (!modules.isCalledFor(project)) {
+        if (!modules.startsOthers(project)) {
             run();
             return;
         }
@@ -210,7 +210,7 @@ abstract class AbstractFencingMojo extends AbstractMojo {
 
     /** Whether the top module of the build started this execution. */
     final boolean isDelegated() {
-        return modules().isPart(project);
+        return modules().isStartedByTop(project);
     }
 
     final MavenSession session() {

@@ -7,7 +7,7 @@ import org.apache.maven.project.MavenProject;
 import org.codehaus.plexus.util.xml.Xpp3Dom;
 import org.jspecify.annotations.Nullable;
 
-/** The Java version that a project's compiler is told to take its sources for. */
+/** Finds the Java source version that a project's compiler is configured with. */
 final class CompilerRelease {
 
     private CompilerRelease() {}
@@ -31,7 +31,7 @@ final class CompilerRelease {
         return found == null ? null : found.getValue();
     }
 
-    /** {@code 17} and {@code 1.8} are versions; a property that nobody resolved is none. */
+    /** Parses a version such as {@code 17} or {@code 1.8}. An unresolved property gives none. */
     private static OptionalInt number(String written) {
         String plain = written.strip().replaceFirst("^1\\.", "");
         return plain.matches("\\d{1,3}") ? OptionalInt.of(Integer.parseInt(plain)) : OptionalInt.empty();

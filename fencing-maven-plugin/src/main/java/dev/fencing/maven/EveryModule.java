@@ -12,10 +12,10 @@ import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.project.MavenProject;
 
 /**
- * Runs a goal that was called by its name in every module of the build, each with its own configuration.
+ * Runs a goal from the command line in every module of the build, each with its own configuration.
  *
- * <p>Maven itself runs a goal that needs no project in the topmost module alone, and would leave the others unchecked
- * without a word.
+ * <p>Maven runs a goal that requires no project only in the top module, which would silently leave the others
+ * unchecked.
  */
 final class EveryModule {
 
@@ -35,18 +35,18 @@ final class EveryModule {
     }
 
     /** Whether the goal has to be run in other modules from here. */
-    boolean isCalledFor(MavenProject project) {
+    boolean startsOthers(MavenProject project) {
         return execution.getSource() == MojoExecution.Source.CLI
                 && session.getProjects().size() > 1
                 && project.equals(session.getTopLevelProject());
     }
 
-    /** Whether a module is checked because another was asked to: then it need not have anything to check. */
-    boolean isPart(MavenProject project) {
+    /** Whether the top module started the goal in this one, which may therefore have nothing to check. */
+    boolean isStartedByTop(MavenProject project) {
         return context(project).containsKey(PART);
     }
 
-    /** Runs the goal in all modules but the topmost, and says what came of those in which it failed. */
+    /** Runs the goal in all modules but the top one, and returns their failure messages. */
     List<String> runInOthers() throws MojoExecutionException {
         List<String> failures = new ArrayList<>();
         for (MavenProject module : session.getProjects()) {

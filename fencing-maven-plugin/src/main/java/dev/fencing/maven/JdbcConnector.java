@@ -12,8 +12,8 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * Opens connections with the JDBC drivers among the plugin's own dependencies, which {@link java.sql.DriverManager}
- * does not see from everywhere in Maven.
+ * Opens connections with the JDBC drivers among the plugin's dependencies, which {@link java.sql.DriverManager} does
+ * not always find in Maven.
  */
 final class JdbcConnector {
 
@@ -27,9 +27,9 @@ final class JdbcConnector {
     }
 
     /**
-     * A connection that writes nothing.
+     * Opens a read-only connection.
      *
-     * @throws ConfigurationException if no driver takes the address, or the database does not let the user in
+     * @throws ConfigurationException if no driver accepts the URL, or the login fails
      */
     Connection connect(String url, Optional<String> user, Optional<String> password) {
         POSTGRESQL.setLevel(Level.OFF);

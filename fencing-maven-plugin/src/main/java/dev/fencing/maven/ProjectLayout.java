@@ -16,13 +16,13 @@ import org.apache.maven.project.MavenProject;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a project keeps what is to be checked.
+ * The folders of a project.
  *
- * @param root the topmost project's folder, the same whether Maven was called there or in a module
- * @param folder the module's folder, or the current one if there is no project
+ * @param root the top project's folder, wherever Maven was started
+ * @param folder the module's folder, or the working directory if there is no project
  * @param output the folder for reports
- * @param usualPlaces where migrations, scripts, mappers and Java sources usually lie
- * @param isAggregator whether it only holds modules together, so that nothing need be in it
+ * @param usualPlaces the default locations of migrations, scripts, mappers and Java sources
+ * @param isAggregator whether it only lists modules, and so may have no input
  */
 record ProjectLayout(Path root, Path folder, Path output, List<Path> usualPlaces, boolean isAggregator) {
 
@@ -65,7 +65,10 @@ record ProjectLayout(Path root, Path folder, Path output, List<Path> usualPlaces
         return project.getFile() == null ? "this folder" : project.getName();
     }
 
-    /** The highest folder that Maven's own parents, or an unbroken line of folders with a pom.xml, lead to. */
+    /**
+     * Returns the outermost folder that is reached through parent POMs, or through enclosing folders that each have a
+     * POM.
+     */
     private static Path root(Path folder, MavenProject project) {
         Path root = folder;
         for (@Nullable MavenProject at = project; at != null; at = at.getParent()) {
@@ -89,7 +92,7 @@ record ProjectLayout(Path root, Path folder, Path output, List<Path> usualPlaces
         Set<Path> places = new LinkedHashSet<>();
 
         Path build = Path.of(project.getBuild().getDirectory());
-        // What is generated under the build folder comes from sources that are read elsewhere or from tools.
+        // Generated sources come from tools, or from sources that are read elsewhere.
         project.getCompileSourceRoots().stream()
                 .map(source -> folder.resolve(source).normalize())
                 .filter(source -> !source.startsWith(build))

@@ -13,7 +13,7 @@ import org.apache.maven.model.Dependency;
 import org.apache.maven.project.MavenProject;
 
 /**
- * The modules of the same build that a module depends on, directly or through others. Their sources are read with its
+ * The modules of the same build that a module depends on, directly or transitively. Their sources are read with its
  * own.
  */
 record UsedModules(MavenProject user, Set<MavenProject> modules) {
@@ -34,7 +34,7 @@ record UsedModules(MavenProject user, Set<MavenProject> modules) {
         return new UsedModules(project, seen);
     }
 
-    /** Where their Java sources lie. */
+    /** Returns their Java source folders. */
     List<Path> sources() {
         Set<Path> sources = new LinkedHashSet<>();
         for (MavenProject used : modules) {
@@ -46,7 +46,7 @@ record UsedModules(MavenProject user, Set<MavenProject> modules) {
         return List.copyOf(sources);
     }
 
-    /** Whether the sources of a module are read, those of the one that uses the others among them. */
+    /** Whether a module is the using module or one of its dependencies. */
     boolean areRead(String groupId, String artifactId) {
         String name = groupId + ":" + artifactId;
         return Reactor.name(user).equals(name)

@@ -12,10 +12,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The pages of the documentation in Markdown, which the plugin brings with it: one for each rule, and the guides. */
+/** The Markdown documentation in the plugin's jar: a page for each rule, and the guides. */
 public final class HelpPage {
 
-    /** The pages that are about no rule. */
+    /** The pages that are not about a rule. */
     public static final List<String> GUIDES = List.of(
             "annotations",
             "benchmarks",
@@ -66,20 +66,20 @@ public final class HelpPage {
 
     private HelpPage() {}
 
-    /** The rule's page, or its summary if the page is not there. */
+    /** Returns the rule's page, or its summary if the page is missing. */
     static String of(Rule rule) {
         return read("rules/" + rule.id()).orElse(rule.summary() + ".");
     }
 
-    /** The list of all rules. */
+    /** Returns the list of all rules. */
     public static String ofRules() {
         return read(RULES).orElse("");
     }
 
     /**
-     * The page of that name.
+     * Returns a page.
      *
-     * @param name a rule's id or a guide's name, also as a link on another page has it: {@code ../claims.md#in-java}
+     * @param name a rule id, a guide's name, or a link from another page: {@code ../claims.md#in-java}
      */
     public static Optional<String> named(String name) {
         String plain = name.strip().replaceFirst("\\.md(#.*)?$", "").replaceFirst("^.*/", "");

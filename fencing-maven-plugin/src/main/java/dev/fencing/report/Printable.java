@@ -1,15 +1,13 @@
 package dev.fencing.report;
 
-/**
- * Makes text from any file fit to be printed: nothing in it moves a cursor, colours a terminal or breaks an encoding.
- */
+/** Makes untrusted text safe to print: it cannot move the cursor, colour the terminal or break an encoding. */
 final class Printable {
 
     private static final int WIDTH = 160;
 
     private Printable() {}
 
-    /** The text with each control character and each half of a surrogate pair replaced; line ends and tabs stay. */
+    /** Replaces control characters and unpaired surrogates, except line ends and tabs. */
     static String clean(String text) {
         StringBuilder clean = new StringBuilder(text.length());
         for (int at = 0; at < text.length(); at++) {
@@ -38,7 +36,7 @@ final class Printable {
         };
     }
 
-    /** A source line and, below it, a caret under the column. Of a very long line only the surroundings are shown. */
+    /** Returns a source line with a caret below the column. A very long line is cut around the column. */
     static String withCaret(String line, int column) {
         int at = Math.min(column - 1, line.length());
         int from = Math.max(0, Math.min(at - WIDTH / 2, line.length() - WIDTH));

@@ -123,7 +123,7 @@ public final class SarifReport {
     }
 
     private static Result result(FindingRow reported, Map<String, Integer> seen, Options options) {
-        // A number tells equal statements of one file apart, so that no two results share a name.
+        // Equal statements in one file are numbered, so that each result has its own fingerprint.
         int number = seen.merge(reported.path() + "\n" + reported.fingerprint(), 1, Integer::sum);
         int legacyNumber = seen.merge(reported.path() + "\n" + reported.legacyFingerprint(), 1, Integer::sum);
         return new Result()
@@ -158,7 +158,7 @@ public final class SarifReport {
                         .withRegion(region));
     }
 
-    /** The path as a relative reference: what a URI may not hold is escaped, and no colon can pass for a scheme. */
+    /** Returns the path as a relative URI. Colons are escaped too, so that no part is taken for a scheme. */
     static String uri(String path) {
         StringBuilder uri = new StringBuilder();
         for (byte b : path.getBytes(StandardCharsets.UTF_8)) {
@@ -218,7 +218,7 @@ public final class SarifReport {
         }
     }
 
-    /** The model leaves out what the standard has as its default; not every reader knows that one. */
+    /** The model omits a level that is the standard's default, but some readers do not know that default. */
     interface LevelIsWritten {
 
         @JsonInclude(JsonInclude.Include.ALWAYS)

@@ -32,7 +32,7 @@ class BaselineRunTest extends CheckedFolder {
     }
 
     @Test
-    void whatWasNotCheckedIsNeitherStaleNorRemoved() throws IOException {
+    void uncheckedEntriesAreNeitherStaleNorRemoved() throws IOException {
         write("db/b.sql", "");
         List<String> before = entries();
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class CheckRunTest extends CheckedFolder {
 
     @Test
-    void migrationsAreJudgedFromTheOneThatGivesTheEpochColumn() throws IOException {
+    void migrationsAreCheckedOnceTheEpochColumnExists() throws IOException {
         write("db/V1__create.sql", "CREATE TABLE inventory (sku INT, quantity INT);\n" + STALE);
         write("db/V2__fence.sql", "ALTER TABLE inventory ADD writer_epoch BIGINT NOT NULL DEFAULT 0;\n" + STALE);
         write("db/V10__late.sql", STALE);
@@ -47,7 +47,7 @@ class CheckRunTest extends CheckedFolder {
     }
 
     @Test
-    void scriptsAndMappersKnowWhatTheMigrationsLeave() throws IOException {
+    void scriptsAndMappersUseTheMigratedSchema() throws IOException {
         write("db/V1__create.sql", "CREATE TABLE inventory (sku INT, writer_epoch BIGINT NOT NULL DEFAULT 0);\n");
         write("db/V2__view.sql", "CREATE VIEW stock AS SELECT * FROM inventory;\n");
         write("db/repair.sql", "DELETE FROM stock;\n");
@@ -58,7 +58,7 @@ class CheckRunTest extends CheckedFolder {
     }
 
     @Test
-    void anUndoMigrationMayTakeTheEpochAwayButNotWriteWithoutIt() throws IOException {
+    void anUndoMigrationMayDropTheEpochColumnButNotWriteUnfenced() throws IOException {
         write("db/V1__create.sql", "CREATE TABLE inventory (sku INT, writer_epoch BIGINT NOT NULL DEFAULT 0);\n");
         write("db/U1__create.sql", STALE + "DROP TABLE inventory;\n");
 
@@ -66,7 +66,7 @@ class CheckRunTest extends CheckedFolder {
     }
 
     @Test
-    void aStampWithAConditionalPredicateIsToldToAddThePredicate() throws IOException {
+    void fixAddsThePredicateToAStampWithAConditionalOne() throws IOException {
         write("db/m.xml", """
                 <mapper namespace="m">
                   <update id="stamp">UPDATE inventory SET writer_epoch = #{epoch}
@@ -82,7 +82,7 @@ class CheckRunTest extends CheckedFolder {
     }
 
     @Test
-    void aBaselineHoldsBackWhatItKnows() throws IOException {
+    void aBaselineSuppressesItsFindings() throws IOException {
         write("db/repair.sql", STALE);
         BaselineRun.write(config(), line -> {});
         write("db/repair.sql", "\n\n" + STALE);
@@ -121,7 +121,7 @@ class CheckRunTest extends CheckedFolder {
     }
 
     @Test
-    void javaKnowsTheViewsThatMigrationsLeave() throws IOException {
+    void javaWritesResolveViewsFromMigrations() throws IOException {
         write("db/V1__create.sql", "CREATE TABLE inventory (sku INT, writer_epoch BIGINT NOT NULL DEFAULT 0);\n");
         write("db/V2__view.sql", "CREATE VIEW stock AS SELECT * FROM inventory;\n");
         write("src/Stock.java", "class Stock { void clear(Db db) { db.run(\"DELETE FROM stock\"); } }");
@@ -130,14 +130,14 @@ class CheckRunTest extends CheckedFolder {
     }
 
     @Test
-    void aFileThatIsNoJavaIsAFinding() throws IOException {
+    void anUnparsableJavaFileIsAFinding() throws IOException {
         write("src/Stock.java", "class Stock {\n  void clear( {\n}");
 
         assertThat(findings(sources())).containsExactly("src/Stock.java:2:13 UnparsableSql");
     }
 
     @Test
-    void whatCannotBeReadIsNotCountedAsScanned() throws IOException {
+    void unreadableFilesAreNotCountedAsScanned() throws IOException {
         write("db/m.xml", "<mapper namespace='m'><delete id='d'>DELETE FROM stock</delete>");
         write("src/Stock.java", "class Stock {\n  void clear( {\n}");
 
@@ -183,7 +183,7 @@ class CheckRunTest extends CheckedFolder {
     }
 
     @Test
-    void aReleaseThatIsNotKnownIsNoHindrance() throws IOException {
+    void anUnknownJavaReleaseIsAccepted() throws IOException {
         write("src/Old.java", "class Old { int _; void yield() {} void f() { yield(); } }");
         write("src/New.java", "class New { void f(Object o) { if (o instanceof Old(int n)) { } } }");
 
@@ -191,7 +191,7 @@ class CheckRunTest extends CheckedFolder {
     }
 
     @Test
-    void anAllowedWriteOfJavaCountsAsAllowed() throws IOException {
+    void anAllowedJavaWriteCountsAsAllowed() throws IOException {
         write("src/Stock.java", """
                 import dev.fencing.annotations.UnfencedWriteAllowed;
                 class Stock {
@@ -219,7 +219,7 @@ class CheckRunTest extends CheckedFolder {
     }
 
     @Test
-    void theSourcesAreNewerThanTheIndexOfTheirLastBuild() throws IOException {
+    void sourcesOverrideTheIndexOfTheirLastBuild() throws IOException {
         write("target/classes/META-INF/fencing/tables", """
                 fencing-tables 1
                 fenced\t\tinventory\twriter_epoch\tSTRICT\t\t
@@ -236,7 +236,7 @@ class CheckRunTest extends CheckedFolder {
     }
 
     @Test
-    void whatFailsABuildIsCountedWithoutItsWarnings() throws IOException {
+    void theFailureMessageDoesNotCountWarnings() throws IOException {
         write("db/repair.sql", STALE + "-- fencing:allow inventory because it was not fenced once\n" + FENCED);
         Report report = CheckRun.of(config());
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ConfigurationErrorsTest extends CheckedFolder {
 
     @Test
-    void aDeclaredTableThatNothingNamesIsLikelyMisspelt() throws IOException {
+    void anUnmentionedTableIsLikelyMisspelt() throws IOException {
         write("db/repair.sql", "SELECT 1; -- nothing here\nDELETE FROM app.account WHERE id = 1;");
 
         assertThat(notes(config().withTables("acount", "jobs")))
@@ -25,7 +25,7 @@ class ConfigurationErrorsTest extends CheckedFolder {
     }
 
     @Test
-    void aDeclarationDoesNotNameTheTableThatItDeclares() throws IOException {
+    void aDeclarationDoesNotCountAsAMention() throws IOException {
         write("src/Stock.java", """
                 import dev.fencing.annotations.*;
                 @FencedTable("inventroy")
@@ -43,14 +43,14 @@ class ConfigurationErrorsTest extends CheckedFolder {
     }
 
     @Test
-    void aClassMayStandForItsTable() throws IOException {
+    void aClassNameCountsAsAMentionOfItsTable() throws IOException {
         write("src/ReportLine.java", "@dev.fencing.annotations.FencedTable class ReportLine {}");
 
         assertThat(notes(sources().withTables("", ""))).isEmpty();
     }
 
     @Test
-    void aTableIsFencedOrGivesOutClaimsButNotBoth() throws IOException {
+    void aTableCannotBeBothFencedAndAClaimTable() throws IOException {
         write("db/repair.sql", STALE);
 
         assertOneSentence(config().withTables("jobs", "app.jobs"), "as both a fenced table and a claim table");
@@ -58,14 +58,14 @@ class ConfigurationErrorsTest extends CheckedFolder {
 
     @ParameterizedTest
     @ValueSource(strings = {"inventory:writer_epoch:STRCIT", "inventory:", ",", "inventory:writer_epoch:STRICT:s:x"})
-    void aTypoInATableIsOneSentence(String tables) throws IOException {
+    void aMalformedTableOptionIsAOneSentenceError(String tables) throws IOException {
         write("db/repair.sql", STALE);
 
         assertOneSentence(config().withTables(tables, ""), "tables");
     }
 
     @Test
-    void whatIsMissingIsOneSentence() throws IOException {
+    void missingConfigurationIsAOneSentenceError() throws IOException {
         write("db/notes.txt", "");
 
         assertOneSentence(config().withTables("", ""), "No table is declared");
@@ -82,7 +82,7 @@ class ConfigurationErrorsTest extends CheckedFolder {
     @CsvSource(
             delimiter = ';',
             value = {"postgres; write postgresql", "mysql8; write mysql", "sybase; use one of", "' '; is empty"})
-    void anUnknownDialectNamesTheOneThatIsMeant(String dialect, String said) throws IOException {
+    void anUnknownDialectGetsASuggestion(String dialect, String said) throws IOException {
         write("db/repair.sql", STALE);
         assertOneSentence(config().withDialect(dialect), said);
     }
@@ -96,7 +96,7 @@ class ConfigurationErrorsTest extends CheckedFolder {
                 "${flyway.locations}; has no value",
                 "/gone; does not exist: correct the path"
             })
-    void aPathThatIsNoneSaysWhatToWrite(String path, String said) throws IOException {
+    void anInvalidPathGetsACorrection(String path, String said) throws IOException {
         write("db/repair.sql", STALE);
         assertOneSentence(config().withMigrations(path), said);
     }
@@ -104,7 +104,7 @@ class ConfigurationErrorsTest extends CheckedFolder {
     @ParameterizedTest
     @ValueSource(
             strings = {"<<<<<<< HEAD", "{}", "\0", "{\"version\": 1, \"findings\": [{\"rule\": \"UnfencedWrite\"}]}"})
-    void aBaselineOfAnotherFormIsToBeWrittenAnew(String text) throws IOException {
+    void aMalformedBaselineMustBeRegenerated(String text) throws IOException {
         write("db/repair.sql", STALE);
         write("fencing-baseline.json", text);
 
@@ -112,7 +112,7 @@ class ConfigurationErrorsTest extends CheckedFolder {
     }
 
     @Test
-    void aBaselineBeyondReasonIsToBeWrittenAnew() throws IOException {
+    void aBaselinePastTheLimitsMustBeRegenerated() throws IOException {
         write("db/repair.sql", STALE);
         write("fencing-baseline.json", "{\"findings\":" + "[".repeat(100_000));
         assertOneSentence(config(), "nested too deeply");
@@ -122,7 +122,7 @@ class ConfigurationErrorsTest extends CheckedFolder {
     }
 
     @Test
-    void aClaimTableWhoseStatusColumnHasAnotherNameIsSaidToHaveNone() throws IOException {
+    void warnsOfAClaimTableWithoutItsStatusColumn() throws IOException {
         write("db/V1__create.sql", """
                 CREATE TABLE jobs (id INT, state TEXT, locked_until TIMESTAMP, lease_epoch BIGINT NOT NULL DEFAULT 0);
                 """);

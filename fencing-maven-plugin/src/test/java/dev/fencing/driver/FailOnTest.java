@@ -8,12 +8,12 @@ import org.junit.jupiter.api.Test;
 class FailOnTest {
 
     @Test
-    void itIsNamedInAnyCase() {
+    void theNameIsCaseInsensitive() {
         assertThat(FailOn.named("Warning")).isEqualTo(FailOn.WARNING);
     }
 
     @Test
-    void anotherNameIsOneSentence() {
+    void anUnknownNameIsAOneSentenceError() {
         assertThatThrownBy(() -> FailOn.named("errors"))
                 .isInstanceOf(ConfigurationException.class)
                 .hasMessage("The option fencing.failOn is 'errors': use one of error, warning, never.");

@@ -73,7 +73,7 @@ class GuardRunTest {
         "guards.sql,         guards-undo.sql",
         "guards,             guards-undo"
     })
-    void whatUndoesThemStandsBeside(String install, String undo) {
+    void theUndoScriptIsWrittenBesideTheGuards(String install, String undo) {
         assertThat(GuardRun.undoBeside(Path.of(install))).isEqualTo(Path.of(undo));
     }
 }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class LiquibaseRunTest extends CheckedFolder {
 
     @Test
-    void whatIsSaidOfAChangeIsSaidOfTheRowsThatItWrites() throws IOException {
+    void anAllowanceOnAChangeCoversItsRowWrites() throws IOException {
         write("db/changelog.xml", """
                 <databaseChangeLog>
                   <changeSet id="1" author="ann">
@@ -35,7 +35,7 @@ class LiquibaseRunTest extends CheckedFolder {
     }
 
     @Test
-    void propertiesOfAChangelogStandInTheirPlaces() throws IOException {
+    void changelogPropertiesAreSubstituted() throws IOException {
         write("db/changelog.xml", """
                 <databaseChangeLog>
                   <property name="stock.table" value="inventory"/>
@@ -90,7 +90,7 @@ class LiquibaseRunTest extends CheckedFolder {
     }
 
     @Test
-    void anAllowanceInFrontOfAChangeSetIsForItsFirstChange() throws IOException {
+    void anAllowanceBeforeAChangeSetCoversItsFirstChange() throws IOException {
         write("db/changelog.xml", """
                 <databaseChangeLog>
                   <changeSet id="1" author="ann">
@@ -123,7 +123,7 @@ class LiquibaseRunTest extends CheckedFolder {
     }
 
     @Test
-    void whatUndoesAChangeSetIsRead() throws IOException {
+    void rollbacksAreChecked() throws IOException {
         write("db/changes.sql", """
                 --liquibase formatted sql
 
@@ -145,7 +145,7 @@ class LiquibaseRunTest extends CheckedFolder {
     }
 
     @Test
-    void eachTextInAListOfYamlIsAChange() throws IOException {
+    void eachStringInAYamlListIsAChange() throws IOException {
         write("db/changelog.yaml", """
                 databaseChangeLog:
                   - changeSet:

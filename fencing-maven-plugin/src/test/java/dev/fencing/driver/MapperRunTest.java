@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class MapperRunTest extends CheckedFolder {
 
     @Test
-    void whatStandsInSomeTextsOfAMapperIsJudgedInThese() throws IOException {
+    void conditionalSqlIsCheckedInTheVariantsThatHaveIt() throws IOException {
         write("db/m.xml", """
                 <mapper namespace="m">
                   <insert id="insertSelective">INSERT INTO inventory
@@ -31,7 +31,7 @@ class MapperRunTest extends CheckedFolder {
     }
 
     @Test
-    void whatFencesAStatementIsSaidInItsOwnTerms() throws IOException {
+    void fixUsesTheMappersOwnSyntax() throws IOException {
         write("db/V1__create.sql", "CREATE TABLE inventory (sku INT, writer_epoch BIGINT NOT NULL DEFAULT 0);\n");
         write("src/Stock.java", """
                 import jakarta.persistence.*;
@@ -90,7 +90,7 @@ class MapperRunTest extends CheckedFolder {
     }
 
     @Test
-    void theCountOfAFencedStatementIsGoneWhereTheMappersMethodGivesNone() throws IOException {
+    void aVoidMapperMethodLosesTheUpdateCount() throws IOException {
         write("db/m.xml", """
                 <mapper namespace="shop.StockMapper">
                   <delete id="drop">DELETE FROM inventory WHERE sku = #{sku} AND writer_epoch &lt; #{epoch}</delete>
@@ -113,7 +113,7 @@ class MapperRunTest extends CheckedFolder {
     }
 
     @Test
-    void aMappersInterfaceSaysWhatItsStatementsMayDo() throws IOException {
+    void annotationsOnTheInterfaceApplyToItsStatements() throws IOException {
         write("db/m.xml", """
                 <mapper namespace="shop.StockMapper">
                   <update id="fenced">UPDATE inventory SET writer_epoch = #{epoch} WHERE writer_epoch &lt; #{epoch}</update>
@@ -145,7 +145,7 @@ class MapperRunTest extends CheckedFolder {
     }
 
     @Test
-    void aFileOfIbatisIsJudgedAndToldWhatToAddInItsOwnWords() throws IOException {
+    void ibatisFilesAreCheckedAndFixedInIbatisSyntax() throws IOException {
         write("db/Stock.xml", """
                 <sqlMap namespace="Stock">
                   <typeAlias alias="stock" type="shop.Stock"/>
@@ -172,7 +172,7 @@ class MapperRunTest extends CheckedFolder {
     }
 
     @Test
-    void aMapperWhoseStatementsAreNowhereToBeReadSaysSoOnce() throws IOException {
+    void aMapperWithoutStatementsIsReportedOnce() throws IOException {
         write("db/m.xml", """
                 <mapper namespace="shop.HereMapper"><update id="touch">UPDATE product SET n = 0</update></mapper>
                 """);
@@ -204,7 +204,7 @@ class MapperRunTest extends CheckedFolder {
     }
 
     @Test
-    void whatIsWrongInSomeTextsOfAMapperStatementSaysSo() throws IOException {
+    void aMessageSaysIfOnlySomeVariantsAreWrong() throws IOException {
         write("db/m.xml", """
                 <mapper namespace="m">
                   <update id="a">UPDATE inventory
@@ -230,7 +230,7 @@ class MapperRunTest extends CheckedFolder {
     }
 
     @Test
-    void aMapperStatementWithDynamicPartsIsToldWhatToAddAndIsNotShownWithoutThem() throws IOException {
+    void fixForDynamicSqlNamesTheAdditionsInsteadOfOneVariant() throws IOException {
         write("db/m.xml", """
                 <mapper namespace="m">
                   <update id="a">UPDATE inventory
@@ -264,7 +264,7 @@ class MapperRunTest extends CheckedFolder {
     }
 
     @Test
-    void theMethodOfAMappersInterfaceIsToBeAnnotatedForThereIsNoCodeToMove() throws IOException {
+    void fixSuggestsAnnotatingTheMapperMethod() throws IOException {
         write("db/m.xml", """
                 <mapper namespace="shop.InventoryMapper">
                   <update id="setQuantity">UPDATE inventory SET quantity = #{n} WHERE sku = #{sku}</update>
@@ -301,7 +301,7 @@ class MapperRunTest extends CheckedFolder {
     }
 
     @Test
-    void theRemedyOfAMapperIsXml() throws IOException {
+    void fixForAMapperIsEscapedAsXml() throws IOException {
         write("db/StockMapper.xml", """
                 <mapper namespace="Stock">
                   <update id="clear">UPDATE inventory SET quantity = 0 WHERE sku = #{sku}</update>

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class OrmMappingRunTest extends CheckedFolder {
 
     @Test
-    void theStatementsOfFilesThatMapClassesToTablesAreJudged() throws IOException {
+    void statementsInMappingFilesAreChecked() throws IOException {
         write("db/orm.xml", """
                 <entity-mappings xmlns="https://jakarta.ee/xml/ns/persistence/orm" version="3.0">
                   <named-native-query name="clear"><query>UPDATE inventory SET quantity = 0</query></named-native-query>
@@ -48,7 +48,7 @@ class OrmMappingRunTest extends CheckedFolder {
     }
 
     @Test
-    void aClassThatOnlyAFileMapsIsAnEntityLikeAnyOther() throws IOException {
+    void aClassMappedOnlyInXmlIsAnEntity() throws IOException {
         write("db/orm.xml", """
                 <entity-mappings>
                   <package>shop</package>
@@ -98,7 +98,7 @@ class OrmMappingRunTest extends CheckedFolder {
     }
 
     @Test
-    void whatAMappingFileHandsOnToAFencedEntityIsAnIndirectWrite() throws IOException {
+    void aMappedCascadeToAFencedEntityIsAnIndirectWrite() throws IOException {
         write("db/orm.xml", """
                 <entity-mappings>
                   <package>shop</package>
@@ -141,7 +141,7 @@ class OrmMappingRunTest extends CheckedFolder {
     }
 
     @Test
-    void aClassThatAFileMapsIsMutableUnlessTheFileSaysHowItIsWritten() throws IOException {
+    void aMappedClassIsMutableUnlessItsMappingRestrictsWrites() throws IOException {
         write("db/stock.hbm.xml", """
                 <hibernate-mapping package="shop">
                   <class name="Read" table="inventory" mutable="false"/>
@@ -159,7 +159,7 @@ class OrmMappingRunTest extends CheckedFolder {
     }
 
     @Test
-    void aQueryOfAnEntityIsReportedByTheNameOfItsTable() throws IOException {
+    void anEntityQueryIsReportedUnderItsTableName() throws IOException {
         write("db/V1__create.sql", "CREATE TABLE inventory (sku INT, writer_epoch BIGINT NOT NULL DEFAULT 0);\n");
         write("src/Stock.java", """
                 @jakarta.persistence.Entity @jakarta.persistence.Table(name = "inventory") class Stock {}
@@ -183,7 +183,7 @@ class OrmMappingRunTest extends CheckedFolder {
     }
 
     @Test
-    void aQueryOfAnEntityIsMendedInTheWordsOfItsClass() throws IOException {
+    void fixForAnEntityQueryUsesAttributeNames() throws IOException {
         write("src/Stock.java", """
                 @jakarta.persistence.Entity @org.hibernate.annotations.Immutable
                 @jakarta.persistence.Table(name = "inventory") class Stock { int quantity; long writerEpoch; }

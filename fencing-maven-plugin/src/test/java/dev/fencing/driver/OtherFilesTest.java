@@ -39,7 +39,7 @@ class OtherFilesTest {
     }
 
     @Test
-    void whatIsSaidToPeopleIsNoStatement() throws IOException {
+    void userMessagesAreNotStatements() throws IOException {
         write("db/check.sql", "SELECT 1;");
         write("db/messages.properties", """
                 button.delete=Delete from inventory
@@ -63,7 +63,7 @@ class OtherFilesTest {
     }
 
     @Test
-    void namedQueriesOfSpringDataMayWriteEntities() throws IOException {
+    void springDataNamedQueriesMayWriteEntities() throws IOException {
         write("db/META-INF/jpa-named-queries.properties", """
                 Stock.reset=update Stock s set s.quantity = 0
                 Stock.clear=update Stock s set s.quantity = 0, s.epoch = :epoch where s.epoch < :epoch
@@ -84,7 +84,7 @@ class OtherFilesTest {
     }
 
     @Test
-    void beansOfSpringAndOtherXmlHoldStatements() throws IOException {
+    void springBeansAndOtherXmlHoldStatements() throws IOException {
         write("db/stock-job.xml", """
                 <beans xmlns:jdbc="http://www.springframework.org/schema/integration/jdbc" xmlns:util="http://www.springframework.org/schema/util">
                   <bean id="writer" class="org.springframework.batch.item.database.JdbcBatchItemWriter">
@@ -185,7 +185,7 @@ class OtherFilesTest {
     }
 
     @Test
-    void aVariableThatIsNamedLikeAVerbIsNoStatement() throws IOException {
+    void aVariableNamedLikeAVerbIsNotAStatement() throws IOException {
         write("db/deploy.sh", """
                 if [ "$UPDATE" = true ] && [ "${DELETE:-}" != "$COPY/inventory" ]; then
                     psql -c "UPDATE inventory SET quantity = $REPLACE"
@@ -213,7 +213,7 @@ class OtherFilesTest {
     }
 
     @Test
-    void anAllowanceStandsWhereItIsNoPartOfTheCommand() throws IOException {
+    void anAllowanceGoesInACommentOutsideTheCommand() throws IOException {
         write("db/repair.sh", "#!/bin/sh\npsql -c \"UPDATE inventory SET quantity = 0 WHERE sku = $1\"\n");
 
         assertThat(CheckRun.of(config()).findings())
@@ -313,7 +313,7 @@ class OtherFilesTest {
     }
 
     @Test
-    void groupsOfTemplatesHoldStatements() throws IOException {
+    void templateGroupsHoldStatements() throws IOException {
         write("db/Stocks.sql.stg", """
                 group Stocks;
                 tableName() ::= "inventory"
@@ -333,14 +333,14 @@ class OtherFilesTest {
 
     @Test
     @Timeout(60)
-    void whatStandsInFrontOfEndlessBracketsIsRead() throws IOException {
+    void textBeforeExcessiveNestingIsChecked() throws IOException {
         write("db/deep.json", "{\"reset\": \"UPDATE inventory SET quantity = 0\", \"all\": " + "[".repeat(500_000));
 
         assertThat(findings()).containsExactly("db/deep.json:1:12 MissingEpochPredicate");
     }
 
     @Test
-    void whatStandsInFrontOfSomethingBrokenIsRead() throws IOException {
+    void textBeforeASyntaxErrorIsChecked() throws IOException {
         String stale = "UPDATE inventory SET quantity = 0";
         write("db/endless.sh", "psql -c '" + stale + "'\npsql <<EOF\n" + stale + "\n\"$(`'");
         write("db/endless.py", "run('" + stale + "')\nrun(\"\"\"" + stale);

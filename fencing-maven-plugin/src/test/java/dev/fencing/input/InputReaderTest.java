@@ -23,7 +23,7 @@ class InputReaderTest {
     private Path root;
 
     @Test
-    void migrationsComeInTheOrderOfTheirVersionsAndRepeatablesLast() throws IOException {
+    void migrationsAreInVersionOrderWithRepeatablesLast() throws IOException {
         write("db/V10__fence.sql", "db/V10.1__after.sql", "db/V9__before.sql", "db/V2__create.sql", "db/R__views.sql");
         write("db/V1_1_2__x.sql", "db/V1.1.10__y.sql", "db/more/V3__z.sql");
 
@@ -52,7 +52,7 @@ class InputReaderTest {
     }
 
     @Test
-    void aBaselineMigrationTakesThePlaceOfOlderOnes() throws IOException {
+    void aBaselineMigrationReplacesOlderOnes() throws IOException {
         write("db/V1__a.sql", "db/V2__b.sql", "db/B2__all.sql", "db/B1__old.sql", "db/V3__c.sql");
 
         assertThat(histories("db"))
@@ -60,7 +60,7 @@ class InputReaderTest {
     }
 
     @Test
-    void whatFlywayDoesNotRunInOrderIsAPlainScript() throws IOException {
+    void filesOutsideFlywaysOrderArePlainScripts() throws IOException {
         write("db/V1__a.sql", "db/U1__a.sql", "db/repair.sql", "db/afterMigrate.sql", "db/V2_x.sql", "db/notes.txt");
 
         assertThat(read("db").scripts())
@@ -70,14 +70,14 @@ class InputReaderTest {
     }
 
     @Test
-    void aFileThatTheUserNamesIsReadWhateverItIsCalled() throws IOException {
+    void aNamedFileIsReadWhateverItsExtension() throws IOException {
         write("repair.txt");
 
         assertThat(read("repair.txt").scripts()).hasSize(1);
     }
 
     @Test
-    void aByteOrderMarkIsNoText() throws IOException {
+    void aByteOrderMarkIsStripped() throws IOException {
         Files.write(root.resolve("a.sql"), "\uFEFFSELECT 1".getBytes(StandardCharsets.UTF_8));
         Files.write(root.resolve("b.sql"), "\uFEFFSELECT 1".getBytes(StandardCharsets.UTF_16LE));
         Files.write(root.resolve("c.sql"), "\uFEFFSELECT 1".getBytes(StandardCharsets.UTF_16BE));
@@ -89,7 +89,7 @@ class InputReaderTest {
     }
 
     @Test
-    void bytesThatAreNoTextAreReportedWhereTheyStandAndTheRestIsRead() throws IOException {
+    void undecodableBytesAreReportedAndTheRestIsRead() throws IOException {
         Files.write(root.resolve("a.sql"), bytes('x', 0xC3, 0xA4, 0xED, 0xA0, 0x80, ';'));
 
         Inputs inputs = read("");
@@ -99,14 +99,14 @@ class InputReaderTest {
     }
 
     @Test
-    void bytesThatAreNoTextHideNothingInAComment() throws IOException {
+    void undecodableBytesInACommentAreHarmless() throws IOException {
         Files.write(root.resolve("a.sql"), "-- für\nSELECT 1".getBytes(StandardCharsets.ISO_8859_1));
 
         assertThat(read("").unread()).isEmpty();
     }
 
     @Test
-    void anXmlFileSaysItsEncoding() throws IOException {
+    void anXmlDeclarationSetsTheEncoding() throws IOException {
         Files.write(
                 root.resolve("a.xml"),
                 "<?xml version='1.0' encoding='ISO-8859-1'?><mapper namespace='a'><delete id='ü'>ä</delete></mapper>"
@@ -133,7 +133,7 @@ class InputReaderTest {
     }
 
     @Test
-    void whatAScriptHasItsClientRunIsRead() throws IOException {
+    void filesThatAScriptIncludesAreRead() throws IOException {
         write("db/fixes/one.txt", "db/fixes/two.inc", "db/stock.sql", "db/nested.sql", "shared/oracle.sql");
         write("db/fixes/three.inc");
         Files.writeString(root.resolve("db/all.sql"), """
@@ -164,7 +164,7 @@ class InputReaderTest {
     }
 
     @Test
-    void whatAScriptRunsAndIsNotThereIsSaid() throws IOException {
+    void aMissingIncludedFileIsReported() throws IOException {
         write("db/all.sql");
         Files.writeString(root.resolve("db/all.sql"), "\\i :folder/fix.sql\n:r $(path)\\fix.sql\n\\i /tmp/made.sql\n");
 
@@ -175,7 +175,7 @@ class InputReaderTest {
     }
 
     @Test
-    void queriesOfMappingFilesThatWriteEntitiesAreKeptApart() throws IOException {
+    void entityQueriesInMappingFilesAreListedSeparately() throws IOException {
         write("db/orm.xml", "db/Stock.hbm.xml");
         Files.writeString(root.resolve("db/orm.xml"), """
                 <entity-mappings>
@@ -199,7 +199,7 @@ class InputReaderTest {
     }
 
     @Test
-    void aMappingFileSaysTheTableOfAClassAndItsAttributes() throws IOException {
+    void aMappingFileDefinesTheTableAndAttributesOfAClass() throws IOException {
         write("db/orm.xml", "db/Stock.hbm.xml");
         Files.writeString(root.resolve("db/orm.xml"), """
                 <entity-mappings>

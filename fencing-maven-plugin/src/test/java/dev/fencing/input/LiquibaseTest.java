@@ -20,7 +20,7 @@ class LiquibaseTest {
     private Path root;
 
     @Test
-    void sqlInXmlStandsWhereItStands() throws IOException {
+    void sqlInXmlKeepsItsSourcePosition() throws IOException {
         String changelog = """
                 <databaseChangeLog xmlns="http://www.liquibase.org/xml/ns/dbchangelog">
                   <changeSet id="1" author="ann">
@@ -39,7 +39,7 @@ class LiquibaseTest {
     }
 
     @Test
-    void describedChangesAreTheSqlThatTheyComeTo() throws IOException {
+    void declarativeChangesAreTranslatedToSql() throws IOException {
         write("db/changelog.xml", """
                 <databaseChangeLog>
                   <changeSet id="1" author="ann">
@@ -88,7 +88,7 @@ class LiquibaseTest {
     }
 
     @Test
-    void yamlAndJsonSayTheSame() throws IOException {
+    void yamlAndJsonGiveTheSameSql() throws IOException {
         String yaml = """
                 databaseChangeLog:
                   - changeSet:
@@ -130,7 +130,7 @@ class LiquibaseTest {
     }
 
     @Test
-    void formattedSqlIsCutIntoItsChangeSets() throws IOException {
+    void formattedSqlIsSplitIntoChangeSets() throws IOException {
         String sql = """
                 --liquibase formatted sql
 
@@ -155,7 +155,7 @@ class LiquibaseTest {
     }
 
     @Test
-    void theRollbackOfFormattedSqlIsOneTextOverAllItsLines() throws IOException {
+    void rollbackLinesInFormattedSqlAreJoined() throws IOException {
         String sql = """
                 --liquibase formatted sql
                 --changeset ann:1
@@ -185,7 +185,7 @@ class LiquibaseTest {
     }
 
     @Test
-    void includesRunWhereTheyStandAndAreNoScriptsOfTheirOwn() throws IOException {
+    void includesRunInPlaceAndAreNotSeparateScripts() throws IOException {
         write("res/db/master.xml", """
                 <databaseChangeLog>
                   <include file="classpath:db/one.yaml"/>
@@ -225,7 +225,7 @@ class LiquibaseTest {
     }
 
     @Test
-    void aBrokenChangelogIsAFindingWhereItBreaks() throws IOException {
+    void aMalformedChangelogIsReportedAtTheError() throws IOException {
         write("db/a.xml", "<databaseChangeLog>\n<changeSet></databaseChangeLog>");
         write("db/b.yaml", "databaseChangeLog:\n  - [\n");
         write("db/c.yaml", "databaseChangeLog:\n  " + "[".repeat(100_000));

@@ -30,7 +30,7 @@ class MapperTest {
     private Path root;
 
     @Test
-    void aStatementStandsWhereItStands() throws IOException {
+    void aStatementKeepsItsSourcePosition() throws IOException {
         String xml = HEAD + """
                 <mapper namespace="shop.StockMapper">
                   <update id="clear">
@@ -51,7 +51,7 @@ class MapperTest {
     }
 
     @Test
-    void dynamicPartsComeToAllThatTheyCanComeTo() throws IOException {
+    void dynamicPartsExpandToEveryVariant() throws IOException {
         assertThat(
                         variants(
                                 "UPDATE t <set>a = 1, <if test='x'>b = 2,</if></set> <where><if test='y'>AND c = 3</if></where>"))
@@ -72,7 +72,7 @@ class MapperTest {
     }
 
     @Test
-    void aFileOfIbatisIsReadAsAMapper() throws IOException {
+    void anIbatisFileIsReadAsAMapper() throws IOException {
         write("a.xml", """
                 <!DOCTYPE sqlMap PUBLIC "-//ibatis.apache.org//DTD SQL Map 2.0//EN" "http://ibatis.apache.org/dtd/sql-map-2.dtd">
                 <sqlMap namespace="Stock">
@@ -110,7 +110,7 @@ class MapperTest {
     }
 
     @Test
-    void partsWithTheSameTestStandTogether() throws IOException {
+    void partsWithTheSameConditionAppearTogether() throws IOException {
         String columns =
                 "<trim prefix='(' suffix=')' suffixOverrides=','><if test='a != null'>a,</if><if test='b'>b,</if></trim>";
         String values =
@@ -125,7 +125,7 @@ class MapperTest {
     }
 
     @Test
-    void ofPartsWithOppositeTestsOneStands() throws IOException {
+    void partsWithOppositeConditionsExcludeEachOther() throws IOException {
         assertThat(variants("DELETE FROM t WHERE <if test='a != null'>a = 1</if><if test='a == null'>a IS NULL</if>"))
                 .containsExactly("DELETE FROM t WHERE a = 1", "DELETE FROM t WHERE a IS NULL");
         assertThat(variants("DELETE FROM t WHERE a = 1 <if test='!all'>AND b = 2</if><if test='all'>AND c = 3</if>"))
@@ -136,7 +136,7 @@ class MapperTest {
     }
 
     @Test
-    void fragmentsStandInTheirPlaceWithTheirProperties() throws IOException {
+    void fragmentsAreIncludedWithTheirProperties() throws IOException {
         write("b.xml", "<mapper namespace='b'><sql id='guard'>AND ${alias}.writer_epoch &lt; #{epoch}</sql></mapper>");
 
         assertThat(
@@ -157,7 +157,7 @@ class MapperTest {
     }
 
     @Test
-    void ofASearchOneTextIsEnough() throws IOException {
+    void aSelectNeedsOnlyOneVariant() throws IOException {
         String ifs = parts(40);
 
         assertThat(variants("SELECT * FROM t WHERE b = 2 " + ifs)).hasSize(1);
@@ -170,7 +170,7 @@ class MapperTest {
     }
 
     @Test
-    void fragmentsThatMultiplyOrIncludeThemselvesEnd() throws IOException {
+    void exponentialAndRecursiveFragmentsTerminate() throws IOException {
         StringBuilder fragments = new StringBuilder(
                 "<mapper namespace='b'><sql id='f0'>x</sql><sql id='loop'><include refid='loop'/></sql>");
         for (int i = 1; i <= 30; i++) {
@@ -187,7 +187,7 @@ class MapperTest {
     }
 
     @Test
-    void aCommentInFrontOfAStatementStandsInFrontOfItsSql() throws IOException {
+    void aCommentBeforeAStatementPrecedesItsSql() throws IOException {
         String xml =
                 "<mapper namespace='a'><!-- fencing:allow stock because of a repair -->\n<delete id='d'>DELETE FROM stock</delete></mapper>";
         write("a.xml", xml);
@@ -201,13 +201,13 @@ class MapperTest {
     }
 
     @Test
-    void aBrokenMapperIsAFindingWhereItBreaks() throws IOException {
+    void aMalformedMapperIsReportedAtTheError() throws IOException {
         write("a.xml", "<mapper namespace='a'>\n<update></mapper>");
 
         assertThat(read().unread()).extracting(UnreadPart::path).containsExactly("a.xml");
     }
 
-    /** That many parts, each with a test of its own. */
+    /** Returns that many dynamic parts, each with its own condition. */
     private static String parts(int count) {
         return IntStream.range(0, count)
                 .mapToObj(i -> "<if test='x" + i + "'>AND a = 1</if>")

@@ -8,11 +8,11 @@ import org.eclipse.aether.artifact.DefaultArtifact;
 import org.eclipse.aether.graph.Dependency;
 import org.junit.jupiter.api.Test;
 
-/** A jar that cannot be had may declare tables, and then a write to them would pass unseen. */
+/** An unresolved jar may declare tables, whose writes would then go unchecked. */
 class DeclaringPlacesTest {
 
     @Test
-    void aJarThatCannotBeHadStopsTheCheck() {
+    void anUnresolvedJarStopsTheCheck() {
         assertThat(DeclaringPlaces.unknown(List.of(dependency("shop", "tables", "compile")), Set.of("shop:orders")))
                 .contains(
                         "Cannot resolve shop:tables, which may declare tables: run mvn install there, or start Maven at the root of the build.");
@@ -25,7 +25,7 @@ class DeclaringPlacesTest {
     }
 
     @Test
-    void whatOnlyTestsUseDeclaresNothingHere() {
+    void anUnresolvedTestDependencyIsIgnored() {
         assertThat(DeclaringPlaces.unknown(List.of(dependency("org.junit", "junit", "test")), Set.of()))
                 .isEmpty();
     }

@@ -15,7 +15,7 @@ class BaselineTest {
     private static final String OLD = "UPDATE inventory\n   SET quantity = 0;\n";
 
     @Test
-    void whatWasThereBeforeIsHeldBackWhereverItMoves() {
+    void anOldFindingStaysSuppressedWhenItMoves() {
         Baseline baseline = Reports.of("a.sql", OLD).toBaseline();
 
         Report report = Reports.of("a.sql", "-- moved\r\n\r\n  UPDATE inventory SET\tquantity = 0;")
@@ -27,7 +27,7 @@ class BaselineTest {
     }
 
     @Test
-    void anotherViolationIsNotHeldBackInThePlaceOfAnOldOne() {
+    void aNewViolationIsNotSuppressedInPlaceOfAnOldOne() {
         Baseline baseline = Reports.of("a.sql", OLD).toBaseline();
 
         Report report =
@@ -38,7 +38,7 @@ class BaselineTest {
     }
 
     @Test
-    void aSecondEqualViolationIsNotHeldBack() {
+    void aSecondEqualViolationIsNotSuppressed() {
         Baseline baseline = Reports.of("a.sql", OLD).toBaseline();
 
         Report report = Reports.of("a.sql", OLD + OLD).suppressing(baseline);
@@ -48,7 +48,7 @@ class BaselineTest {
     }
 
     @Test
-    void anEqualViolationInAnotherFileIsNotHeldBack() {
+    void anEqualViolationInAnotherFileIsNotSuppressed() {
         Baseline baseline = Reports.of("a.sql", OLD).toBaseline();
 
         Report report = Reports.of(Map.of("a.sql", "", "b.sql", OLD)).suppressing(baseline);
@@ -76,7 +76,7 @@ class BaselineTest {
     }
 
     @Test
-    void anotherFileIsRefusedInOneSentence() {
+    void aFileThatIsNotABaselineIsAOneSentenceError() {
         assertThatThrownBy(() -> BaselineFile.read("{"))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageNotContaining("\n");

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class ConsoleReportTest {
 
     @Test
-    void aFindingIsToldAsCompilersDo() {
+    void aFindingIsFormattedLikeACompilerError() {
         Report report = Reports.of("db/V1__x.sql", "-- repair\n\tUPDATE inventory SET quantity = 0;\n");
 
         assertThat(ConsoleReport.of(report).get(0).text()).isEqualTo("""
@@ -22,7 +22,7 @@ class ConsoleReportTest {
     }
 
     @Test
-    void findingsComeInTheOrderOfPathAndPlaceWhateverTheOrderOfTheFiles() {
+    void findingsAreSortedByPathAndPosition() {
         Report report = Reports.of(Map.of("b.sql", "UPDATE a;\nUPDATE b", "a.sql", "UPDATE c", "B.sql", "UPDATE d"));
 
         assertThat(report.findings())
@@ -31,7 +31,7 @@ class ConsoleReportTest {
     }
 
     @Test
-    void theLastWordSaysWhatWasScanned() {
+    void theSummarySaysWhatWasScanned() {
         List<Message> messages = ConsoleReport.of(Reports.of("a.sql", "UPDATE c"));
 
         assertThat(messages.get(messages.size() - 1).text())
@@ -39,7 +39,7 @@ class ConsoleReportTest {
     }
 
     @Test
-    void whatTheBaselineHoldsBackIsNamedWhereTheFindingsAreCounted() {
+    void theSummaryCountsBaselinedFindings() {
         Report found = Reports.of("a.sql", "UPDATE c");
         Report heldBack = new Report(List.of(), found.findings(), List.of(), found.sites(), found.coverage());
 
@@ -49,7 +49,7 @@ class ConsoleReportTest {
     }
 
     @Test
-    void whatCouldNotBeLookedIntoIsCountedWithWhatCouldNotBeRead() {
+    void opaqueObjectsAreCountedWithUnreadableFiles() {
         Report nothing = Reports.of("a.sql", "SELECT 1");
         Coverage coverage = new Coverage(
                 List.of("inventory"),

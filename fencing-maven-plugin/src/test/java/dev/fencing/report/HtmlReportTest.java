@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class HtmlReportTest {
 
     @Test
-    void everyWriteStandsUnderItsTable() {
+    void everyWriteIsListedUnderItsTable() {
         String page = HtmlReport.of(Reports.of("a.sql", "UPDATE inventory SET quantity = 0;"), "shop");
 
         assertThat(page)

@@ -19,7 +19,7 @@ class PlaceTest {
                     '\\tUPDATE',                    1, 2
                     '\\n-- 😀 \\nx😀UPDATE',         3, 4
                     """)
-    void aPlaceIsCountedAsEditorsCount(String escaped, int line, int column) {
+    void linesAndColumnsAreCountedAsInEditors(String escaped, int line, int column) {
         String text = escaped.translateEscapes();
 
         Place place = Reports.of("a.sql", text).findings().get(0).place();
@@ -30,7 +30,7 @@ class PlaceTest {
     }
 
     @Test
-    void theLastLineMayLackItsEnd() {
+    void theLastLineNeedsNoLineBreak() {
         Lines lines = Lines.of("a\nbc");
 
         assertThat(lines.line(4)).isEqualTo(2);
@@ -39,7 +39,7 @@ class PlaceTest {
     }
 
     @Test
-    void anOffsetPastTheEndStandsAtTheEnd() {
+    void anOffsetPastTheEndMapsToTheEnd() {
         Lines lines = Lines.of("");
 
         assertThat(lines.line(7)).isEqualTo(1);

@@ -58,7 +58,7 @@ class SarifReportTest {
     }
 
     @Test
-    void aWarningSaysThatItIsOne() throws IOException {
+    void aWarningHasAnExplicitLevel() throws IOException {
         Finding finding = Reports.finding(Rule.UnusedAllowance, "a.sql", 0, "unused");
         Report report =
                 Report.of(new CheckResult(List.of(finding), List.of()), Map.of("a.sql", "UPDATE"), Reports.coverage());
@@ -67,7 +67,7 @@ class SarifReportTest {
     }
 
     @Test
-    void aReportKeepsToTheSchema() throws IOException {
+    void aReportConformsToTheSchema() throws IOException {
         Report report = Reports.of(Map.of("a.sql", "UPDATE a;\nUPDATE a;\n\tUPDATE \u0000 \uD800", "b.sql", ""));
         Baseline first = Reports.of("a.sql", "UPDATE a;").toBaseline();
 

@@ -1,4 +1,4 @@
-/** The settings of Flyway and Liquibase, from the pom, Spring Boot and their own files. */
+/** Reads the settings of Flyway and Liquibase from the POM, Spring Boot's configuration and their own files. */
 @NullMarked
 package dev.fencing.input.config;
 

@@ -158,7 +158,7 @@ public final class InputLedger {
                 "Make it readable, or move it out of the scanned folders.");
     }
 
-    /** Records a file that is not loaded. Its size and the checksum of its start stand for its content. */
+    /** Records a file that is not loaded. Its size and a checksum of its start identify its content. */
     public void unopened(Path file, UnreadPart.Kind kind, String reason, String remedy) {
         String content;
         try (InputStream bytes = Files.newInputStream(file)) {

@@ -2,14 +2,13 @@ package dev.fencing.input.file;
 
 import java.nio.file.Path;
 
-/** The name by which reports call a file: relative to the project, with forward slashes. */
+/** Formats paths for reports: relative to the project, with forward slashes. */
 public final class ReportPath {
 
     private ReportPath() {}
 
     /**
-     * The file's name below {@code root}; outside of it the way goes up ({@code ../db}), or starts at the file system's
-     * root.
+     * Returns the path relative to {@code root}, such as {@code ../db}, or the absolute path if there is no such path.
      */
     public static String of(Path root, Path file) {
         Path absolute = file.toAbsolutePath().normalize();

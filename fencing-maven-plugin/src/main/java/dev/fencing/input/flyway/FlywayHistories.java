@@ -16,21 +16,21 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Puts the files of a Flyway location into the order in which Flyway runs them.
+ * Sorts the files of a Flyway location into execution order.
  *
- * <p>A location is one history, sub-folders included. Where two folders hold the same version, they are variants (one a
- * database, as in {@code db/migration/mysql} and {@code db/migration/postgresql}): each becomes a history of its own,
- * together with the files of the folders that are no variants. Where there are baseline migrations, a new database runs
- * the newest of them and what is newer, and an old one all versions: both are histories.
+ * <p>A location, including its subfolders, is one history. Two folders that hold the same version are variants, usually
+ * for different databases ({@code db/migration/mysql}, {@code db/migration/postgresql}). Each variant forms its own
+ * history with the files outside all variants. A baseline migration gives two histories: a new database runs the newest
+ * baseline and the later versions, and an old database runs all versions.
  */
 final class FlywayHistories {
 
     private FlywayHistories() {}
 
     /**
-     * A migration and what takes it back.
+     * A migration and its undo migrations.
      *
-     * @param file empty if only the latter is there
+     * @param file empty if there are only undo migrations
      */
     record Run(Optional<TextFile> file, List<TextFile> undoing) {
         Run {
@@ -38,7 +38,7 @@ final class FlywayHistories {
         }
     }
 
-    /** The sequences in which the files run. */
+    /** Returns the histories. */
     static List<List<Run>> of(List<Named> named) {
         Set<List<Run>> histories = new LinkedHashSet<>();
         for (List<Named> variant : variants(named)) {
@@ -47,7 +47,7 @@ final class FlywayHistories {
         return histories.stream().filter(h -> !h.isEmpty()).toList();
     }
 
-    /** A file and what its name says. */
+    /** A file and its parsed name. */
     record Named(TextFile file, FlywayName name) {
 
         private static final Comparator<Named> ORDER = Comparator.comparing(
@@ -60,7 +60,7 @@ final class FlywayHistories {
         }
     }
 
-    /** What may stand only once in a history. */
+    /** Identifies a migration. A history has at most one file for each slot. */
     private record Slot(Kind kind, Version version, String description) {}
 
     private static List<List<Named>> variants(List<Named> files) {
@@ -86,7 +86,7 @@ final class FlywayHistories {
         return List.copyOf(variants.values());
     }
 
-    /** The highest folders that tell two files of the same version apart. */
+    /** Returns the outermost folders that separate two files of the same version. */
     private static Set<String> variantRoots(List<Named> files) {
         Map<Slot, Set<String>> folders = new HashMap<>();
         for (Named file : files) {
@@ -112,7 +112,7 @@ final class FlywayHistories {
         return shared;
     }
 
-    /** The part of {@code folder} that goes one step further than {@code ancestor}. */
+    /** Returns the direct child of {@code ancestor} that contains {@code folder}. */
     private static String childOf(String ancestor, String folder) {
         int from = ancestor.isEmpty() ? 0 : ancestor.length() + 1;
         int end = folder.indexOf('/', Math.min(from, folder.length()));
@@ -142,7 +142,7 @@ final class FlywayHistories {
         return sequences;
     }
 
-    /** Each undo migration belongs to the last one that has run where it is due. */
+    /** Attaches each undo migration to the latest migration whose version is not higher. */
     private static List<Run> sequence(List<Named> ordered, List<Named> undoing, List<Named> repeatable) {
         List<Run> sequence = new ArrayList<>();
         int undone = 0;

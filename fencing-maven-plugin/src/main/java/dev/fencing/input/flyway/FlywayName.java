@@ -5,26 +5,27 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What Flyway reads from a file's name: {@code V1.2__add_stock.sql}.
+ * The parts of a Flyway file name, such as {@code V1.2__add_stock.sql}.
  *
  * @param version empty for repeatable migrations
+ * @param writtenVersion the version with its original separators and leading zeros
  * @see <a href="https://documentation.red-gate.com/flyway/flyway-concepts/migrations">Flyway: migrations</a>
  */
 record FlywayName(Kind kind, Version version, String writtenVersion, String description) {
 
     /** What Flyway does with a file. */
     enum Kind {
-        /** Run once, in the order of the versions. */
+        /** Runs once, in version order. */
         VERSIONED,
-        /** Takes the place of all versions up to its own, where nothing has run yet. */
+        /** Replaces all versions up to its own on an empty database. */
         BASELINE,
-        /** Run after all others, whenever it has changed. */
+        /** Runs after all others, whenever it has changed. */
         REPEATABLE,
-        /** Takes a version back; run only by hand. */
+        /** Reverts a version, and runs only on request. */
         UNDO
     }
 
-    /** A version: numbers, compared one by one; a missing one is 0. */
+    /** A version. Its numbers are compared in order, and a missing one counts as 0. */
     record Version(List<BigInteger> numbers) implements Comparable<Version> {
 
         Version {

@@ -3,7 +3,7 @@ package dev.fencing.input.format;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.SqlText;
 
-/** Says in which dialect a file is written. */
+/** Chooses the dialect of a file. */
 @FunctionalInterface
 public interface DialectChoice {
 

@@ -3,7 +3,10 @@ package dev.fencing.input.format;
 import dev.fencing.sql.SqlText;
 import java.util.regex.Pattern;
 
-/** Gets the tokens of Maven's resource filtering past the YAML parser, for which no value may start with an at sign. */
+/**
+ * Hides the {@code @name@} tokens of Maven's resource filtering from the YAML parser, which rejects a value that starts
+ * with an at sign.
+ */
 final class FilterTokens {
 
     private static final String STAND_IN = "\uE001";

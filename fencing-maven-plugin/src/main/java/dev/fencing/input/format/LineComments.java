@@ -6,15 +6,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Turns comments of whole lines, as {@code # …} and {@code // …}, into SQL comments, so that an allowance counts in
- * front of a value or a command as it does in front of a statement.
+ * Converts {@code #} and {@code //} comment lines to SQL comments, so that an allowance before a value or command works
+ * as it does before a statement.
  */
 public final class LineComments {
 
     private static final String WHOLE_FILE = "allow-file";
 
-    /** In lines: each statement of a file asks for what its first comment says. */
-    private static final int LONGEST_HEADER = 100;
+    /** The maximum number of lines. The header is read again for each statement of a file. */
+    private static final int MAX_HEADER_LINES = 100;
 
     private static final Pattern FILE_ALLOWANCE = Pattern.compile(
             "(?im)^[ \\t]*+(?:<[!#]--|--|#|//|/?\\*++|;++|::|@?rem\\b)[ \\t]*+(fencing:allow-file[^\\r\\n]*+)");
@@ -38,15 +38,15 @@ public final class LineComments {
     }
 
     /**
-     * The comments in the lines directly above the one that {@code at} stands in, and the allowances for all the file.
+     * Returns the comment lines directly above the line of {@code at}, and the allowances for the whole file.
      *
-     * @param mark what a comment begins with
+     * @param mark the start of a comment
      */
     public static SqlText before(CharSequence source, int at, String mark) {
         Chars text = Chars.of(source);
         SqlText.Builder comments = SqlText.builder();
         int line = 0;
-        for (int i = 0; i < LONGEST_HEADER && isComment(text, line, mark); i++) {
+        for (int i = 0; i < MAX_HEADER_LINES && isComment(text, line, mark); i++) {
             int next = next(text, line);
             if (text.substring(line, next).contains(WHOLE_FILE)) {
                 add(comments, text, line, mark);

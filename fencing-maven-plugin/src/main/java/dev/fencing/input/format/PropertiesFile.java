@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Reads the values of a {@code .properties} file, whose text knows where it stands. */
+/** Parses a {@code .properties} file, keeping the source position of each value. */
 public final class PropertiesFile {
 
     private final String text;
@@ -38,7 +38,7 @@ public final class PropertiesFile {
                 entries.add(Map.entry(key, value));
             }
         }
-        // The end of the line.
+        // Skip the line end.
         at++;
     }
 
@@ -73,7 +73,7 @@ public final class PropertiesFile {
                 .build();
     }
 
-    /** What stands behind a backslash: a line that goes on, or a character that cannot be written as it is. */
+    /** Parses what follows a backslash: a line continuation or an escaped character. */
     private void escaped(SqlText.Builder value) {
         if (at >= text.length()) {
             return;

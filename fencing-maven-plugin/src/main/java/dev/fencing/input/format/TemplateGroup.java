@@ -11,8 +11,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads the templates of a group of StringTemplate, from which JDBI takes statements: {@code reset(sku) ::= <<UPDATE
- * …>>}. What a program passes to a template is a placeholder.
+ * Parses a StringTemplate group, from which JDBI takes statements: {@code reset(sku) ::= <<UPDATE …>>}. A template's
+ * arguments become placeholders.
  */
 public final class TemplateGroup {
 
@@ -20,9 +20,10 @@ public final class TemplateGroup {
             Pattern.compile("(\\w++)[ \\t]*+(?:\\([^)\\n]*+\\))?\\s*+::=\\s*+(<<|<%|\")");
 
     /**
-     * {@code <sku>} and {@code <table()>}, and {@code <if(sku)>}, {@code <else>}, {@code <endif>}, which say nothing.
+     * Matches {@code <sku>} and {@code <table()>}, and the tags {@code <if(sku)>}, {@code <else>} and {@code <endif>},
+     * which add no text.
      */
-    private static final Pattern PLACE =
+    private static final Pattern PLACEHOLDER =
             Pattern.compile("(?<!\\\\)<(?:(if|elseif)\\([^>\\n]*+\\)|([^<>=\\s][^<>=\\n]*+))>");
 
     private static final Pattern ESCAPE = Pattern.compile("\\\\(?=[<>\\\\\"])");
@@ -32,7 +33,7 @@ public final class TemplateGroup {
 
     private TemplateGroup() {}
 
-    /** The texts of a group, in the order in which they stand. */
+    /** Returns the templates of a group in file order. */
     public static List<SqlText> values(String text) {
         List<SqlText> templates = new ArrayList<>();
         Map<String, String> words = new HashMap<>();
@@ -53,7 +54,7 @@ public final class TemplateGroup {
             }
         }
         return templates.stream()
-                .map(each -> each.replace(PLACE, place -> Optional.of(filledIn(place, words)))
+                .map(each -> each.replace(PLACEHOLDER, place -> Optional.of(filledIn(place, words)))
                         .replace(ESCAPE, ""))
                 .toList();
     }

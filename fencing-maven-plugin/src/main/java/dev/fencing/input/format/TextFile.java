@@ -21,10 +21,9 @@ import java.util.regex.Pattern;
 /**
  * A file and its text, without a byte order mark.
  *
- * @param file where it is
- * @param path the file as reports name it, relative to the project, with forward slashes
- * @param chars its text; bytes that are no text stand as U+FFFD
- * @param malformed where the first such byte stands in the text
+ * @param path the path in reports: relative to the project, with forward slashes
+ * @param chars its text, with U+FFFD for undecodable bytes
+ * @param malformed the position of the first such byte in the text
  */
 public record TextFile(Path file, String path, Chars chars, OptionalInt malformed, Charset encoding) {
 
@@ -54,7 +53,7 @@ public record TextFile(Path file, String path, Chars chars, OptionalInt malforme
         };
     }
 
-    /** The file's own name, without its folders. */
+    /** Returns the file name without its folders. */
     public String name() {
         return path.substring(path.lastIndexOf('/') + 1);
     }
@@ -68,13 +67,13 @@ public record TextFile(Path file, String path, Chars chars, OptionalInt malforme
         return fileName.substring(fileName.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
     }
 
-    /** The folder that holds it, empty for the project's own. */
+    /** Returns its folder relative to the project, which is empty for the project's own. */
     public String folder() {
         return path.contains("/") ? path.substring(0, path.lastIndexOf('/')) : "";
     }
 
     /**
-     * Reads a file. A byte order mark goes before {@code encoding}.
+     * Reads a file. A byte order mark overrides {@code encoding}.
      *
      * @throws IOException if the file cannot be read
      */
@@ -99,7 +98,7 @@ public record TextFile(Path file, String path, Chars chars, OptionalInt malforme
         }
     }
 
-    /** The encoding that an XML file says it has. */
+    /** Returns the encoding in an XML declaration. */
     private static Optional<Charset> declared(String path, byte[] bytes) {
         if (!extension(path).equals("xml")) {
             return Optional.empty();

@@ -18,9 +18,9 @@ import org.codehaus.stax2.XMLInputFactory2;
 import org.codehaus.stax2.XMLStreamReader2;
 
 /**
- * Reads an XML file into elements whose text knows where it stands.
+ * Parses an XML file into elements, keeping the source position of their text.
  *
- * <p>Nothing outside the file is opened: neither a DTD nor an external entity.
+ * <p>It opens no other file, whether a DTD or an external entity.
  */
 public final class XmlFile {
 

@@ -5,7 +5,9 @@ import org.snakeyaml.engine.v2.common.ScalarStyle;
 import org.snakeyaml.engine.v2.events.ScalarEvent;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 
-/** Says where the values of a YAML file stand in it, in UTF-16 units, although YAML counts code points. */
+/**
+ * Maps YAML values to their positions in the file. The parser counts code points, and positions are in UTF-16 units.
+ */
 final class YamlPlaces {
 
     private final String text;
@@ -32,7 +34,7 @@ final class YamlPlaces {
         return offsets.length == 0 ? Math.min(point, text.length()) : offsets[Math.min(point, offsets.length - 1)];
     }
 
-    /** A value, with the place of each of its lines where the file shows them as they are. */
+    /** Returns a value, with the source position of each line that appears verbatim in the file. */
     SqlText text(ScalarEvent scalar, Mark mark) {
         int start = offset(mark);
         String value = scalar.getValue();

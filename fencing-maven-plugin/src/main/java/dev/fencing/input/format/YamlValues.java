@@ -13,20 +13,20 @@ import org.snakeyaml.engine.v2.events.Event;
 import org.snakeyaml.engine.v2.events.ScalarEvent;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
-/** Reads the texts of a YAML or JSON file, whatever they are called and however deep they stand. */
+/** Extracts the string values of a YAML or JSON file, whatever their keys and depth. */
 public final class YamlValues {
 
-    /** What Helm and Ansible fill in before the file is YAML. */
+    /** A Helm or Ansible template expression, which is expanded before the file is valid YAML. */
     private static final Pattern TEMPLATE = Pattern.compile("\\{\\{[^}]{0,1000}+}}|\\{%[^}]{0,1000}+%}");
 
     private static final Pattern DECIDES = Pattern.compile("\\{[{%]-?\\s*+(?:if|else|end|range|with|for|define|/\\*)");
 
-    /** Stands for what is filled in: YAML would read a placeholder of SQL otherwise. */
+    /** Replaces a template expression during parsing, because YAML would misread an SQL placeholder. */
     private static final String FILLED_IN = "__filled_in__";
 
-    private static final Pattern PLACE = Pattern.compile(FILLED_IN);
+    private static final Pattern PLACEHOLDER = Pattern.compile(FILLED_IN);
 
-    /** {@code |}, {@code >-} at the end of a line. */
+    /** The indicator of a block scalar, such as {@code |} or {@code >-}, at the end of a line. */
     private static final Pattern BLOCK = Pattern.compile("[|>][+-]?[0-9]?[+-]?\\s*+$");
 
     private static final int LONGEST_MARK = 8;
@@ -52,7 +52,7 @@ public final class YamlValues {
                     scalar.getStartMark()
                             .ifPresent(mark -> values.add(FilterTokens.restore(
                                             places.text(scalar, mark).within(plain))
-                                    .replace(PLACE, "${value}")));
+                                    .replace(PLACEHOLDER, "${value}")));
                 }
             }
         } catch (YamlEngineException e) {
@@ -65,7 +65,7 @@ public final class YamlValues {
         return values;
     }
 
-    /** The file as it may look when it is filled in. */
+    /** Returns the file with its template expressions replaced. */
     public static SqlText plain(String text) {
         SqlText file = SqlText.of(text);
         return text.contains("{{") || text.contains("{%")
@@ -73,7 +73,7 @@ public final class YamlValues {
                 : file;
     }
 
-    /** Whether what is filled in says what becomes of other lines, or is some lines itself. */
+    /** Whether a template expression controls other lines or expands to whole lines, rather than to part of a value. */
     private static boolean isAlone(String text, MatchResult template) {
         int from = template.start();
         while (from > 0 && isBlank(text.charAt(from - 1))) {
@@ -92,7 +92,10 @@ public final class YamlValues {
         return c == ' ' || c == '\t' || c == '\r';
     }
 
-    /** What is said directly above a text, or above its name: a block begins one line below that. */
+    /**
+     * Returns the comments directly above a value. A block scalar starts one line below its key, so they are above the
+     * key.
+     */
     public static SqlText comments(String text, SqlText value) {
         int at = value.sourceOffset(0);
         int line = text.lastIndexOf('\n', at - 1);

@@ -41,7 +41,7 @@ final class ChangelogWalk {
     /** For each changelog that was reached, whether it was only reached through ignored includes. */
     private final Map<String, Boolean> visited = new HashMap<>();
 
-    /** Kept from the ledger until it is known that no other changelog includes this root and defines its properties. */
+    /** Not yet in the ledger: another changelog may include this root and define its properties. */
     private final List<UnreadPart> unread = new ArrayList<>();
 
     private final List<RootChangelog.Include> rootIncludes = new ArrayList<>();

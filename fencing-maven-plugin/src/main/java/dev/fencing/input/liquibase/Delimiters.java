@@ -9,7 +9,10 @@ import java.util.regex.Pattern;
 /** Splits SQL at a change's {@code endDelimiter}, outside strings and comments. */
 final class Delimiters {
 
-    /** Liquibase also accepts a pattern. These parts of one only ask for a line of its own. */
+    /**
+     * Liquibase also accepts a regular expression. These parts of one only require the delimiter to be alone on its
+     * line.
+     */
     private static final Pattern LINE_ANCHORS = Pattern.compile("\\\\[nrs][*+?]?|^\\^(?=.)|(?<=[^$\\\\])\\$$");
 
     private static final String SKIPPED = "'(?:[^'\\\\]++|\\\\.)*+'?|\"[^\"]*+\"?|--[^\\r\\n]*+|/\\*.*?(?:\\*/|\\z)";

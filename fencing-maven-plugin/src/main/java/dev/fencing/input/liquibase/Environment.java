@@ -32,7 +32,7 @@ final class Environment {
         return own.isEmpty() || own.contains(assumed);
     }
 
-    /** Returns the conditions that this run has met. */
+    /** Returns the conditions that this run has encountered. */
     Set<String> conditions() {
         return conditions;
     }

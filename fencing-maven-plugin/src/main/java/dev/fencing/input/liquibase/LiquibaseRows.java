@@ -96,12 +96,12 @@ final class LiquibaseRows {
                 PARAMETER, use -> Optional.ofNullable((use.group().equals(":name") ? names : values).poll()));
     }
 
-    /** What a column is set to, as SQL. */
+    /** Returns the value that a column is set to, as SQL. */
     static Optional<String> assigned(DocumentNode column) {
         return literal(column, "value");
     }
 
-    /** A value that may be given in several forms: {@code value}, {@code valueNumeric}, {@code valueComputed}, … */
+    /** Returns a value in any of its forms: {@code value}, {@code valueNumeric}, {@code valueComputed}, … */
     static Optional<String> literal(DocumentNode column, String prefix) {
         return column.value(prefix)
                 .map(text -> "'" + text.replace("'", "''") + "'")

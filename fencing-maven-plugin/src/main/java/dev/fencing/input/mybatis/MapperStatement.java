@@ -13,9 +13,9 @@ import java.util.Optional;
 /**
  * A statement of a mapper file.
  *
- * @param method the fully qualified name of the mapper's interface method that runs it: its namespace and id
- * @param variants the texts that it can come to, depending on what is passed to it; at least one
- * @param ofProvider whether a provider runs it by itself, in place of one that it would make up
+ * @param method the fully qualified name of the interface method that runs it: its namespace and id
+ * @param variants the SQL that its dynamic tags can produce; at least one
+ * @param ofProvider whether the persistence provider runs it instead of a generated statement
  * @param unread set if a part of the statement could not be read
  * @param tags identifies its dynamic tags, for fingerprints
  */
@@ -32,7 +32,7 @@ public record MapperStatement(
         variants = List.copyOf(variants);
     }
 
-    /** What is wrong with it, said in the words of its file. */
+    /** Returns the result with its messages and fixes in the file's own parameter syntax. */
     public CheckResult inItsWords(CheckResult found) {
         return notation == Notation.SQL_MAP
                 ? new CheckResult(

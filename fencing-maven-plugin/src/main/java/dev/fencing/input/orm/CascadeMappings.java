@@ -14,16 +14,16 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Reads of a mapped class the relations that hand on to others what is done to its objects: JPA's by an element in
- * {@code <cascade>} or by {@code orphan-removal}, Hibernate's by an attribute.
+ * Finds the cascading relations of a mapped class. JPA declares them with an element in {@code <cascade>} or with
+ * {@code orphan-removal}, and Hibernate with an attribute.
  */
 final class CascadeMappings {
 
     private static final Set<String> RELATIONS = Set.of("one-to-many", "one-to-one", "many-to-one", "many-to-many");
     private static final Set<String> COLLECTIONS = Set.of("set", "list", "bag", "idbag", "map", "array");
 
-    /** Each but those that only add, lock or read. */
-    private static final Set<String> PASSED_ON = Set.of(
+    /** The cascade types, except those that only insert, lock or read. */
+    private static final Set<String> WRITING_CASCADES = Set.of(
             "cascade-all",
             "cascade-remove",
             "cascade-merge",
@@ -39,7 +39,7 @@ final class CascadeMappings {
     private final String usual;
     private final UnaryOperator<String> qualified;
 
-    /** @param qualified gives a class that the file names its whole name */
+    /** @param qualified returns the fully qualified name of a class that the file names */
     CascadeMappings(String path, Element root, UnaryOperator<String> qualified) {
         this.path = path;
         this.usual = root.attribute("default-cascade").orElse("");
@@ -52,7 +52,7 @@ final class CascadeMappings {
         return found;
     }
 
-    /** The reader of XML bounds how deep elements nest. */
+    /** The XML parser limits the nesting depth. */
     private void collect(Element in, List<MappedRelation> found) {
         List<XmlNode> children = in.children();
         for (int i = 0; i < children.size(); i++) {
@@ -60,7 +60,7 @@ final class CascadeMappings {
                 continue;
             }
             boolean relates = RELATIONS.contains(child.name()) || COLLECTIONS.contains(child.name());
-            if (relates && handsOn(child)) {
+            if (relates && cascades(child)) {
                 found.add(new MappedRelation(
                         child.attribute("name").orElse(""),
                         target(child).map(qualified),
@@ -73,7 +73,7 @@ final class CascadeMappings {
         }
     }
 
-    private boolean handsOn(Element relation) {
+    private boolean cascades(Element relation) {
         Stream<String> elements = relation.elements().stream()
                 .filter(each -> each.name().equals("cascade"))
                 .flatMap(each -> each.elements().stream())
@@ -82,10 +82,10 @@ final class CascadeMappings {
                         relation.attribute("cascade").orElse(usual).split(",", -1))
                 .map(each -> each.strip().toLowerCase(Locale.ROOT));
         return relation.attribute("orphan-removal").filter("true"::equals).isPresent()
-                || Stream.concat(elements, words).anyMatch(PASSED_ON::contains);
+                || Stream.concat(elements, words).anyMatch(WRITING_CASCADES::contains);
     }
 
-    /** A collection of Hibernate's names the class in the relation that it holds. */
+    /** In a Hibernate collection, the nested relation element names the target class. */
     private static Optional<String> target(Element relation) {
         return relation.attribute("target-entity")
                 .or(() -> relation.attribute("class"))

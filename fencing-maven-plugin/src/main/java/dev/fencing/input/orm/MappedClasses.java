@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Reads which classes a file maps to which tables, JPA's {@code orm.xml} or Hibernate's {@code *.hbm.xml}. */
+/** Finds which classes JPA's {@code orm.xml} or Hibernate's {@code *.hbm.xml} maps to which tables. */
 public final class MappedClasses {
 
     static final Set<String> CLASSES = Set.of("entity", "class", "subclass", "joined-subclass", "union-subclass");
@@ -32,7 +32,7 @@ public final class MappedClasses {
         this.schema = schema;
     }
 
-    /** The classes that a file maps, in the order in which they stand. */
+    /** Returns the mapped classes in file order. */
     public static List<MappedClass> in(TextFile file, Element root) {
         String packageName = root.attribute("package")
                 .or(() -> child(root, "package").map(MappedClasses::text))
@@ -54,7 +54,7 @@ public final class MappedClasses {
         return element.text().text().strip();
     }
 
-    /** The reader of XML bounds how deep elements nest. */
+    /** The XML parser limits the nesting depth. */
     private void below(Element element) {
         for (Element each : element.elements()) {
             if (CLASSES.contains(each.name())) {
@@ -64,7 +64,7 @@ public final class MappedClasses {
         }
     }
 
-    /** An entity says its class and then its name, a class of Hibernate's its name alone. */
+    /** A JPA entity has a class and an entity name. A Hibernate class has only a name. */
     private void add(Element element) {
         boolean entity = element.name().equals("entity");
         Optional<String> type = element.attribute(entity ? "class" : "name");
@@ -82,7 +82,7 @@ public final class MappedClasses {
         });
     }
 
-    /** Hibernate's files say it in an attribute, its form of JPA's in an element. */
+    /** Hibernate's own format uses an attribute, and its extension of {@code orm.xml} uses an element. */
     private static boolean isReadOnly(Element element) {
         return element.attribute("mutable")
                 .or(() -> child(element, "mutable").map(MappedClasses::text))

@@ -17,9 +17,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Reads the SQL in files that map classes to tables, JPA's {@code orm.xml} and Hibernate's {@code *.hbm.xml}: queries
- * by name, what the provider runs in place of the statements that it would make up, and objects that it creates. No
- * method of an interface runs it.
+ * Finds the SQL in JPA's {@code orm.xml} and Hibernate's {@code *.hbm.xml}: named queries, custom SQL that replaces
+ * generated statements, and database objects. None of it belongs to an interface method.
  */
 public final class MappingFiles {
 
@@ -37,14 +36,14 @@ public final class MappingFiles {
         this.dialects = dialects;
     }
 
-    /** The statements of a file, in the order in which they stand. */
+    /** Returns the SQL statements in file order. */
     public static List<MapperStatement> statements(TextFile file, Element root, DialectChoice dialects) {
         MappingFiles reader = new MappingFiles(file, dialects);
         reader.below(root);
         return reader.statements;
     }
 
-    /** The queries of a file that write entities rather than tables (JPQL, HQL), in the order in which they stand. */
+    /** Returns the JPQL and HQL writes in file order. */
     public static List<SqlSource> entityWrites(TextFile file, Element root, DialectChoice dialects) {
         return root.elements().stream()
                 .filter(child -> !child.name().equals(NATIVE))
@@ -58,7 +57,7 @@ public final class MappingFiles {
         return WRITE.matcher(query.text().text()).lookingAt();
     }
 
-    /** The reader of XML bounds how deep elements nest. */
+    /** The XML parser limits the nesting depth. */
     private void below(Element element) {
         List<XmlNode> children = element.children();
         SqlText ofFile = XmlComments.ofFile(children);
@@ -88,7 +87,7 @@ public final class MappingFiles {
                 .findFirst();
     }
 
-    /** What stands between the text, as {@code <return alias="s"/>}, says how rows are read. */
+    /** Child elements, such as {@code <return alias="s"/>}, only describe the result. */
     private void add(Element sql, SqlText comments) {
         SqlText.Builder text = SqlText.builder().append(comments);
         for (XmlNode child : sql.children()) {

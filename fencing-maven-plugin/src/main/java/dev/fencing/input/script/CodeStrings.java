@@ -15,25 +15,25 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Finds the SQL in the strings of code that nothing here reads as a whole, as in Kotlin and Python. What such a string
- * takes from variables is a placeholder, and strings that are joined are one.
+ * Finds SQL in the strings of languages that are not parsed, such as Kotlin and Python. Interpolated variables become
+ * placeholders, and concatenated strings become one.
  */
 public final class CodeStrings {
 
     /** {@code $sku}, which is the same as <code>${sku}</code>. */
     private static final Pattern VARIABLE = Pattern.compile("\\$([A-Za-z_]\\w*+)(?!\\$)");
 
-    /** {@code %s} and {@code %(sku)s}, which drivers of Python take for parameters. */
+    /** {@code %s} and {@code %(sku)s}, the parameters of Python's drivers. */
     private static final Pattern FORMATTED = Pattern.compile("%(?:\\((\\w++)\\))?s\\b");
 
     private static final Pattern MARGIN = Pattern.compile("(?m)^\\s*+\\|");
     private static final Pattern WITHOUT_MARGIN = Pattern.compile("\\s*+\\.(?:strip|trim)Margin\\b");
 
-    /** What is in front of the quotes of the next string, or the variable that stands in its place. */
+    /** A concatenation, with the prefix of the next string or the variable that is appended. */
     private static final Pattern JOINED =
             Pattern.compile("\\s*+\\+\\s*+(?:[A-Za-z]{1,4}+(?=[\"'])|([A-Za-z_][\\w.]*+)(?!\\s*+[(\\[{]))?");
 
-    private static final Pattern BESIDE = Pattern.compile("[\\s\\\\]*+(?:[A-Za-z]{1,2}+(?=[\"']))?");
+    private static final Pattern ADJACENT = Pattern.compile("[\\s\\\\]*+(?:[A-Za-z]{1,2}+(?=[\"']))?");
 
     private final String code;
     private final boolean isScript;
@@ -45,10 +45,10 @@ public final class CodeStrings {
     }
 
     /**
-     * The statements in the strings of a file, each with what is said in the lines above it.
+     * Returns the statements in a file's strings, each with the comments above it.
      *
-     * @param isScript whether comments begin with {@code #} and strings that stand side by side are joined, as in
-     *     Python, rather than with {@code //}, as in Kotlin
+     * @param isScript true for Python's syntax, with {@code #} comments and concatenation of adjacent strings; false
+     *     for Kotlin's, with {@code //} comments
      */
     public static List<SqlSource> statements(TextFile file, boolean isScript, DialectChoice dialects) {
         return matching(file, isScript, dialects, text -> StatementText.isOne(text, dialects, file.path()));
@@ -76,12 +76,12 @@ public final class CodeStrings {
         return isScript ? "#" : "//";
     }
 
-    /** Goes on by one string, one comment or one other character. */
+    /** Consumes one string, comment or other character. */
     private Optional<SqlText> next() {
         if (code.startsWith(comment(), at)) {
-            at = behind("\n", at);
+            at = after("\n", at);
         } else if (!isScript && code.startsWith("/*", at)) {
-            at = behind("*/", at);
+            at = after("*/", at);
         } else {
             Optional<SqlText> first = string();
             if (first.isEmpty()) {
@@ -92,12 +92,12 @@ public final class CodeStrings {
         return Optional.empty();
     }
 
-    private int behind(String mark, int from) {
+    private int after(String mark, int from) {
         int found = code.indexOf(mark, from);
         return found < 0 ? code.length() : found + mark.length();
     }
 
-    /** The string that begins here, which is passed; empty if none does. */
+    /** Consumes and returns the string that starts here, if any. */
     private Optional<SqlText> string() {
         char quote = at < code.length() ? code.charAt(at) : ' ';
         if (quote != '"' && quote != '\'') {
@@ -106,7 +106,7 @@ public final class CodeStrings {
         String three = String.valueOf(quote).repeat(3);
         if (code.startsWith(three, at)) {
             int from = at + three.length();
-            at = behind(three, from);
+            at = after(three, from);
             int to = Math.max(from, at - three.length());
             SqlText text =
                     SqlText.builder().append(code.substring(from, to), from).build();
@@ -115,36 +115,36 @@ public final class CodeStrings {
                             ? text.replace(MARGIN, " ")
                             : text);
         }
-        // An apostrophe may stand alone, but no such string goes on in the next line.
+        // An apostrophe need not start a string, and a single-quoted string ends on its own line.
         Optional<JavaLiteral> literal = JavaLiteral.at(code, at)
                 .filter(found -> code.substring(at, found.end()).indexOf('\n') < 0);
         literal.ifPresent(found -> at = found.end());
         return literal.map(JavaLiteral::text);
     }
 
-    /** A string with those that are joined to it. */
+    /** Returns a string together with those concatenated to it. */
     private SqlText joined(SqlText first) {
         SqlText.Builder all = SqlText.builder().append(first);
-        boolean goesOn = true;
-        while (goesOn) {
+        boolean continues = true;
+        while (continues) {
             int from = at;
             Matcher plus = JOINED.matcher(code).region(at, code.length());
-            Matcher beside = BESIDE.matcher(code).region(at, code.length());
+            Matcher adjacent = ADJACENT.matcher(code).region(at, code.length());
             boolean added = plus.lookingAt();
             if (added) {
                 at = plus.end();
-            } else if (isScript && beside.lookingAt()) {
-                at = beside.end();
+            } else if (isScript && adjacent.lookingAt()) {
+                at = adjacent.end();
             }
             Optional<SqlText> other = added || isScript ? string() : Optional.empty();
             if (other.isPresent()) {
                 all.append(other.get());
             } else if (added) {
                 all.appendAt("${" + (plus.group(1) == null ? "value" : plus.group(1)) + "}", from);
-                goesOn = plus.group(1) != null;
+                continues = plus.group(1) != null;
             } else {
                 at = from;
-                goesOn = false;
+                continues = false;
             }
         }
         SqlText text = all.build().replace(VARIABLE, match -> Optional.of("${" + match.group(1) + "}"));

@@ -14,12 +14,12 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds the SQL that a shell script passes to a client, also by way of other shells: {@code ssh db "psql -c '…'"}. */
+/** Finds the SQL that a shell script passes to a client, also through nested shells: {@code ssh db "psql -c '…'"}. */
 public final class ShellStatements {
 
     private static final int DEEPEST = 4;
 
-    /** How lines of a shell script begin, and none of SQL. */
+    /** Matches the start of a line that is a shell command and cannot be SQL. */
     private static final Pattern COMMAND = Pattern.compile(
             "(?m)^[ \\t]*+(?:#!|set [-+]\\w|(?:export|echo|cd|exec|psql|mysql|mariadb|sqlplus|sqlcmd) |if \\[|fi$|done$)");
 
@@ -33,13 +33,13 @@ public final class ShellStatements {
         this.dialects = dialects;
     }
 
-    /** The statements in a shell script, each with what is said in front of its command. */
+    /** Returns the statements in a shell script, each with the comments before its command. */
     public static List<SqlSource> ofScript(TextFile file, InputLedger ledger, DialectChoice dialects) {
         ShellStatements reader = new ShellStatements(file, ledger, dialects);
         return reader.sources(reader.in(SqlText.of(file.text()), SqlText.of(""), 0));
     }
 
-    /** The statements in a file of YAML that says what is run: its texts are SQL, or commands of a shell. */
+    /** Returns the statements in a deployment YAML file, whose values may be SQL or shell commands. */
     public static List<SqlSource> ofDeployment(TextFile file, InputLedger ledger, DialectChoice dialects) {
         ShellStatements reader = new ShellStatements(file, ledger, dialects);
         return reader.sources(YamlValues.of(file.text(), error -> ledger.unparsed(file, error.offset(), error)).stream()

@@ -8,8 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads the words and here documents of a shell script, as the shell passes them to a client: {@code psql -c "UPDATE
- * …"}, {@code mysql <<EOF}. What is put in place of a variable stays a placeholder.
+ * Parses the words and here documents that a shell script passes to a client: {@code psql -c "UPDATE …"}, {@code mysql
+ * <<EOF}. Variables become placeholders.
  */
 final class ShellWords {
 
@@ -36,16 +36,16 @@ final class ShellWords {
     }
 
     /**
-     * A word that is quoted, or a here document.
+     * A quoted word or a here document.
      *
-     * @param command where the line begins that it is passed in
+     * @param command the start of its command's line
      */
     record Word(SqlText text, int command) {}
 
     /**
      * The quoted words and here documents of a script, in the order in which they end.
      *
-     * @param end how far the script could be read
+     * @param end the position up to which the script could be parsed
      */
     record Parsed(List<Word> words, int end) {}
 
@@ -63,7 +63,7 @@ final class ShellWords {
                 end);
     }
 
-    /** Reads commands up to {@code close}, which is not passed. */
+    /** Parses commands up to {@code close}, which is not consumed. */
     private void commands(char close, int depth) {
         if (depth >= DEEPEST) {
             unreadFrom = Math.min(unreadFrom, at);
@@ -133,7 +133,7 @@ final class ShellWords {
         at++;
     }
 
-    /** One piece of text in which the shell puts values in place of variables. */
+    /** Parses one piece of text in which the shell expands variables. */
     private void expanded(SqlText.Builder word, int depth) {
         char c = text.charAt(at);
         if (c == '\\' && at + 1 < to && "\"\\$`\n".indexOf(text.charAt(at + 1)) >= 0) {
@@ -173,7 +173,7 @@ final class ShellWords {
         }
     }
 
-    /** The lines below the command up to the one that is the word behind {@code <<}. */
+    /** Reads a here document. */
     private void document(Matcher begin) {
         int from = at;
         int end = at;
@@ -208,7 +208,7 @@ final class ShellWords {
         at = text.indexOf(begin.group("end"), end) + begin.group("end").length();
     }
 
-    /** Whether a line is the word that ends a document; a parenthesis may close behind it. */
+    /** Whether a line is the delimiter of a here document. A closing parenthesis may follow it. */
     private boolean ends(int line, String word) {
         String rest = text.substring(line, endOfLine(line)).strip();
         return rest.equals(word) || rest.equals(word + ")");

@@ -24,10 +24,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/**
- * Reads the texts that a program looks up by their names, and that may be SQL: in properties, YAML and JSON, and in XML
- * that is of no other kind, as the beans of Spring are.
- */
+/** Finds SQL among the named values in properties, YAML, JSON and other XML files, such as Spring bean definitions. */
 public final class ValueFiles {
 
     /** A larger file is data. Parsing it would take many times its size in memory, so it is only searched. */
@@ -35,7 +32,7 @@ public final class ValueFiles {
 
     private ValueFiles() {}
 
-    /** The statements of a file that may write, each with what is said directly in front of it. */
+    /** Returns the statements that may write, each with the comments directly before it. */
     public static List<SqlSource> statements(TextFile file, InputLedger ledger, DialectChoice dialects) {
         if (file.chars().length() > MAX_LENGTH) {
             ledger.unread(Region.of(file)
@@ -92,7 +89,7 @@ public final class ValueFiles {
         return found;
     }
 
-    /** The reader of XML bounds how deep elements nest. */
+    /** The XML parser limits the nesting depth. */
     private static void below(DocumentNode node, SqlText above, Predicate<SqlText> isStatement, List<SqlText> found) {
         SqlText comments = with(above, node.comments());
         Stream.concat(node.attributes().values().stream(), Stream.of(node.text()))

@@ -9,7 +9,7 @@ import java.util.Optional;
  *
  * @param path where the report shows them
  */
-record Hidden(String path, String what, String remedy) {
+record UnreadableDefinitions(String path, String what, String remedy) {
 
     Finding finding() {
         return new Finding(

@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** A database of which only the tables are known, as every driver tells them. */
-final class OtherCatalogue implements Catalogue {
+/** The catalogue of any other database. Only its tables are read, through JDBC metadata. */
+final class GenericJdbcCatalogue implements Catalogue {
 
     private final String product;
 
-    OtherCatalogue(String product) {
+    GenericJdbcCatalogue(String product) {
         this.product = product;
     }
 
