@@ -60,6 +60,10 @@ final class DeclarationTrees {
 
     private SourceFile.Import imported(ImportTree each) {
         String name = statements.name(each.getQualifiedIdentifier());
+        // ImportTree.isModule() does not exist in the oldest supported compiler.
+        if (each.toString().startsWith("import module ")) {
+            return SourceFile.Import.ofModule(name);
+        }
         boolean onDemand = name.endsWith(".*");
         return new SourceFile.Import(onDemand ? name.substring(0, name.length() - 2) : name, each.isStatic(), onDemand);
     }

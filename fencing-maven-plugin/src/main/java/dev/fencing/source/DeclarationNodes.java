@@ -73,7 +73,10 @@ final class DeclarationNodes {
                 .orElse(List.of());
         List<SourceFile.Import> imports = new ArrayList<>(source.imports());
         for (ImportDeclaration each : unit.getImports()) {
-            imports.add(new SourceFile.Import(each.getNameAsString(), each.isStatic(), each.isAsterisk()));
+            imports.add(
+                    each.isModule()
+                            ? SourceFile.Import.ofModule(each.getNameAsString())
+                            : new SourceFile.Import(each.getNameAsString(), each.isStatic(), each.isAsterisk()));
         }
         List<TypeDeclaration> types =
                 unit.getTypes().stream().map(each -> type(each, name)).toList();

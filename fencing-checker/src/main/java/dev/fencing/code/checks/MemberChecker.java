@@ -1,5 +1,6 @@
 package dev.fencing.code.checks;
 
+import dev.fencing.code.dataflow.Invocations;
 import dev.fencing.code.entity.OrmAnalysis;
 import dev.fencing.code.heuristics.SqlShapes;
 import dev.fencing.code.library.FencingRuntime;
@@ -136,7 +137,7 @@ public final class MemberChecker {
         new EntityCheck(module, declarations).updates(body);
         Set<SqlUse> counted = new HashSet<>();
         for (SqlUse use : body.uses()) {
-            if (!isGeneratedText(use) && !orm.accepts(use) && use(body, use)) {
+            if (!isLeftToCallers(body, use) && !isGeneratedText(use) && !orm.accepts(use) && use(body, use)) {
                 counted.add(use);
             }
         }
@@ -157,6 +158,14 @@ public final class MemberChecker {
             }
             inFile.add(body.place(), problem);
         }
+    }
+
+    private boolean isLeftToCallers(MethodState body, SqlUse use) {
+        return use.isUnfinished()
+                && body.place()
+                        .member()
+                        .filter(helper -> Invocations.leavesStatementToCallers(module, helper))
+                        .isPresent();
     }
 
     /** Markup and messages can have very many values. Unless one is like a write, they are not worth parsing. */

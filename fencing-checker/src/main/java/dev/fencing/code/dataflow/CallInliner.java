@@ -160,6 +160,13 @@ final class CallInliner {
         if (result instanceof Value.DeclaredText) {
             return Optional.of(result);
         }
+        if ((result instanceof Value.Building || result instanceof Value.Wrapped)
+                && Invocations.leavesStatementToCallers(body.module(), new Member(in.get(), method.get()))) {
+            if (result instanceof Value.Building begun) {
+                begun.statements().forEach(each -> each.returnTo(call.span()));
+            }
+            return Optional.of(result);
+        }
         if (result instanceof Value.Text) {
             // SQL that depends on the arguments cannot have been checked in the callee's file.
             boolean passedThrough = !result.cells().isEmpty() || values.stream().anyMatch(SqlShapes::isWrite);

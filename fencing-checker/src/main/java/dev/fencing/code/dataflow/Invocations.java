@@ -1,6 +1,7 @@
 package dev.fencing.code.dataflow;
 
 import dev.fencing.code.heuristics.SqlShapes;
+import dev.fencing.code.library.LibraryTypes;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -20,10 +21,20 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** Evaluates a callee in the context of its arguments. Recursion over scalar arguments is iterated to a fixed point. */
-record Invocations(MethodState caller, ExpressionEvaluator evaluator, Receiver receiver) {
+public record Invocations(MethodState caller, ExpressionEvaluator evaluator, Receiver receiver) {
 
     Invocations(MethodState caller, ExpressionEvaluator evaluator, boolean onThis) {
         this(caller, evaluator, onThis ? caller.receiver() : new Receiver(Optional.empty()));
+    }
+
+    /** Whether a built statement that a method returns is checked as each caller completes it, and not before. */
+    public static boolean leavesStatementToCallers(ProgramIndex module, Member helper) {
+        Permissions permissions = Permissions.of(module);
+        // A helper that may take its table as an argument is modelled at the call, instead of being evaluated.
+        return permissions.isCheckedAtCallers(helper)
+                && permissions.isOnlyCalled(helper)
+                && !LibraryTypes.isStatementBuilder(
+                        module.qualified(helper.method().result(), helper.in()));
     }
 
     /** Evaluates a method. If it is in another file, what it does is reported at {@code call}. */
@@ -74,6 +85,9 @@ record Invocations(MethodState caller, ExpressionEvaluator evaluator, Receiver r
             Optional<Value> next = assumed.map(each -> new Value.Plain(Lattice.join(
                     each.origin(""), result instanceof Value.Plain plain ? plain.origin() : new Source.Unknown())));
             if (next.equals(assumed)) {
+                if (leavesStatementToCallers(caller.module(), new Member(in, method))) {
+                    body.uses().removeIf(SqlUse::isUnfinished);
+                }
                 adopt(
                         body,
                         method.isPrivate()

@@ -31,6 +31,7 @@ import dev.fencing.code.library.Operation.WritesEntity;
 import dev.fencing.code.library.Operation.WritesOwn;
 import dev.fencing.code.library.Operation.WritesTable;
 import java.util.List;
+import java.util.Set;
 
 /** {@code org.jooq}: plain SQL, the query builder and updatable records. */
 public final class Jooq {
@@ -63,8 +64,11 @@ public final class Jooq {
                     "executeInsert",
                     "executeUpdate",
                     "executeDelete")
-            .types(CONFIGURATION)
+            .method(new Returns(CONFIGURATION), "configuration")
+            .types(CONFIGURATION, "org.jooq.impl.DefaultConfiguration")
+            .method(new Returns(CONFIGURATION), "derive", "deriveSettings", "set")
             .method(new Returns(CONTEXT), "dsl")
+            .types("org.jooq.impl.TableImpl", "org.jooq.impl.CustomTable", "org.jooq.impl.DefaultConnectionProvider")
             .types(CONTEXT, DSL)
             .method(new Builds(Verb.UPDATE), "update", "updateQuery")
             .method(new Builds(Verb.DELETE), "delete", "deleteFrom", "deleteQuery")
@@ -154,6 +158,21 @@ public final class Jooq {
             .build();
 
     private Jooq() {}
+
+    /** Whether no other library has a method of this name, so that it identifies a context of unknown type. */
+    public static boolean identifiesContext(String method) {
+        return Set.of("loadInto", "mergeInto", "batchStore").contains(method);
+    }
+
+    /** Whether an import is of jOOQ, or of a class that it generates. */
+    public static boolean isImport(String name) {
+        return name.startsWith("org.jooq") || isGenerated(name);
+    }
+
+    /** Whether a qualified name is that of a generated table or record, or of the class that lists the tables. */
+    public static boolean isGenerated(String name) {
+        return (name + ".").contains(".tables.") || (name + ".").contains(".Tables.");
+    }
 
     /** Returns the operations of a {@code DSLContext} method, for receivers of unknown type. */
     public static List<Operation> onContext(String method) {

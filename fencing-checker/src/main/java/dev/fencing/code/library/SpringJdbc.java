@@ -40,6 +40,20 @@ public final class SpringJdbc {
             .types(CORE + "namedparam.NamedParameterJdbcTemplate", CORE + "namedparam.NamedParameterJdbcOperations")
             .method(new Runs(0, new Values.ByName(1), Outcome.COUNT), "update", "batchUpdate")
             .method(new Runs(0, new Values.ByName(1), Outcome.ROWS), "query", "queryFor*", "execute")
+            .method(new Operation.Returns(CORE + "JdbcTemplate"), "getJdbcTemplate", "getJdbcOperations")
+            .types(CORE + "support.JdbcDaoSupport", CORE + "namedparam.NamedParameterJdbcDaoSupport")
+            .method(new Operation.Returns(CORE + "JdbcTemplate"), "getJdbcTemplate")
+            .method(
+                    new Operation.Returns(CORE + "namedparam.NamedParameterJdbcTemplate"),
+                    "getNamedParameterJdbcTemplate")
+            .method(new Operation.Returns(CONNECTION), "getConnection")
+            .types(
+                    CORE + "JdbcTemplate",
+                    CORE + "support.JdbcDaoSupport",
+                    CORE + "namedparam.NamedParameterJdbcDaoSupport")
+            .method(new Operation.Returns("javax.sql.DataSource"), "getDataSource")
+            .types("org.springframework.jdbc.datasource.DataSourceUtils")
+            .method(new Operation.Returns(CONNECTION), "getConnection", "doGetConnection")
             .types(CORE + "simple.JdbcClient")
             .method(new Prepares(0), "sql")
             .method(new Operation.Returns(CORE + "simple.JdbcClient"), "create")

@@ -65,7 +65,9 @@ public final class Names {
         this.file = file;
         this.known = known;
         for (SourceFile.Import each : file.imports()) {
-            if (each.onDemand()) {
+            if (each.isModule()) {
+                continue;
+            } else if (each.onDemand()) {
                 onDemand.add(each);
             } else {
                 imported.putIfAbsent(simple(each.name()), each.name());
@@ -74,6 +76,12 @@ public final class Names {
                 staticImports.add(each);
             }
         }
+        // Every other import shadows those of a module.
+        file.imports().stream()
+                .filter(SourceFile.Import::isModule)
+                .flatMap(each -> ModuleImports.packages(each.name(), known))
+                .distinct()
+                .forEach(name -> onDemand.add(new SourceFile.Import(name, false, true)));
     }
 
     /**

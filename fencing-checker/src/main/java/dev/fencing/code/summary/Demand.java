@@ -2,6 +2,7 @@ package dev.fencing.code.summary;
 
 import dev.fencing.code.library.Libraries;
 import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.models.mybatis.InheritedWrites;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
@@ -233,13 +234,21 @@ public final class Demand {
                 depends.accept(Names.simple(parameter.type()), name);
                 handlesStrings |= isString(parameter.type());
             }
-            if (fencing || method.result().endsWith("Clause")) {
+            if (fencing || method.result().endsWith("Clause") || writesForCallers(type, method)) {
                 names.add(name);
             } else if (sql && handlesStrings) {
                 Trees.forEachExpression(method, each -> export(each, name, depends));
             }
         }
         type.types().forEach(inner -> index(inner, fencing, sql, depends));
+    }
+
+    private boolean writesForCallers(TypeDeclaration type, Method method) {
+        return type.kind() == TypeDeclaration.Kind.INTERFACE
+                && !type.supertypes().isEmpty()
+                && module.type(type.qualifiedName())
+                        .filter(in -> new InheritedWrites(module).isOne(in, method))
+                        .isPresent();
     }
 
     private static boolean isString(String type) {

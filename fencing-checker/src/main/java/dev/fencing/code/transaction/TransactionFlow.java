@@ -160,7 +160,8 @@ public final class TransactionFlow {
         } else if (expression instanceof Expression.New created) {
             wrapped(created, "<init>", created.arguments()).ifPresent(from -> derivations.add(from, created));
         } else if (expression instanceof Expression.Call call) {
-            wrapped(call, call.name(), call.arguments())
+            reconfigured(call)
+                    .or(() -> wrapped(call, call.name(), call.arguments()))
                     .or(call::receiver)
                     .ifPresent(from -> derivations.add(from, call));
         }
@@ -168,6 +169,26 @@ public final class TransactionFlow {
 
     private Optional<Expression> wrapped(Expression call, String method, List<Expression> arguments) {
         return arguments.stream().findFirst().filter(first -> ConnectionWrappers.wraps(owner(call), method));
+    }
+
+    /** A shared configuration that is changed in place may be changed again by another thread. */
+    private Optional<Object> reconfigured(Expression.Call call) {
+        return call.arguments().stream()
+                .findFirst()
+                .filter(first -> ConnectionWrappers.reconfigures(owner(call), call.name(), typeOfSetting(first)))
+                .map(first ->
+                        call.name().equals("derive") || Trees.root(call) instanceof Expression.New ? first : UNKNOWN);
+    }
+
+    /** Returns the type of an argument, also for a constant of an enum, or a chain of setters, that has no source. */
+    private String typeOfSetting(Expression argument) {
+        Expression root = Trees.root(argument);
+        return types(argument)
+                .flatMap(types -> types.of(argument)
+                        .or(() -> root instanceof Expression.Select constant
+                                ? types.named(constant.target())
+                                : types.of(root).filter(any -> root instanceof Expression.New)))
+                .orElse("");
     }
 
     /** Calls are matched by name and arity. That may add call sites, but never loses one. */

@@ -22,7 +22,17 @@ public record SourceFile(
      *
      * @param name qualified, without the star
      */
-    public record Import(String name, boolean isStatic, boolean onDemand) {}
+    public record Import(String name, boolean isStatic, boolean onDemand, boolean isModule) {
+
+        public Import(String name, boolean isStatic, boolean onDemand) {
+            this(name, isStatic, onDemand, false);
+        }
+
+        /** Returns {@code import module name;} */
+        public static Import ofModule(String name) {
+            return new Import(name, false, true, true);
+        }
+    }
 
     /** Returns the source text of a range. */
     public String written(Span span) {

@@ -205,6 +205,11 @@ public final class Callees {
                 return found;
             }
         }
+        List<Operation> guessed =
+                owner.isEmpty() || owner.equals(Names.OBJECT) ? new UntypedCalls(types).operations(call) : List.of();
+        if (!guessed.isEmpty()) {
+            return guessed;
+        }
         // No other library has a method such as deleteRow() without arguments.
         boolean mayBeRows = owner.isEmpty() && call.arguments().isEmpty();
         return StoredRecords.base(owner, module)

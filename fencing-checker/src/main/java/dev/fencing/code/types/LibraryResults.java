@@ -53,7 +53,11 @@ record LibraryResults(BodyTypes types) {
         StaticType first = call.arguments().isEmpty()
                 ? StaticType.ANY
                 : types.type(call.arguments().get(0));
-        Optional<StaticType> special = (call.arguments().isEmpty() ? byName(call, name) : generatedRecord(call))
+        Optional<StaticType> special = generatedRecord(call)
+                .or(() -> call.arguments().isEmpty() ? byName(call, name) : Optional.empty())
+                .or(() -> Optional.of(receiver)
+                        .filter(any ->
+                                StoredRecords.returnsSame(name) && StoredRecords.isOne(receiver.name(), types.module)))
                 .or(() -> new Repositories(types.module)
                         .entity(receiver)
                         .map(row -> ManagedEntities.returnsEntity(name) ? row.guess() : StaticType.listOf(row)))
@@ -104,7 +108,12 @@ record LibraryResults(BodyTypes types) {
 
     /** Recognises {@code newRecord(STOCK)} and {@code selectFrom(STOCK)}, whose generated classes may be missing. */
     private Optional<StaticType> generatedRecord(Expression.Call call) {
-        Expression table = call.arguments().get(0);
+        if (call.arguments().isEmpty() && !call.name().equals("newRecord")) {
+            return Optional.empty();
+        }
+        Expression table = call.arguments().isEmpty()
+                ? types.receiver(call)
+                : call.arguments().get(0);
         boolean many = LibraryTypes.returnsRecords(call.name(), true);
         return Optional.of(Trees.nameOf(table))
                 .filter(name -> (many

@@ -21,7 +21,8 @@ public final class BuiltStatement implements Mutable {
         void in(StatementParts parts, boolean sure);
     }
 
-    private final Span at;
+    private Span at;
+    private Optional<Span> continuation = Optional.empty();
     private final Mutations mutations;
     private final Verb verb;
     private final Fragment table;
@@ -51,7 +52,14 @@ public final class BuiltStatement implements Mutable {
         return library;
     }
 
+    /** Notes that a helper has returned the statement to this call, which is its position once a step is added. */
+    public void returnTo(Span call) {
+        continuation = Optional.of(call);
+        use = Optional.empty();
+    }
+
     private void add(Change change) {
+        at = continuation.orElse(at);
         mutations.record(batches + ":" + steps.size());
         steps.add(change);
         use = Optional.empty();

@@ -271,6 +271,11 @@ public final class SqlUse {
                 .map(found -> rebinding.isUnproved() || is(Trait.REBOUND) ? found.unproved() : found);
     }
 
+    /** Whether it is a built statement that its method returns without executing it. */
+    public boolean isUnfinished() {
+        return is(Trait.BUILT) && is(Trait.RETURNED) && !is(Trait.COUNTED);
+    }
+
     /** Returns every value that is known to be bound. */
     public Stream<Bound> allBound() {
         return Stream.concat(

@@ -9,6 +9,7 @@ import dev.fencing.code.library.Operation.Values;
 import dev.fencing.code.models.jdk.NamedParameterModel;
 import dev.fencing.code.models.jdk.StringListModel;
 import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.models.mybatis.InheritedWrites;
 import dev.fencing.code.models.mybatis.WrapperModel;
 import dev.fencing.code.models.orm.ImplicitWrites;
 import dev.fencing.code.models.orm.QueryParts;
@@ -78,6 +79,9 @@ public final class StatementModel implements LibraryModel {
                         .of(call)
                         .filter(callee -> callee.isFencedWrite())
                         .isPresent();
+        if (!fencedRepositoryMethod && new InheritedWrites(body.module()).isCalled(body, call)) {
+            generated.own(call);
+        }
         return fencedRepositoryMethod || (!writesRow && body.callees().hasSource(call))
                 ? Optional.empty()
                 : call(call, owner.orElse(""), operations);
@@ -184,7 +188,7 @@ public final class StatementModel implements LibraryModel {
 
             if (operation instanceof Operation.WritesOwn) {
                 others(call, -1);
-                generated.own(body.types().type(body.types().receiver(call)), call.span(), call.name());
+                generated.own(call);
                 return true;
             }
         }

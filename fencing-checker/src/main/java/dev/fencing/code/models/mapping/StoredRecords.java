@@ -1,10 +1,13 @@
 package dev.fencing.code.models.mapping;
 
+import dev.fencing.code.library.Jooq;
+import dev.fencing.code.library.Operation;
 import dev.fencing.code.resolve.Generics;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.StaticType;
 import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Trees;
 import java.util.List;
 import java.util.Locale;
@@ -16,11 +19,38 @@ import java.util.stream.Stream;
  * taken for a row of {@code inventory}.
  */
 public final class StoredRecords {
-    private static final String BASE = "org.jooq.UpdatableRecord";
+    /** The type of a record of any table. */
+    public static final String ANY = "org.jooq.UpdatableRecord";
+
     private static final List<String> BASES =
-            List.of(BASE, "org.jooq.impl.UpdatableRecordImpl", "org.jooq.TableRecord", "org.jooq.impl.TableRecordImpl");
+            List.of(ANY, "org.jooq.impl.UpdatableRecordImpl", "org.jooq.TableRecord", "org.jooq.impl.TableRecordImpl");
 
     private StoredRecords() {}
+
+    public static boolean isImportedBy(SourceFile file) {
+        return file.imports().stream().map(SourceFile.Import::name).anyMatch(Jooq::isImport);
+    }
+
+    /** Whether a class has a name that the generator gives. */
+    public static boolean isGenerated(String type) {
+        return Jooq.isGenerated(type);
+    }
+
+    /** Returns how a method of a {@code DSLContext} writes records or a table with generated SQL. */
+    public static List<Operation> writesOfContext(String method) {
+        return Jooq.onContext(method).stream()
+                .filter(each -> each instanceof Operation.WritesEntity || each instanceof Operation.WritesTable)
+                .toList();
+    }
+
+    public static boolean identifiesContext(String method) {
+        return Jooq.identifiesContext(method);
+    }
+
+    /** Whether a method of a record returns that record or a copy of it. */
+    public static boolean returnsSame(String method) {
+        return method.matches("copy|original|with|(set|value)\\w+");
+    }
 
     /** Whether a type is a record, or is missing and named like one. */
     public static boolean isOne(String type, ProgramIndex module) {
@@ -52,7 +82,7 @@ public final class StoredRecords {
 
     /** Returns the library type whose methods a record is assumed to have. */
     public static Optional<String> base(String type, ProgramIndex module) {
-        return isOne(type, module) ? Optional.of(BASE) : Optional.empty();
+        return isOne(type, module) ? Optional.of(ANY) : Optional.empty();
     }
 
     /** Returns the table in {@code super(Inventory.INVENTORY)}, or else the one that the class name suggests. */

@@ -136,6 +136,16 @@ public record ImplicitWrites(MethodState body, Evaluator evaluator) {
                         query));
     }
 
+    /** Records a write by the receiver of a call. One of unknown type has been taken for a record of any table. */
+    public void own(Expression.Call call) {
+        StaticType type = body.types().type(body.types().receiver(call));
+        boolean unknown = body.callees()
+                .ownerOrSelf(call)
+                .filter(owner -> !owner.equals(Names.OBJECT))
+                .isEmpty();
+        own(unknown ? StaticType.of(StoredRecords.ANY) : type, call.span(), call.name());
+    }
+
     /** Records a write by a repository, an active record or a data access object. */
     public void own(StaticType type, Span at, String method) {
         Optional<StaticType> rows = new Repositories(body.module()).entity(type);

@@ -1,0 +1,86 @@
+package dev.fencing.code.models.mybatis;
+
+import dev.fencing.code.library.MyBatis;
+import dev.fencing.code.library.MyBatisPlus;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.library.SqlAnnotations;
+import dev.fencing.code.resolve.Member;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.tree.TypeDeclaration;
+import dev.fencing.code.types.BodyTypes;
+import dev.fencing.code.value.Callee;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.Set;
+
+/**
+ * Finds the methods of a MyBatis-Plus mapper that have source but write with generated SQL: those that redeclare one of
+ * the library, and the default methods of a generic mapper. Each call of them writes the table of its receiver.
+ */
+public record InheritedWrites(ProgramIndex module) {
+
+    /** A call from one such method to another is left to the callers of the first. */
+    public boolean isCalled(MethodState body, Expression.Call call) {
+        return body.callees().of(call).filter(this::isOne).isPresent()
+                && !(Trees.isItself(body.types().receiver(call))
+                        && body.place()
+                                .method()
+                                .filter(caller -> isOne(body.place().in(), caller))
+                                .isPresent());
+    }
+
+    private boolean isOne(Callee callee) {
+        return module.type(callee.owner())
+                .filter(this::isMapper)
+                .flatMap(in -> module.methods().declaration(callee).filter(method -> isOne(in, method)))
+                .isPresent();
+    }
+
+    public boolean isOne(Known in, Method method) {
+        if (!isMapper(in) || module.methods().callee(in, method).isFencedWrite()) {
+            return false;
+        }
+        if (method.body().isPresent()) {
+            return !in.type().parameters().isEmpty() && writes(new Member(in, method));
+        }
+        return MyBatisPlus.writes(method.name())
+                && method.annotations().stream()
+                        .map(each -> module.qualified(each.type(), in))
+                        .noneMatch(each -> MyBatis.isProvider(each)
+                                || SqlAnnotations.holding(each, false).isPresent());
+    }
+
+    private boolean isMapper(Known in) {
+        return in.type().kind() == TypeDeclaration.Kind.INTERFACE
+                && module.withSupertypes(in.type().qualifiedName()).stream().anyMatch(MyBatisPlus::isRepository);
+    }
+
+    /** Whether a method, or one that it calls on the same mapper, writes the mapper's rows. */
+    private boolean writes(Member start) {
+        Set<Member> seen = new HashSet<>(Set.of(start));
+        for (Deque<Member> pending = new ArrayDeque<>(seen); !pending.isEmpty(); ) {
+            BodyTypes types = BodyTypes.in(module, pending.pop());
+            for (Expression.Call call : types.syntax().calls()) {
+                boolean onItself = Trees.isItself(types.receiver(call));
+                if (types.callees().operations(call).stream()
+                        .anyMatch(each -> each instanceof Operation.WritesEntity
+                                || (onItself && each instanceof Operation.WritesOwn))) {
+                    return true;
+                }
+                types.callees()
+                        .of(call)
+                        .filter(any -> onItself)
+                        .flatMap(module.methods()::signature)
+                        .filter(seen::add)
+                        .ifPresent(pending::push);
+            }
+        }
+        return false;
+    }
+}
