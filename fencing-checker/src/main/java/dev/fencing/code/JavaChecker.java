@@ -2,6 +2,7 @@ package dev.fencing.code;
 
 import dev.fencing.budget.Diagnostics;
 import dev.fencing.code.checks.BudgetCheck;
+import dev.fencing.code.checks.ClaimEntityCheck;
 import dev.fencing.code.checks.EvaluatedMember;
 import dev.fencing.code.checks.FileEvaluator;
 import dev.fencing.code.checks.JobCalls;
@@ -42,6 +43,7 @@ public final class JavaChecker {
     private final OrmAnalysis orm;
     private final JobCalls jobCalls;
     private final JobStartCheck jobStarts;
+    private final ClaimEntityCheck claimEntities;
     private final LocalDate today;
     private final boolean suppressions;
     private final Set<String> answering;
@@ -82,6 +84,7 @@ public final class JavaChecker {
         this.orm = new OrmAnalysis(module, declarations);
         this.jobCalls = new JobCalls(orm, summaries);
         this.jobStarts = new JobStartCheck(orm);
+        this.claimEntities = new ClaimEntityCheck(module, declarations);
         this.today = today;
         this.suppressions = suppressions;
     }
@@ -94,7 +97,7 @@ public final class JavaChecker {
             }
             // Entity changes and calls from jobs are found without evaluating any member.
             return demand.in(file)
-                    .or(() -> jobCalls.isNeeded() || jobStarts.isNeeded()
+                    .or(() -> jobCalls.isNeeded() || jobStarts.isNeeded() || claimEntities.isNeeded()
                             ? Optional.of(member -> false)
                             : Optional.empty())
                     .map(members -> analyse(file, members))
@@ -135,6 +138,7 @@ public final class JavaChecker {
         rules.checkFile(bodies);
         jobCalls.check(file, bodies, rules.found());
         jobStarts.check(file, rules.found());
+        claimEntities.check(file, bodies, rules.found());
         evaluated.forEach(new BudgetCheck(demand, rules.found())::check);
         Diagnostics.record(() -> evaluated.stream()
                 .filter(EvaluatedMember::hasCode)

@@ -161,7 +161,8 @@ final class Compilation {
                                 .toList(),
                         retained.hasClaimStatements(),
                         name -> true,
-                        paths::classFile));
+                        paths::classFile,
+                        context.get(JavaFileManager.class)));
         Declarations own = TableDeclarations.in(module)
                 .and(retained.declarations())
                 .and(Options.declared(state.errorProneOptions().getFlags()));

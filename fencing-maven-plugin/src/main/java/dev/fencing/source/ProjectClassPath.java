@@ -86,7 +86,8 @@ public final class ProjectClassPath implements AutoCloseable {
                 entities,
                 false,
                 names::contains,
-                name -> classFile(manager, name));
+                name -> classFile(manager, name),
+                manager);
     }
 
     private static Optional<byte[]> classFile(StandardJavaFileManager manager, String binaryName) {

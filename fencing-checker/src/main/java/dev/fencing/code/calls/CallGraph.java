@@ -105,6 +105,16 @@ public final class CallGraph {
                                 == member.method().parameters().size());
     }
 
+    /** Returns the compiled implementations of a compiled abstract method. This searches the class path. */
+    public Stream<Member> compiledImplementations(Member member) {
+        return !member.isCompiled() || member.method().body().isPresent()
+                ? Stream.empty()
+                : module.outside().subtypes(member.className(), root(member.className())).stream()
+                        .flatMap(type -> declared(type, member.method().name()).stream())
+                        .filter(each -> each.method().parameters().size()
+                                == member.method().parameters().size());
+    }
+
     /** Returns the known subtypes of a type of the application. */
     Stream<String> subtypes(String type) {
         return !isApplication(type)

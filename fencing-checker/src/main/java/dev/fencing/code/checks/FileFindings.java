@@ -118,6 +118,11 @@ public final class FileFindings {
         used.addAll(allowances);
     }
 
+    /** Removes a finding that a more precise one replaces. */
+    void withdraw(Rule rule, Span at) {
+        findings.remove(rule + "@" + at.start());
+    }
+
     /** The allowances at the declaration of a constant. */
     private List<Allowance> ofField(String qualified) {
 

@@ -137,7 +137,9 @@ public final class MemberChecker {
         new EntityCheck(module, declarations).updates(body);
         Set<SqlUse> counted = new HashSet<>();
         for (SqlUse use : body.uses()) {
-            if (!isLeftToCallers(body, use) && !isGeneratedText(use) && !orm.accepts(use) && use(body, use)) {
+            Optional<WriteSite> byRecord = nonJobWriters.recordWrite(body, use, declarations);
+            byRecord.ifPresent(inFile::add);
+            if (byRecord.isEmpty() && !isLeftToCallers(body, use) && !isGeneratedText(use) && !orm.accepts(use) && use(body, use)) {
                 counted.add(use);
             }
         }

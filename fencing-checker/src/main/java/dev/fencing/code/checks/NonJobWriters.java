@@ -4,6 +4,8 @@ import dev.fencing.code.calls.CallGraph;
 import dev.fencing.code.entity.JobCode;
 import dev.fencing.code.entity.JobMethods;
 import dev.fencing.code.entity.Roles;
+import dev.fencing.code.models.orm.ImplicitWrites;
+import dev.fencing.code.models.orm.RecordColumns;
 import dev.fencing.code.resolve.Member;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
@@ -16,7 +18,10 @@ import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
+import dev.fencing.rule.WriteContext;
+import dev.fencing.rule.WriteSite;
 import dev.fencing.table.Declarations;
+import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -43,6 +48,25 @@ final class NonJobWriters {
                         || isInJobCode(body, use.at())
                 ? Map.of()
                 : tables;
+    }
+
+    /** Returns the write of a jOOQ record that leaves the epoch alone, if that is what a generated statement is. */
+    Optional<WriteSite> recordWrite(MethodState body, SqlUse use, Declarations declared) {
+        return use.generated()
+                .flatMap(kind -> ImplicitWrites.table(use)
+                        .flatMap(declared::fenced)
+                        .filter(FencedTable::hasEpochColumn)
+                        .flatMap(table -> new WriteContext(false, true, at(body, use))
+                                .nonJobReason(table.name())
+                                .filter(any -> new RecordColumns(module, body.types(), table).keepsEpoch(use.at()))
+                                .map(reason -> new WriteSite(
+                                                table.name().toString(),
+                                                kind,
+                                                body.file().path(),
+                                                use.at().start(),
+                                                WriteSite.Status.FENCED,
+                                                "")
+                                        .allowed("Not a job: " + reason))));
     }
 
     /** Returns the invalid declarations in a type and its members. */

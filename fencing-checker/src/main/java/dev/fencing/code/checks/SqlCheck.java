@@ -198,7 +198,7 @@ record SqlCheck(
         }
         return finding.table()
                 .map(table -> declarations.fenced(Names.table(table)).isEmpty())
-                .orElse(queries.declarations().isEmpty());
+                .orElse(queries.declarations().fenced().isEmpty());
     }
 
     /** Rewords the fix in the API of the query builder. */

@@ -22,6 +22,8 @@ final class Bytecode {
 
     private final ByteBuffer bytes;
     private final int[] constants;
+    private final String owner;
+    private final List<Integer> parents = new ArrayList<>();
     private final List<Integer> bootstraps = new ArrayList<>();
     private final Map<String, List<Code>> methods = new HashMap<>();
 
@@ -42,9 +44,11 @@ final class Bytecode {
             i += tag == 5 || tag == 6 ? 2 : 1;
         }
         skip(2);
-        String owner = className(bytes.getChar());
-        skip(2);
-        skip(2 * bytes.getChar());
+        owner = className(bytes.getChar());
+        parents.add((int) bytes.getChar());
+        for (int count = bytes.getChar(); count > 0; count--) {
+            parents.add((int) bytes.getChar());
+        }
         // Fields and methods have the same layout.
         readMembers(owner);
         readMembers(owner);
@@ -55,6 +59,18 @@ final class Bytecode {
                 skip(2 * bytes.getChar());
             }
         });
+    }
+
+    String name() {
+        return owner;
+    }
+
+    /** Returns the superclass and the interfaces that the class names. */
+    List<String> supertypes() {
+        return parents.stream()
+                .filter(constant -> constant != 0)
+                .map(this::className)
+                .toList();
     }
 
     /** Returns the methods of this name, without bridge methods. */

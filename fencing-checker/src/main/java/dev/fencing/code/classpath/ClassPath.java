@@ -34,6 +34,7 @@ import javax.lang.model.type.TypeMirror;
 import javax.lang.model.util.ElementFilter;
 import javax.lang.model.util.Elements;
 import javax.lang.model.util.Types;
+import javax.tools.JavaFileManager;
 
 /** The classes on a class path. */
 public final class ClassPath implements Outside {
@@ -41,6 +42,7 @@ public final class ClassPath implements Outside {
     private final Elements elements;
     private final Optional<ModuleElement> module;
     private final Types types;
+    private final CompiledSubtypes subtypes;
     private final List<String> entities;
     private final boolean hasClaimStatements;
     private final Predicate<String> mayUseFencing;
@@ -61,7 +63,9 @@ public final class ClassPath implements Outside {
             List<String> entities,
             boolean hasClaimStatements,
             Predicate<String> mayUseFencing,
-            Function<String, Optional<byte[]>> classFiles) {
+            Function<String, Optional<byte[]>> classFiles,
+            JavaFileManager files) {
+        this.subtypes = new CompiledSubtypes(files);
         this.classFiles = classFiles;
         this.elements = elements;
         this.module = module;
@@ -191,6 +195,11 @@ public final class ClassPath implements Outside {
                                 .map(Bytecode::new))
                 .map(file -> CompiledBody.of(file, method, erased))
                 .orElse(method);
+    }
+
+    @Override
+    public List<String> subtypes(String type, String rootPackage) {
+        return subtypes.of(type, rootPackage);
     }
 
     @Override

@@ -17,6 +17,7 @@ import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.table.FencedTable;
@@ -40,6 +41,8 @@ public final class EntityChanges {
 
     private record Result(Member method, Change change) {}
 
+    private record Passed(Member member, Origin origin) {}
+
     private static final Pattern VALUE_TYPE =
             Pattern.compile("[a-z]+|Boolean|Double|java\\.(?:lang\\.(?!Object)|math\\.|time\\.|util\\.UUID).*");
 
@@ -49,6 +52,7 @@ public final class EntityChanges {
     private final IdentityHashMap<Object, ReachingUses> variables = new IdentityHashMap<>();
     private final Fixpoint<Member, Integer> savedParameters = new Fixpoint<>(this::findSavedParameters);
     private final Fixpoint<Result, Origin> results = new Fixpoint<>(this::traceResult);
+    private final Fixpoint<Passed, Boolean> loaded = new Fixpoint<>(this::isLoaded);
     private final Fixpoint<Member, Origin> summaries = new Fixpoint<>(this::summarize);
 
     public EntityChanges(CallGraph graph, FencedEntities entities, TransactionScopes scopes) {
@@ -92,10 +96,7 @@ public final class EntityChanges {
      * Whether a change is checked where the member is called, or affects an object that a framework has just created.
      */
     public boolean isLeftToCallers(Member member, Site site) {
-        int position = site.origin().parameter();
-        if (site.origin().source() == Source.PARAMETER
-                && position >= 0
-                && has(member.method().parameters().get(position).annotations(), ManagedEntities.DESERIALIZED)) {
+        if (isDeserialized(member, site.origin())) {
             return true;
         }
         return isPassedOn(member, site)
@@ -106,7 +107,10 @@ public final class EntityChanges {
                         || member.method().annotations().stream()
                                 .anyMatch(each -> ManagedEntities.isWriteCallback(Names.simple(each.type())))
                         || scopes.needsCallersTransaction(member)
-                        || !graph.callers(member).isEmpty());
+                        || !graph.callers(member).isEmpty()
+                        // Another module may call it through its interface, and then finds it on the class path.
+                        || graph.overridden(member)
+                                .anyMatch(each -> each.method().body().isEmpty() && !each.isCompiled()));
     }
 
     /** Returns the origins of the entities that a call saves or deletes. */
@@ -120,6 +124,39 @@ public final class EntityChanges {
         OriginTrace trace = trace(body);
         trace.follow(call.arguments(), Change.ANY.of(type).inElement());
         return trace.origins();
+    }
+
+    /** Whether an entity with one of these origins may have been loaded, by the member or by its callers. */
+    public boolean mayBeLoaded(Member member, Set<Origin> origins) {
+        return origins.stream()
+                .map(origin -> loaded.get(new Passed(member, origin)))
+                .toList()
+                .contains(Set.of(true));
+    }
+
+    private Set<Boolean> isLoaded(Passed passed) {
+        Member member = passed.member();
+        Origin origin = passed.origin();
+        if (origin.source() != Source.PARAMETER) {
+            return origin.source() == Source.SAVED ? Set.of() : Set.of(true);
+        } else if (isDeserialized(member, origin)) {
+            return Set.of();
+        }
+        boolean loads = scopes.isEntryPoint(member) || graph.callers(member).isEmpty();
+        for (CallGraph.Site site : graph.callers(member)) {
+            OriginTrace trace = trace(graph.body(site.caller()));
+            trace.resume(site.call(), member, origin);
+            loads |= mayBeLoaded(site.caller(), trace.origins());
+        }
+        return loads ? Set.of(true) : Set.of();
+    }
+
+    private static boolean isDeserialized(Member member, Origin origin) {
+        return origin.source() == Source.PARAMETER
+                && origin.parameter() >= 0
+                && has(
+                        member.method().parameters().get(origin.parameter()).annotations(),
+                        ManagedEntities.DESERIALIZED);
     }
 
     /** Whether a call is one of a library's methods that save or delete entities. */
@@ -168,10 +205,15 @@ public final class EntityChanges {
                         .allMatch(each -> each.method().body().isEmpty()
                                 && mappingTargets(each).isEmpty()
                                 && each.in().type().annotations().stream()
-                                        .anyMatch(annotation -> graph.module()
-                                                .names(each.in().file())
-                                                .qualified(annotation.type(), "")
-                                                .equals(ManagedEntities.MAPPER)));
+                                        .anyMatch(annotation ->
+                                                isMapper(annotation, each.in().file())));
+    }
+
+    private boolean isMapper(Annotation annotation, SourceFile file) {
+        String type = graph.module().names(file).qualified(annotation.type(), "");
+        return type.equals(ManagedEntities.MAPPER)
+                || file.imports().stream()
+                        .anyMatch(each -> each.onDemand() && (each.name() + "." + type).equals(ManagedEntities.MAPPER));
     }
 
     /** Whether a callee may store entities in an argument. */
@@ -193,6 +235,7 @@ public final class EntityChanges {
 
     boolean mayHoldEntity(String type) {
         return !VALUE_TYPE.matcher(type).matches()
+                && !Containers.isValue(type)
                 && graph.module()
                         .type(type)
                         .filter(known -> known.type().kind() == TypeDeclaration.Kind.ENUM)
@@ -257,7 +300,7 @@ public final class EntityChanges {
         if (Stream.concat(body.operands(call, TypedBody.RECEIVER, false).stream(), call.arguments().stream())
                 .anyMatch(each -> mayBeStored(
                         body.type(each).content().name(), body.type(each).isContainer()))) {
-            body.targets(call)
+            changers(body, call)
                     .forEach(callee -> summaries.get(callee).forEach(origin -> trace.resume(call, callee, origin)));
         }
         if (body.types().passesValue(call) && !call.name().startsWith("with")) {
@@ -275,6 +318,20 @@ public final class EntityChanges {
                 .flatMap(type -> ManagedEntities.copiesInto(type, call.name()).stream())
                 .forEach(position -> trace.follow(body.operands(call, position, false), Change.ANY));
         return trace.origins();
+    }
+
+    /** Returns the targets of a call and, if it passes an entity, their implementations in other modules. */
+    private Stream<Member> changers(TypedBody body, Expression.Call call) {
+        List<Member> targets = body.targets(call);
+        boolean searches = !targets.isEmpty()
+                && body.stored(body.type(body.receiver(call))).isEmpty()
+                && (body.syntax().isReference(call)
+                        || call.arguments().stream()
+                                .anyMatch(each ->
+                                        isMapped(body.type(each).content().name())));
+        return searches
+                ? Stream.concat(targets.stream(), targets.stream().flatMap(graph::compiledImplementations))
+                : targets.stream();
     }
 
     private static Optional<Expression> assigned(TypedBody body, Expression expression) {

@@ -24,6 +24,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /** Follows a changed object backwards through one body. An entity that is not proved new counts as managed. */
 final class OriginTrace {
@@ -127,7 +128,7 @@ final class OriginTrace {
         } else if (value instanceof Expression.Call call) {
             call(call, change);
         } else if (value instanceof Expression.New created) {
-            created(value, created.arguments(), change);
+            created(value, storable(syntax.asCall(created)), change);
         } else if (value instanceof Expression.Array array) {
             follow(array.elements(), change);
         } else if (value instanceof Expression.Cast cast) {
@@ -152,6 +153,7 @@ final class OriginTrace {
             followField(value, body.field(value).get(), change);
         } else if (!(value instanceof Expression.Value
                 || value instanceof Expression.Concatenation
+                || isOfValueType(value)
                 || (value instanceof Expression.Operation operation
                         && !operation.operands().isEmpty()))) {
             initialValue(value, change);
@@ -202,7 +204,9 @@ final class OriginTrace {
         Expression operand = use;
         for (Optional<Expression> parent = syntax.parent(use); parent.isPresent(); parent = syntax.parent(operand)) {
             if (parent.get() instanceof Expression.Assignment assignment) {
-                follow(assignment.value(), change);
+                if (!Containers.isValue(body.type(assignment.target()).name())) {
+                    follow(assignment.value(), change);
+                }
             } else if (parent.get() instanceof Expression.Call call) {
                 if (syntax.consumer(operand).isPresent() && analysis.mayFill(body, call, operand)) {
                     origins.add(change.from(Source.MANAGED));
@@ -211,7 +215,7 @@ final class OriginTrace {
                         ? Containers.mutates(call.name())
                         : change.depth() == Depth.REACHABLE) {
                     // Only an entity is changed while it is the key of a map.
-                    follow(change.entity().isEmpty() ? lastArgument(call) : call.arguments(), change);
+                    follow(change.entity().isEmpty() ? lastArgument(call) : storable(call), change);
                 }
             }
             operand = parent.get();
@@ -245,7 +249,7 @@ final class OriginTrace {
                     .forEach(step -> created(
                             call,
                             step instanceof Expression.Call part
-                                    ? part.arguments()
+                                    ? storable(part)
                                     : body.types().named(step).isPresent() ? List.of() : List.of(step),
                             change));
         } else if (!callees.isEmpty()) {
@@ -257,7 +261,7 @@ final class OriginTrace {
             } else {
                 // A chained setter returns its receiver, and so does a wither if the value is unchanged.
                 follow(receiver, change);
-                created(call, call.arguments(), change);
+                created(call, storable(call), change);
             }
         } else if (ManagedEntities.isLockedLoad(body.owner(call)) && change.depth() != Depth.REACHABLE) {
             origins.add(change.from(Source.LOCKED));
@@ -268,7 +272,7 @@ final class OriginTrace {
             follow(call.arguments(), change);
         } else if (Containers.isContainer(body.owner(call))) {
             container(call, receiver, change);
-        } else {
+        } else if (!isOfValueType(call)) {
             origins.add(change.from(Source.MANAGED));
         }
     }
@@ -285,6 +289,46 @@ final class OriginTrace {
             follow(flow == Callbacks.Flow.MAP ? List.of() : receiver, change);
             follow(flow == Callbacks.Flow.FILTER || flow == Callbacks.Flow.PEEK ? List.of() : call.arguments(), change);
         }
+    }
+
+    /** Returns the arguments whose parameters can hold an entity. Their own types may be unknown. */
+    private List<Expression> storable(Expression.Call call) {
+        if (body.field(call)
+                .filter(field ->
+                        Containers.isValue(module.qualified(field.field().type(), field.in())))
+                .isPresent()) {
+            return List.of();
+        }
+        List<Member> targets = body.targets(call);
+        return IntStream.range(0, call.arguments().size())
+                .filter(i -> targets.isEmpty()
+                        || syntax.isReference(call)
+                        || targets.stream().anyMatch(callee -> {
+                            List<String> types = module.methods()
+                                    .callee(callee.in(), callee.method())
+                                    .parameterTypes();
+                            return i >= types.size() || !Containers.isValue(types.get(i));
+                        }))
+                .mapToObj(call.arguments()::get)
+                .toList();
+    }
+
+    /** Whether a field or call, as in {@code Instant.now().plus(grace)}, is derived from a number, time or string. */
+    private boolean isOfValueType(Expression value) {
+        Expression step = value;
+        while (step instanceof Expression.Select
+                || (step instanceof Expression.Call call
+                        && call.receiver().isPresent()
+                        && call.arguments().stream()
+                                .noneMatch(each ->
+                                        each instanceof Expression.Lambda || each instanceof Expression.Reference))) {
+            step = body.receiver(step);
+            String type = body.types().ofReceiver(step).orElse("");
+            if (Containers.isValue(type)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static List<Expression> lastArgument(Expression.Call call) {

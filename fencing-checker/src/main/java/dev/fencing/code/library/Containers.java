@@ -23,7 +23,18 @@ public final class Containers {
     private static final Set<String> VIEWS =
             Set.of("iterator", "listIterator", "subList", "reversed", "values", "keySet", "entrySet");
 
+    /** Without a class path, a wildcard import leaves a name unqualified. */
+    private static final Pattern VALUES =
+            Pattern.compile("boolean|byte|char|short|int|long|float|double|java\\.(?:math|time)\\..*"
+                    + "|(?:java\\.(?:lang|util)\\.)?(?:String|Boolean|Short|Integer|Long|Float|Double|Math|UUID|Date|Locale|Currency)"
+                    + "|BigDecimal|BigInteger|Clock|Instant|Duration|(?:Local|Offset|Zoned)(?:Date|Time|DateTime)");
+
     private Containers() {}
+
+    /** Whether a type is a number, time, string or the like, which neither holds nor returns other objects. */
+    public static boolean isValue(String type) {
+        return VALUES.matcher(type).matches();
+    }
 
     public static boolean isContainer(String type) {
         return type.endsWith("[]")

@@ -26,6 +26,11 @@ public interface ClasspathLookup {
         return mapped(type);
     }
 
+    /** Returns the compiled subtypes of a type below a package. The first call for a package reads all its classes. */
+    default List<String> subtypes(String type, String rootPackage) {
+        return List.of();
+    }
+
     /** Whether a class with this qualified name exists. */
     default boolean exists(String type) {
         return !supertypes(type).isEmpty();

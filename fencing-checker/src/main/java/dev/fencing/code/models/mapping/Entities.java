@@ -157,6 +157,10 @@ public final class Entities {
         return camelCase(column);
     }
 
+    public ProgramIndex module() {
+        return module;
+    }
+
     /** Returns the column of an attribute; by default, its name in snake case. */
     public String column(String type, String attribute) {
         return module.field(type, attribute)

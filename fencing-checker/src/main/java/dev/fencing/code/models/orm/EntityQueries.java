@@ -23,12 +23,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Checks JPQL and HQL like SQL, treating each entity of a fenced table as a table. */
+/** Checks JPQL and HQL like SQL, treating each entity of a fenced table or claim table as a table. */
 public final class EntityQueries {
 
     /** The keyword of HQL that increments the version. */
@@ -41,11 +40,13 @@ public final class EntityQueries {
      * The entities that some kind of statement writes.
      *
      * @param tables by their names, the fenced tables that it then writes
+     * @param claims by their names, the claim tables that it then writes
      * @param epochs by their names, the attributes that hold the epoch
      * @param declarations the entities, as tables
      */
     private record Written(
             Map<TableName, FencedTable> tables,
+            Map<TableName, ClaimEntity> claims,
             Map<TableName, String> epochs,
             Declarations declarations,
             FenceChecker checker) {}
@@ -95,8 +96,17 @@ public final class EntityQueries {
                         table.get().fence()));
             }
         }
-        Declarations declarations = new Declarations(asTables, List.of());
-        return new Written(tables, epochs, declarations, new FenceChecker(declarations, today));
+        Map<TableName, ClaimEntity> claims = new LinkedHashMap<>();
+        for (Entity entity : entities.all()) {
+            TableName name = TableName.of(entity.name());
+            entity.rows().stream()
+                    .flatMap(each -> declared.claim(each).stream())
+                    .filter(any -> !tables.containsKey(name))
+                    .forEach(table -> claims.putIfAbsent(name, new ClaimEntity(entities, entity, table)));
+        }
+        Declarations declarations = new Declarations(
+                asTables, claims.values().stream().map(ClaimEntity::asTable).toList());
+        return new Written(tables, claims, epochs, declarations, new FenceChecker(declarations, today));
     }
 
     /** Translates the tables in a context to the entities that are mapped to them. */
@@ -108,10 +118,11 @@ public final class EntityQueries {
         deleted.tables()
                 .forEach((entity, table) ->
                         context.nonJobReason(table.name()).ifPresent(reason -> entities.put(entity, reason)));
-        return new WriteContext(context.inFencedTransaction(), context.generated(), entities);
+        return new WriteContext(
+                context.inFencedTransaction(), context.generated(), entities, List.of(), context.values());
     }
 
-    /** The entities of fenced tables, as tables. */
+    /** The entities of fenced tables and claim tables, as tables. */
     public Declarations declarations() {
         return deleted.declarations();
     }
@@ -153,16 +164,23 @@ public final class EntityQueries {
     /** Rewrites a query so that an embedded attribute looks like a column. */
     private static SqlText plain(SqlText query, Written written) {
         SqlText plain = query.replace(VERSIONED, "");
-        for (String epoch : Set.copyOf(written.epochs().values())) {
+        for (String epoch : Stream.concat(
+                        written.epochs().values().stream(),
+                        written.claims().values().stream().flatMap(ClaimEntity::attributes))
+                .distinct()
+                .toList()) {
             if (epoch.contains(".")) {
                 plain = plain.replace(
                         Pattern.compile("\\b" + epoch.replace(".", "\\s*+\\.\\s*+") + "\\b"), column(epoch));
             }
         }
+        for (ClaimEntity claim : written.claims().values()) {
+            plain = claim.withStatusLiterals(plain);
+        }
         return plain;
     }
 
-    private static String column(String attribute) {
+    static String column(String attribute) {
         return attribute.replace('.', '_').toLowerCase(Locale.ROOT);
     }
 
@@ -182,6 +200,10 @@ public final class EntityQueries {
     private static Finding inTables(Finding finding, Written written) {
         return finding.table()
                 .map(name -> {
+                    ClaimEntity claim = written.claims().get(TableName.of(name));
+                    if (claim != null) {
+                        return claim.inAttributes(finding.of(table(name, written)));
+                    }
                     String epoch = written.epochs().getOrDefault(TableName.of(name), name);
                     return finding.of(table(name, written)).calling(column(epoch), epoch);
                 })
@@ -200,7 +222,10 @@ public final class EntityQueries {
 
     private static String table(String entity, Written written) {
         return Optional.ofNullable(written.tables().get(TableName.of(entity)))
-                .map(each -> each.name().toString())
+                .map(FencedTable::name)
+                .or(() -> Optional.ofNullable(written.claims().get(TableName.of(entity)))
+                        .map(each -> each.table().name()))
+                .map(TableName::toString)
                 .orElse(entity);
     }
 }

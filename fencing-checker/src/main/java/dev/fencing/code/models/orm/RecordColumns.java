@@ -1,0 +1,103 @@
+package dev.fencing.code.models.orm;
+
+import dev.fencing.code.library.LibraryTypes;
+import dev.fencing.code.library.Operation;
+import dev.fencing.code.models.mapping.StoredRecords;
+import dev.fencing.code.resolve.Names;
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.scope.BodySyntax;
+import dev.fencing.code.scope.LocalVariable;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.tree.Statement;
+import dev.fencing.code.tree.Trees;
+import dev.fencing.code.types.BodyTypes;
+import dev.fencing.table.FencedTable;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** jOOQ writes only the columns of a record that were set, so a record that stays in its method may keep the epoch. */
+public record RecordColumns(ProgramIndex module, BodyTypes types, FencedTable table) {
+
+    /** Whether the call at this position writes a record whose epoch and sequence were never set. */
+    public boolean keepsEpoch(Span write) {
+        BodySyntax syntax = types.syntax();
+        return syntax.calls().stream()
+                .filter(call -> call.span().equals(write)
+                        && !syntax.isReference(call)
+                        && call.arguments().size() <= 1
+                        && isWrite(call))
+                .map(call -> call.arguments().isEmpty()
+                        ? types.receiver(call)
+                        : call.arguments().get(0))
+                .anyMatch(record -> !syntax.isReassigned(record)
+                        && syntax.variable(record)
+                                .filter(variable -> variable.declaration() instanceof Statement.Local)
+                                .filter(this::isLeftAlone)
+                                .flatMap(LocalVariable::initialValue)
+                                .filter(this::isUnchanged)
+                                .isPresent());
+    }
+
+    private boolean isUnchanged(Expression value) {
+        if (value instanceof Expression.New created) {
+            return created.arguments().isEmpty()
+                    && created.body().isEmpty()
+                    && StoredRecords.isOne(types.type(created).name(), module);
+        }
+        // With a second argument, newRecord copies all properties of an object.
+        return value instanceof Expression.Call call
+                && (call.name().equals("newRecord")
+                        ? call.arguments().size() == 1
+                        : LibraryTypes.returnsRecords(call.name(), false))
+                && !types.callees().hasSource(call);
+    }
+
+    private boolean isLeftAlone(LocalVariable record) {
+        return types.syntax().uses(record.declaration()).stream()
+                .allMatch(use -> isHarmless(use)
+                        || types.syntax().container(use).orElse(null) instanceof Statement.Return
+                        || (types.syntax().container(use).orElse(null) instanceof Expression.Operation test
+                                && (test.operator().equals("==")
+                                        || test.operator().equals("!="))));
+    }
+
+    private boolean isHarmless(Expression record) {
+        if (!(types.syntax().parent(record).orElse(null) instanceof Expression.Call call)) {
+            return false;
+        } else if (isWrite(call)) {
+            return true;
+        } else if (types.syntax().consumer(record).isPresent()) {
+            return false;
+        } else if (call.name().startsWith("get")) {
+            return true;
+        }
+        // A fluent setter returns the record.
+        return column(call).filter(this::isData).isPresent() && (!types.syntax().isUsed(call) || isHarmless(call));
+    }
+
+    private static Optional<String> column(Expression.Call call) {
+        if (call.name().equals("set") && call.arguments().size() == 2) {
+            return Optional.of(Trees.nameOf(call.arguments().get(0)))
+                    .filter(name -> !name.isEmpty() && name.equals(name.toUpperCase(Locale.ROOT)));
+        }
+        return Optional.of(Names.property(call.name()))
+                .filter(any ->
+                        call.name().matches("set\\p{Lu}.*") && call.arguments().size() == 1);
+    }
+
+    private boolean isData(String name) {
+        return Stream.concat(Stream.of(table.epochColumn()), table.sequenceColumn().stream())
+                .noneMatch(column -> column.replace("_", "").equalsIgnoreCase(name.replace("_", "")));
+    }
+
+    /** A merge also writes the columns that were not set. */
+    private boolean isWrite(Expression.Call call) {
+        return !call.name().toLowerCase(Locale.ROOT).contains("merge")
+                && types.callees().operations(call).stream()
+                        .anyMatch(each -> each instanceof Operation.WritesEntity
+                                || (each instanceof Operation.WritesOwn
+                                        && call.arguments().isEmpty()));
+    }
+}

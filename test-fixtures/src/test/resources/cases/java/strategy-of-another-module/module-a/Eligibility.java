@@ -1,0 +1,7 @@
+package com.example.loans;
+
+public interface Eligibility {
+    boolean applies(Loan loan);
+
+    void waive(Loan loan);
+}
