@@ -14,8 +14,10 @@ import java.lang.annotation.Target;
  * with the reason. Where guards are installed, run them through the runtime's {@code NonJobWrite}. The Spring Boot
  * integration does that for the transactions of an annotated bean.
  *
- * <p>The declaration does not cover job code: {@link FencedWrite} and {@link FencedHandler} methods, and methods that
- * take a claim or its epoch. Job code that calls a non-job writer, directly or indirectly, is reported.
+ * <p>Put it on the class that writes, not on its callers. It does not cover job code: {@link FencedJob},
+ * {@link FencedWrite} and {@link FencedHandler} methods, and methods that take a claim or its epoch. Scheduled methods,
+ * message listeners and background loops are job code too, unless their own method has this annotation. Job code that
+ * calls a non-job writer, directly or indirectly, is reported.
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)

@@ -139,7 +139,11 @@ public final class MemberChecker {
         for (SqlUse use : body.uses()) {
             Optional<WriteSite> byRecord = nonJobWriters.recordWrite(body, use, declarations);
             byRecord.ifPresent(inFile::add);
-            if (byRecord.isEmpty() && !isLeftToCallers(body, use) && !isGeneratedText(use) && !orm.accepts(use) && use(body, use)) {
+            if (byRecord.isEmpty()
+                    && !isLeftToCallers(body, use)
+                    && !isGeneratedText(use)
+                    && !orm.accepts(use)
+                    && use(body, use)) {
                 counted.add(use);
             }
         }

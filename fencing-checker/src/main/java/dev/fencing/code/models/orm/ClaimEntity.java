@@ -26,7 +26,8 @@ record ClaimEntity(Entities entities, Entity entity, ClaimTable table) {
                 table.claimedStatuses(),
                 column(table.leaseColumn()),
                 table.declaredKey().stream().map(this::column).toList(),
-                table.holderColumn().map(this::column), table.leaseKind());
+                table.holderColumn().map(this::column),
+                table.leaseKind());
     }
 
     /** Returns the attributes that stand for the declared columns. */
