@@ -144,7 +144,7 @@ class IsolationTest {
                     .cause()
                     .cause()
                     .isInstanceOf(SQLTransactionRollbackException.class)
-                    .hasMessageStartingWith("not fenced out: retry in a fresh transaction");
+                    .hasMessageStartingWith("the database gave up the transaction; run it again under the same claim");
             return true;
         }
     }

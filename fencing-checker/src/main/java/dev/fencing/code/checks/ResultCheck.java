@@ -110,6 +110,6 @@ final class ResultCheck {
                         + " the update count. A rejected write can go unnoticed.",
                 setting
                         ? "Remove it; the writer throws by default."
-                        : "Use a method that returns the count, such as update(), and stop the job if it is 0.");
+                        : "Use a method that returns the count, such as update() or rowsUpdated(), and stop the job if it is 0.");
     }
 }

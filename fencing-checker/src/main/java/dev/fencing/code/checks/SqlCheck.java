@@ -103,7 +103,7 @@ record SqlCheck(
                 placed = unread(placed);
             }
             if (use.is(SqlUse.Trait.BUILT) && STATEMENT_RULES.contains(placed.rule())) {
-                placed = withBuilderFix(placed, use, text.atUse().text(), body.place());
+                placed = withBuilderFix(placed, use, text.atUse().text(), body.place(), ofBinding);
             }
             if (use.generated().isPresent()) {
                 placed = generated(placed, use.generated().get(), context(body, use));
@@ -202,12 +202,16 @@ record SqlCheck(
     }
 
     /** Rewords the fix in the API of the query builder. */
-    private Finding withBuilderFix(Finding finding, SqlUse use, String statement, EnclosingMember place) {
+    private Finding withBuilderFix(
+            Finding finding, SqlUse use, String statement, EnclosingMember place, boolean ofBinding) {
         Optional<FencedTable> table = finding.table().map(Names::table).flatMap(declarations::fenced);
         if (table.filter(FencedTable::hasEpochColumn).isEmpty() || finding.rule() == Rule.UnparsableSql) {
             return finding;
         }
         BuilderAdvice advice = new BuilderAdvice(table.get(), place);
+        if (ofBinding) {
+            return advice.replacingValue(finding);
+        }
 
         Optional<String> attribute = queries.epoch(BuilderAdvice.entity(statement));
         String written = file.written(use.at());

@@ -5,6 +5,9 @@ import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.state.EnclosingMember;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.tree.SourceFile;
+import dev.fencing.code.tree.Span;
+import dev.fencing.rule.Finding;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.FencedTable.Comparison;
 import java.util.ArrayList;
@@ -21,11 +24,24 @@ public final class BuilderAdvice {
 
     private final FencedTable table;
     private final String token;
+    private final SourceFile file;
 
     /** {@code place} is where the statement is put together, which may be given the claim's token. */
     public BuilderAdvice(FencedTable table, EnclosingMember place) {
         this.table = table;
         this.token = token(place);
+        this.file = place.in().file();
+    }
+
+    /** For a finding at a bound value that is not the epoch. The rest of the statement is right. */
+    public Finding replacingValue(Finding finding) {
+        String value = file.written(new Span(finding.start(), finding.end()));
+        // The value may be inside a map or a helper, and then the finding is at more than the value.
+        return finding.saying(
+                finding.message(),
+                finding.message().contains(" to " + value + ",")
+                        ? "Replace " + value + " with " + token + " wherever it stands for the epoch."
+                        : "Bind " + token + " instead of that value.");
     }
 
     /** For jOOQ. {@code written} is the source of the call that starts the statement. */
@@ -52,7 +68,12 @@ public final class BuilderAdvice {
         Matcher path = LAST_ARGUMENT.matcher(written);
         String epoch = (path.find() ? path.group(1) : "path") + "." + attribute;
         String compares = epoch + (isStrict() ? ".lt(" : ".loe(") + token + ")";
-        return added(statement, attribute, ".set(" + epoch + ", " + token + ")", ".where(" + compares + ")");
+        // A statement on a table names the column, and one on an entity its attribute.
+        return added(
+                statement,
+                statement.contains(table.epochColumn()) ? table.epochColumn() : attribute,
+                ".set(" + epoch + ", " + token + ")",
+                ".where(" + compares + ")");
     }
 
     /** For MyBatis-Plus. */
@@ -98,6 +119,10 @@ public final class BuilderAdvice {
         }
         if (!missing.isEmpty()) {
             return "Add " + String.join(" and ", missing) + ".";
+        }
+        if (condition >= 0 && statement.substring(condition).contains(" OR ")) {
+            return "Make " + compares
+                    + " the last condition: after every OR, and after any other code has received the statement.";
         }
         return statement.startsWith("UPDATE")
                 ? "Use " + stores + " and " + compares + "."
