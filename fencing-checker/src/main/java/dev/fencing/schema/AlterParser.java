@@ -1,9 +1,9 @@
 package dev.fencing.schema;
 
 import dev.fencing.sql.Dialect;
-import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.table.TableName;
 import java.util.ArrayList;
 import java.util.List;
@@ -111,26 +111,17 @@ final class AlterParser {
     private static List<Tokens> actions(Tokens tokens) {
         List<Tokens> actions = new ArrayList<>();
         for (Tokens part : Reader.splitAtCommas(tokens)) {
-            int depth = 0;
+            TokenCursor code = TokenCursor.of(part);
             int start = 0;
-            for (int i = 0; i < part.size(); i++) {
-                Token token = part.get(i);
-                if (token.is("(")) {
-                    depth++;
-                } else if (token.is(")")) {
-                    depth--;
-                } else if (depth == 0 && i > start && part.is(i - 1, ")") && isVerb(token)) {
-                    actions.add(part.part(start, i));
+            for (int i = 0; i < code.size(); i = code.next(i)) {
+                if (code.is(i - 1, ")") && code.isAny(i, "ADD", "DROP", "MODIFY", "RENAME")) {
+                    actions.add(code.part(start, i));
                     start = i;
                 }
             }
-            actions.add(part.part(start, part.size()));
+            actions.add(code.part(start, code.size()));
         }
         return actions;
-    }
-
-    private static boolean isVerb(Token token) {
-        return token.is("ADD") || token.is("DROP") || token.is("MODIFY") || token.is("RENAME");
     }
 
     private static void add(Tokens at, TableName table, Reader action, List<SchemaChange> into) {

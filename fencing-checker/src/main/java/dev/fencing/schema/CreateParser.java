@@ -1,7 +1,8 @@
 package dev.fencing.schema;
 
-import dev.fencing.sql.Token;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.Select;
+import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.table.TableName;
 import java.util.ArrayList;
 import java.util.List;
@@ -102,26 +103,21 @@ final class CreateParser {
     }
 
     /** Parses {@code SELECT … INTO t FROM …} in dialects where it creates a table. */
-    static void selectInto(Tokens query, List<SchemaChange> into) {
-        Reader reader = new Reader(query);
-        while (!reader.atEnd() && !reader.seesOneOf("INTO", "FROM")) {
-            if (reader.takeParentheses().isEmpty()) {
-                reader.skip();
-            }
-        }
-        int clause = reader.position();
-        if (!reader.take("INTO") || reader.takeOneOf("TEMP", "TEMPORARY")) {
+    static void selectInto(TokenCursor code, List<SchemaChange> into) {
+        if (!code.is(code.find(0, code.size(), "INTO", "FROM"), "INTO")) {
             return;
         }
-        reader.take("UNLOGGED");
-        reader.take("TABLE");
-        reader.takeName().ifPresent(name -> {
-            List<Token> rest = new ArrayList<>(query.list().subList(0, clause));
-            rest.addAll(reader.rest().list());
-            List<TableName> copied = ViewParser.allColumnsOf(new Tokens(query.text(), rest)).stream()
-                    .toList();
+        Reader target = new Reader(Select.at(code, 0).into());
+        if (target.takeOneOf("TEMP", "TEMPORARY")) {
+            return;
+        }
+        target.take("UNLOGGED");
+        target.take("TABLE");
+        target.takeName().ifPresent(name -> {
+            List<TableName> copied =
+                    ViewParser.allColumnsOf(code.tokens()).stream().toList();
             into.add(new SchemaChange.CreateTable(
-                    query, name, List.of(), copied, !copied.isEmpty(), false, List.of(), List.of()));
+                    code.tokens(), name, List.of(), copied, !copied.isEmpty(), false, List.of(), List.of()));
         });
     }
 

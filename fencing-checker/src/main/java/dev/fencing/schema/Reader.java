@@ -3,6 +3,7 @@ package dev.fencing.schema;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.table.TableName;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,11 +13,13 @@ import java.util.Optional;
 /** A cursor over the tokens of a DDL statement. A {@code take} method consumes nothing unless it matches. */
 final class Reader {
 
+    private final TokenCursor code;
     private final Tokens tokens;
     private int at;
 
     Reader(Tokens tokens) {
-        this.tokens = tokens;
+        this.code = TokenCursor.of(tokens);
+        this.tokens = code.tokens();
     }
 
     boolean atEnd() {
@@ -117,8 +120,8 @@ final class Reader {
         if (!sees("(")) {
             return Optional.empty();
         }
-        int close = closing(at);
-        Tokens inside = tokens.part(at + 1, Math.min(close, tokens.size()));
+        int close = code.closing(at) < 0 ? tokens.size() : code.closing(at);
+        Tokens inside = tokens.part(at + 1, close);
         at = Math.min(close + 1, tokens.size());
         return Optional.of(inside);
     }
@@ -144,41 +147,11 @@ final class Reader {
         return tokens.part(from, at);
     }
 
-    /** Splits tokens at the commas outside parentheses. Returns no parts if there are no tokens. */
+    /** Splits tokens at the commas outside brackets, leaving out empty parts. */
     static List<Tokens> splitAtCommas(Tokens tokens) {
-        List<Tokens> parts = new ArrayList<>();
-        int depth = 0;
-        int start = 0;
-        for (int i = 0; i < tokens.size(); i++) {
-            Token token = tokens.get(i);
-            if (token.is("(")) {
-                depth++;
-            } else if (token.is(")")) {
-                depth--;
-            } else if (depth == 0 && token.is(",")) {
-                parts.add(tokens.part(start, i));
-                start = i + 1;
-            }
-        }
-        if (start < tokens.size()) {
-            parts.add(tokens.part(start, tokens.size()));
-        }
+        List<Tokens> parts = new ArrayList<>(TokenCursor.of(tokens).split(0, tokens.size()));
+        parts.removeIf(Tokens::isEmpty);
         return parts;
-    }
-
-    private int closing(int open) {
-        int depth = 0;
-        for (int i = open; i < tokens.size(); i++) {
-            if (tokens.get(i).is("(")) {
-                depth++;
-            } else if (tokens.get(i).is(")")) {
-                depth--;
-                if (depth == 0) {
-                    return i;
-                }
-            }
-        }
-        return tokens.size();
     }
 
     /** Returns whether part of the name is computed at run time, as in {@code tmp_${suffix}}. */

@@ -6,6 +6,7 @@ import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.script.Statement;
+import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.write.NestedSql;
 import dev.fencing.write.ParsedStatement;
 import dev.fencing.write.parse.WriteFinder;
@@ -102,12 +103,14 @@ public final class SchemaChanges {
         return List.copyOf(changes);
     }
 
-    private static void parse(Tokens tokens, List<NestedSql> nested, Dialect dialect, List<SchemaChange> into) {
+    private static void parse(Tokens statement, List<NestedSql> nested, Dialect dialect, List<SchemaChange> into) {
+        TokenCursor code = TokenCursor.of(statement, dialect);
+        Tokens tokens = code.tokens();
         if (RenameParser.parse(tokens, into)) {
             return;
         }
         if (tokens.is(0, "SELECT") && dialect.selectIntoCreatesTable(false)) {
-            CreateParser.selectInto(tokens, into);
+            CreateParser.selectInto(code, into);
         }
         Deque<NestedSql> pending = new ArrayDeque<>(nested);
         int at = 0;
@@ -126,7 +129,7 @@ public final class SchemaChanges {
                 continue;
             }
             boolean definesBody = !tokens.is(at, "DROP") && isBody(tokens, object);
-            int end = definesBody ? endOfDefinition(tokens, object) : endOf(tokens, object + 1);
+            int end = definesBody ? endOfDefinition(tokens, object) : endOf(code, object + 1);
             change(tokens.part(at, end), object - at, dialect, into);
             while (definesBody
                     && !pending.isEmpty()
@@ -223,19 +226,12 @@ public final class SchemaChanges {
     }
 
     /** Returns the end of a change: the next semicolon or the start of the next change. */
-    private static int endOf(Tokens tokens, int from) {
-        int depth = 0;
-        for (int i = from; i < tokens.size(); i++) {
-            Token token = tokens.get(i);
-            if (token.is("(")) {
-                depth++;
-            } else if (token.is(")")) {
-                depth--;
-            } else if (depth <= 0 && (token.is(";") || objectAt(tokens, i) >= 0)) {
-                return i;
-            }
+    private static int endOf(TokenCursor code, int from) {
+        int end = from;
+        while (end < code.size() && !code.is(end, ";") && objectAt(code.tokens(), end) < 0) {
+            end = code.next(end);
         }
-        return tokens.size();
+        return end;
     }
 
     /**

@@ -3,10 +3,14 @@ package dev.fencing.schema;
 import dev.fencing.schema.ViewQuery.From;
 import dev.fencing.schema.ViewQuery.Item;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.Query;
+import dev.fencing.sql.syntax.Select;
+import dev.fencing.sql.syntax.SelectItem;
+import dev.fencing.sql.syntax.TableSource;
+import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.table.TableName;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /** Parses the query of a view to find the tables that can be written through it, and the names of their columns. */
@@ -37,133 +41,48 @@ final class ViewParser {
     }
 
     private static ViewQuery query(Optional<List<String>> names, Tokens tokens) {
-        Reader reader = new Reader(tokens);
-        Optional<Tokens> inner = reader.takeParentheses();
-        // A query may be wrapped in any number of parentheses.
-        while (inner.isPresent()) {
-            reader = new Reader(inner.get());
-            inner = reader.takeParentheses();
-        }
-        if (reader.take("TABLE")) {
-            return reader.takeName()
-                    .map(t -> new ViewQuery(
-                            names, List.of(new Item.Star(Optional.empty())), List.of(new From(t, t.name()))))
-                    .orElse(NOT_WRITABLE);
-        }
-        if (!reader.take("SELECT")) {
+        Query query = unwrap(tokens);
+        Select select = query.first();
+        if (!query.with().isEmpty() || query.hasSetOperator() || !isUpdatable(select)) {
             return NOT_WRITABLE;
         }
-        reader.takeOneOf("ALL");
-        if (reader.seesOneOf("DISTINCT", "TOP", "DISTINCTROW")) {
-            return NOT_WRITABLE;
-        }
-        int start = reader.position();
-        while (!reader.atEnd() && !reader.sees("FROM")) {
-            if (reader.takeParentheses().isEmpty()) {
-                reader.skip();
-            }
-        }
-        List<Item> items = new ArrayList<>();
-        for (Tokens part : Reader.splitAtCommas(reader.since(start))) {
-            items.add(item(part));
-        }
-        reader.take("FROM");
-        return from(reader).map(from -> new ViewQuery(names, items, from)).orElse(NOT_WRITABLE);
-    }
-
-    private static Item item(Tokens part) {
-        Reader reader = new Reader(part);
-        if (reader.take("*")) {
-            return new Item.Star(Optional.empty());
-        }
-        Optional<String> qualifier = Optional.empty();
-        Optional<String> column = reader.takeColumn();
-        while (column.isPresent() && reader.take(".")) {
-            qualifier = column;
-            if (reader.take("*")) {
-                return new Item.Star(qualifier);
-            }
-            column = reader.takeColumn();
-        }
-        if (column.isEmpty()) {
-            return new Item.Expression();
-        }
-        reader.take("AS");
-        String as = reader.takeColumn().orElse(column.get());
-        return reader.atEnd() ? new Item.Of(qualifier, column.get(), as) : new Item.Expression();
-    }
-
-    /** Returns the tables of the FROM clause; empty if a later clause makes the view read-only. */
-    private static Optional<List<From>> from(Reader reader) {
         List<From> tables = new ArrayList<>();
-        boolean expected = true;
-        while (!reader.atEnd()) {
-            if (reader.seesOneOf(
-                    "GROUP",
-                    "HAVING",
-                    "UNION",
-                    "INTERSECT",
-                    "EXCEPT",
-                    "MINUS",
-                    "LIMIT",
-                    "OFFSET",
-                    "FETCH",
-                    "WINDOW",
-                    "CONNECT")) {
-                return Optional.empty();
-            }
-            if (expected) {
-                reader.take("ONLY");
-                Optional<TableName> table = reader.takeName();
-                if (table.isPresent()) {
-                    tables.add(new From(
-                            table.get(), alias(reader).orElse(table.get().name())));
-                }
-                expected = false;
-            } else if (reader.takeOneOf("JOIN", ",")) {
-                expected = true;
-            } else if (reader.takeOneOf("WHERE")) {
-                expected = false;
-            } else if (reader.takeParentheses().isEmpty()) {
-                reader.skip();
-            }
+        for (TableSource source : select.from().sources()) {
+            source.table()
+                    .ifPresent(table -> tables.add(new From(
+                            new TableName(table.schema(), table.name()),
+                            source.alias().orElse(table.name()))));
         }
-        return Optional.of(tables);
+        return new ViewQuery(
+                names, select.items().stream().map(ViewParser::item).toList(), tables);
     }
 
-    private static Optional<String> alias(Reader reader) {
-        boolean explicit = reader.take("AS");
-        boolean keyword = reader.seesOneOf(
-                "WHERE",
-                "JOIN",
-                "INNER",
-                "LEFT",
-                "RIGHT",
-                "FULL",
-                "CROSS",
-                "NATURAL",
-                "WITH",
-                "ON",
-                "USING",
-                "ORDER",
-                "STRAIGHT_JOIN",
-                "FOR",
-                "PARTITION",
-                "USE",
-                "FORCE",
-                "TABLESAMPLE",
-                "OUTER",
-                "GROUP",
-                "HAVING",
-                "UNION",
-                "INTERSECT",
-                "EXCEPT",
-                "MINUS",
-                "LIMIT",
-                "OFFSET",
-                "FETCH",
-                "WINDOW",
-                "CONNECT");
-        return explicit || !keyword ? reader.takeColumn().map(a -> a.toLowerCase(Locale.ROOT)) : Optional.empty();
+    /** Parses a query that options may follow, as in {@code (SELECT …) WITH CHECK OPTION}. */
+    private static Query unwrap(Tokens tokens) {
+        TokenCursor code = TokenCursor.of(tokens);
+        Query query = Query.of(code.tokens());
+        while (!query.hasSetOperator() && code.closing(0) > 0) {
+            code = TokenCursor.of(code.part(1, code.closing(0)));
+            query = code.closing(0) == code.size() - 1 ? query : Query.of(code.tokens());
+        }
+        return query;
+    }
+
+    private static boolean isUpdatable(Select select) {
+        return (select.kind() == Select.Kind.SELECT || select.kind() == Select.Kind.TABLE)
+                && !select.isDistinct()
+                && !select.hasTop()
+                && select.clause("GROUP", "HAVING", "LIMIT", "OFFSET", "FETCH", "WINDOW", "CONNECT")
+                        .isEmpty();
+    }
+
+    private static Item item(SelectItem item) {
+        if (item.isStar()) {
+            return new Item.Star(item.qualifier());
+        }
+        return item.column()
+                .<Item>map(column ->
+                        new Item.Of(item.qualifier(), column, item.alias().orElse(column)))
+                .orElseGet(Item.Expression::new);
     }
 }

@@ -19,6 +19,7 @@ public final class Scanner {
     private final int limit;
     private final Dialect dialect;
     private final Quotes quotes;
+    private final Numbers numbers;
     private final Placeholders placeholders;
     private final boolean runsExecutableComments;
     private final boolean hashBeginsComment;
@@ -44,6 +45,7 @@ public final class Scanner {
         this.limit = limit;
         this.dialect = dialect;
         this.quotes = new Quotes(text, limit, dialect);
+        this.numbers = new Numbers(text, limit);
         this.placeholders = new Placeholders(text, limit, dialect);
         this.runsExecutableComments = dialect.runsExecutableComments();
         this.hashBeginsComment = dialect.hashBeginsComment();
@@ -104,7 +106,8 @@ public final class Scanner {
         } else if (Characters.isWordStart(c)) {
             word(c);
         } else if (c >= '0' && c <= '9') {
-            number();
+            end = numbers.end(position);
+            kind = numbers.wasName() ? TokenKind.WORD : TokenKind.NUMBER;
         } else {
             mark(c);
         }
@@ -208,38 +211,6 @@ public final class Scanner {
         }
         boolean name = (first == 'u' || first == 'U') && text.charAt(position + 2) == '"';
         finish(close, name ? TokenKind.QUOTED_NAME : TokenKind.STRING);
-    }
-
-    private void number() {
-        int i = position;
-        boolean letters = false;
-        boolean hexadecimal = text.charAt(i) == '0' && (at(1) == 'x' || at(1) == 'X');
-        while (i < limit) {
-            char c = text.charAt(i);
-            if ((c >= '0' && c <= '9') || c == '_') {
-                i++;
-            } else if (c == '.' && i + 1 < limit && text.charAt(i + 1) != '.' && !letters) {
-                i++;
-            } else if ((c == 'e' || c == 'E') && !hexadecimal && !letters && isExponent(i + 1)) {
-                i += 2;
-            } else if (Characters.isWordPart(c) && c != '$') {
-                letters = true;
-                i++;
-            } else {
-                break;
-            }
-        }
-        end = i;
-        kind = letters && !hexadecimal ? TokenKind.WORD : TokenKind.NUMBER;
-    }
-
-    private boolean isExponent(int i) {
-        if (i >= limit) {
-            return false;
-        }
-        char c = text.charAt(i);
-        return (c >= '0' && c <= '9')
-                || ((c == '+' || c == '-') && i + 1 < limit && Character.isDigit(text.charAt(i + 1)));
     }
 
     private void mark(char c) {

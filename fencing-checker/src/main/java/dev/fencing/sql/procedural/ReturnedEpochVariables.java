@@ -1,11 +1,11 @@
 package dev.fencing.sql.procedural;
 
 import dev.fencing.sql.TokenKind;
-import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.SelectItem;
+import dev.fencing.sql.syntax.TokenCursor;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -16,7 +16,7 @@ import java.util.Optional;
  */
 final class ReturnedEpochVariables {
 
-    private final Tokens code;
+    private final TokenCursor code;
     /** Maps each variable to the table whose counter it holds. */
     private final Map<String, String> tables = new HashMap<>();
 
@@ -28,7 +28,7 @@ final class ReturnedEpochVariables {
 
     private int returning = -1;
 
-    private ReturnedEpochVariables(Tokens code) {
+    private ReturnedEpochVariables(TokenCursor code) {
         this.code = code;
     }
 
@@ -38,7 +38,7 @@ final class ReturnedEpochVariables {
      * Maps each such variable to the unqualified name of its table. A row variable is listed with its column, as in
      * {@code job.epoch}.
      */
-    static Map<String, String> in(Tokens code) {
+    static Map<String, String> in(TokenCursor code) {
         ReturnedEpochVariables counters = new ReturnedEpochVariables(code);
         for (int i = 0; i < code.size(); i++) {
             counters.accept(i);
@@ -78,12 +78,10 @@ final class ReturnedEpochVariables {
             }
             set++;
         }
-        int depth = 0;
-        for (int i = set + 1; i < code.size() && table.isPresent() && depth >= 0; i++) {
-            if (ends(i) || (depth == 0 && (code.is(i, "WHERE") || code.is(i, "FROM")))) {
+        for (int i = set + 1; i < code.size() && table.isPresent(); i = code.next(i)) {
+            if (ends(i) || code.isAny(i, "WHERE", "FROM", ")")) {
                 break;
             }
-            depth += code.is(i, "(") ? 1 : code.is(i, ")") ? -1 : 0;
             if (code.get(i).isName() && code.is(i + 1, "=") && isIncremented(i)) {
                 if (code.is(i - 1, "=") && code.get(i - 2).kind() == TokenKind.PARAMETER) {
                     tables.put(name(i - 2), table.get());
@@ -115,11 +113,8 @@ final class ReturnedEpochVariables {
      */
     private void recordTargets(Counter counter, int into) {
         List<String> items = new ArrayList<>();
-        for (int i = returning + 1; i < into; i++) {
-            boolean last = i + 1 == into || code.is(i + 1, ",");
-            if (last) {
-                items.add(name(i));
-            }
+        for (SelectItem item : SelectItem.listOf(code.part(returning + 1, into))) {
+            items.add(item.isStar() ? "*" : item.column().orElse(""));
         }
         List<String> targets = new ArrayList<>();
         int target = code.is(into + 1, "STRICT") ? into + 2 : into + 1;
@@ -137,6 +132,6 @@ final class ReturnedEpochVariables {
     }
 
     private String name(int i) {
-        return code.nameOf(code.get(i)).toLowerCase(Locale.ROOT);
+        return code.tokens().nameOf(code.get(i));
     }
 }

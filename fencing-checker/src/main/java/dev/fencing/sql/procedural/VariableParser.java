@@ -4,11 +4,12 @@ import dev.fencing.sql.Chars;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.Range;
+import dev.fencing.sql.syntax.TokenCursor;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -16,52 +17,8 @@ import java.util.Set;
 /** Finds the assignments to variables in one pass over procedural code. */
 final class VariableParser {
 
-    /** Keywords that are followed by a statement in a routine body. */
-    private static final Set<String> BEFORE_STATEMENT =
-            Set.of("BEGIN", "DECLARE", "THEN", "ELSE", "LOOP", "REPEAT", "DO", "IS", "AS", "EXCEPTION", "ATOMIC");
-
-    /** Keywords that start a statement in which an equals sign does not assign a variable. */
-    private static final Set<String> VERBS = Set.of(
-            "SELECT",
-            "UPDATE",
-            "DELETE",
-            "INSERT",
-            "MERGE",
-            "WITH",
-            "IF",
-            "ELSIF",
-            "ELSEIF",
-            "WHILE",
-            "UNTIL",
-            "RETURN",
-            "EXECUTE",
-            "EXEC",
-            "CASE",
-            "WHEN",
-            "FOR",
-            "CREATE",
-            "ALTER",
-            "PERFORM",
-            "RAISE",
-            "CALL",
-            "FETCH",
-            "OPEN",
-            "CLOSE",
-            "END",
-            "EXIT",
-            "CONTINUE",
-            "CURSOR",
-            "TYPE",
-            "PROCEDURE",
-            "FUNCTION",
-            "REPLACE",
-            "TRUNCATE",
-            "ASSERT",
-            "LEAVE",
-            "ITERATE");
-
     private final Tokens tokens;
-    private final List<Token> code;
+    private final TokenCursor code;
     private final Chars text;
     private final Set<String> parameters;
     private final boolean bareNames;
@@ -74,14 +31,14 @@ final class VariableParser {
     private final SelectInto selected;
     private final Branches branches;
 
-    private VariableParser(Tokens code, Set<String> parameters, boolean bareNames) {
-        this.tokens = code;
-        this.code = code.list();
-        this.text = code.text().chars();
+    private VariableParser(TokenCursor code, Set<String> parameters, boolean bareNames) {
+        this.tokens = code.tokens();
+        this.code = code;
+        this.text = tokens.text().chars();
         this.parameters = parameters;
         this.bareNames = bareNames;
         this.selected = new SelectInto(code);
-        this.branches = new Branches(code);
+        this.branches = new Branches(tokens);
     }
 
     /**
@@ -91,7 +48,7 @@ final class VariableParser {
      * @param bareNames whether names without an {@code @} prefix can be variables
      */
     static VariableParser parse(Tokens code, Set<String> parameters, boolean bareNames) {
-        VariableParser parser = new VariableParser(code, parameters, bareNames);
+        VariableParser parser = new VariableParser(TokenCursor.of(code), parameters, bareNames);
         parser.parse();
         return parser;
     }
@@ -126,7 +83,7 @@ final class VariableParser {
         others.removeAll(tokens);
         Set<String> overwritten = new HashSet<>(parameters);
         overwritten.retainAll(assigned.keySet());
-        Map<String, String> counters = new HashMap<>(ReturnedEpochVariables.in(this.tokens));
+        Map<String, String> counters = new HashMap<>(ReturnedEpochVariables.in(code));
         counters.keySet().removeIf(name -> parameters.contains(name) || assigned.getOrDefault(name, 1) > 1);
         return new Variables(tokens, others, overwritten, Map.of(), only(others), counters);
     }
@@ -156,30 +113,30 @@ final class VariableParser {
                 targets(i + 1);
             } else if (bareNames
                     && token.is("FOR")
-                    && is(i + 2, "IN")
+                    && code.is(i + 2, "IN")
                     && code.get(i + 1).isName()) {
                 assign(code.get(i + 1), -1, -1);
             } else if (bareNames && token.is("FOREACH") && i + 1 < code.size()) {
-                int in = is(i + 2, "SLICE") ? i + 4 : i + 2;
-                if (is(in, "IN") && is(in + 1, "ARRAY")) {
+                int in = code.is(i + 2, "SLICE") ? i + 4 : i + 2;
+                if (code.is(in, "IN") && code.is(in + 1, "ARRAY")) {
                     elements(code.get(i + 1), in + 2);
                 }
             } else if (token.kind() == TokenKind.WORD
                     && (token.is("DECLARE") || token.is("SET") || token.is("SELECT"))) {
                 declaration = token.is("DECLARE");
-                sets = declaration || (token.is("SET") && !updates) || (sets && selected.isInParentheses());
+                sets = declaration || (token.is("SET") && !updates) || (sets && isInParentheses(i));
                 updates = false;
             } else if (token.is(";")) {
                 declaration = false;
                 updates = false;
-            } else if (token.kind() == TokenKind.WORD && VERBS.contains(upper(token))) {
+            } else if (ValueBounds.isVerb(code, i)) {
                 sets = false;
                 updates = token.is("UPDATE");
             }
             if (i == statement && bareNames) {
                 statement(i);
             }
-            if (token.is(";") || (token.kind() == TokenKind.WORD && BEFORE_STATEMENT.contains(upper(token)))) {
+            if (ValueBounds.precedesStatement(code, i)) {
                 statement = i + 1;
             }
         }
@@ -187,32 +144,29 @@ final class VariableParser {
 
     /** Parses an assignment to a name without an {@code @} prefix, which can only be at the start of a statement. */
     private void statement(int from) {
-        int i = is(from, "SET") || is(from, "GET") ? from + 1 : from;
+        int i = code.isAny(from, "SET", "GET") ? from + 1 : from;
         boolean set = i > from;
-        if (i >= code.size() || !code.get(i).isName() || (!set && VERBS.contains(upper(code.get(i))))) {
+        if (!code.isName(i) || (!set && ValueBounds.isVerb(code, i))) {
             return;
         }
-        boolean diagnostics = is(from, "GET");
+        boolean diagnostics = code.is(from, "GET");
         int name = diagnostics ? i + 1 : i;
-        int depth = 0;
-        for (int j = name; j < code.size() && !code.get(j).is(";"); j++) {
-            Token token = code.get(j);
-            if (token.is("(")) {
-                depth++;
-            } else if (token.is(")")) {
-                depth--;
-            } else if (depth == 0 && name >= 0 && isAssignment(token, j == name + 1)) {
-                int end = endOfValue(j + 1);
-                assign(code.get(name), diagnostics ? -1 : j + 1, end, true);
+        int end = code.enclosing(from) < 0 ? code.size() : code.groupEnd(code.enclosing(from));
+        for (int j = name; j < end && !ValueBounds.precedesStatement(code, j); j = code.next(j)) {
+            if (name >= 0 && isAssignment(code.get(j), j == name + 1)) {
+                assign(code.get(name), diagnostics ? -1 : j + 1, ValueBounds.end(code, j + 1), true);
                 name = -1;
-            } else if (depth == 0 && set && token.is(",")) {
+            } else if (set && code.is(j, ",")) {
                 name = j + 1 < code.size() ? j + 1 : -1;
-            } else if (token.kind() == TokenKind.WORD
-                    && (BEFORE_STATEMENT.contains(upper(token)) || (j == name + 2 && VERBS.contains(upper(token))))) {
+            } else if (j == name + 2 && ValueBounds.isVerb(code, j)) {
                 // The next statement starts here, as it may after SET NOCOUNT ON without a semicolon.
                 return;
             }
         }
+    }
+
+    private boolean isInParentheses(int i) {
+        return code.is(code.enclosing(i), "(");
     }
 
     private static boolean isAssignment(Token token, boolean afterName) {
@@ -221,36 +175,36 @@ final class VariableParser {
 
     private void variable(int i, boolean declaration) {
         Token token = code.get(i);
-        if (declaration && !selected.isInParentheses() && (is(i - 1, "DECLARE") || is(i - 1, ","))) {
+        if (declaration && !isInParentheses(i) && (code.is(i - 1, "DECLARE") || code.is(i - 1, ","))) {
             declared.add(name(token));
             int value = declaredValue(i + 1);
             if (value > 0) {
-                assign(token, value, endOfValue(value));
+                assign(token, value, ValueBounds.end(code, value));
             }
-        } else if (is(i + 1, ":=")) {
-            assign(token, i + 2, endOfValue(i + 2));
-        } else if (is(i + 1, "=") && assignsBefore(i)) {
-            assign(token, i + 2, endOfValue(i + 2));
+        } else if (code.is(i + 1, ":=")) {
+            assign(token, i + 2, ValueBounds.end(code, i + 2));
+        } else if (code.is(i + 1, "=") && assignsBefore(i)) {
+            assign(token, i + 2, ValueBounds.end(code, i + 2));
         } else if (i + 1 < code.size() && isCompound(code.get(i + 1))) {
             assigned.merge(name(token), 1, Integer::sum);
-            addValue(token, value(is(i + 1, "+=") ? i + 2 : -1, endOfValue(i + 2)), true, sets);
-        } else if ((is(i + 1, "OUTPUT") && !isOutputClause(i + 1)) || is(i + 1, "OUT")) {
+            addValue(token, value(code.is(i + 1, "+=") ? i + 2 : -1, ValueBounds.end(code, i + 2)), true, sets);
+        } else if ((code.is(i + 1, "OUTPUT") && !isOutputClause(i + 1)) || code.is(i + 1, "OUT")) {
             assign(token, -1, -1);
         }
     }
 
     /** Distinguishes the clause {@code OUTPUT deleted.quantity} from the bare OUTPUT that marks an output argument. */
     private boolean isOutputClause(int output) {
-        return output + 1 < code.size() && code.get(output + 1).isName() && is(output + 2, ".");
+        return output + 1 < code.size() && code.get(output + 1).isName() && code.is(output + 2, ".");
     }
 
     /**
      * Parses {@code FOREACH x IN ARRAY ARRAY[a, b] LOOP}. If the elements are listed, the variable holds one of them.
      */
     private void elements(Token variable, int from) {
-        if (!is(from, "ARRAY") || !is(from + 1, "[")) {
+        if (!code.is(from, "ARRAY") || !code.is(from + 1, "[")) {
             int to = from;
-            while (to < code.size() && !is(to, "LOOP") && !is(to, ";") && !is(to, "FOREACH")) {
+            while (to < code.size() && !code.is(to, "LOOP") && !code.is(to, ";") && !code.is(to, "FOREACH")) {
                 to++;
             }
             if (isEpoch(from, to)) {
@@ -261,20 +215,17 @@ final class VariableParser {
         }
         // Count it twice, because every iteration assigns the variable.
         assigned.merge(name(variable), 2, Integer::sum);
-        int depth = 0;
-        int start = from + 2;
-        for (int i = start; i < code.size() && !is(i, ";"); i++) {
-            Token token = code.get(i);
-            boolean closes = depth == 0 && token.is("]");
-            if (closes || (depth == 0 && token.is(","))) {
-                values.add(new AssignedValues.Value(
-                        name(variable), code.get(start).start(), value(start, i), false, true));
-                start = i + 1;
-            }
-            if (closes) {
-                return;
-            }
-            depth += token.is("(") || token.is("[") ? 1 : token.is(")") || token.is("]") ? -1 : 0;
+        List<Range> elements = code.ranges(from + 2, code.closing(from + 1));
+        if (elements.isEmpty()) {
+            addValue(variable, Optional.empty(), false, true);
+        }
+        for (Range element : elements) {
+            values.add(new AssignedValues.Value(
+                    name(variable),
+                    code.get(element.from()).start(),
+                    value(element.from(), element.to()),
+                    false,
+                    true));
         }
     }
 
@@ -283,8 +234,12 @@ final class VariableParser {
     }
 
     private boolean assignsBefore(int i) {
-        boolean afterTop = is(i - 2, "TOP") || (is(i - 4, "TOP") && is(i - 1, ")"));
-        return afterTop || is(i - 1, "SET") || is(i - 1, "SELECT") || is(i - 1, ",") || is(i - 1, "=");
+        boolean afterTop = code.is(i - 2, "TOP") || (code.is(i - 4, "TOP") && code.is(i - 1, ")"));
+        return afterTop
+                || code.is(i - 1, "SET")
+                || code.is(i - 1, "SELECT")
+                || code.is(i - 1, ",")
+                || code.is(i - 1, "=");
     }
 
     /**
@@ -296,64 +251,23 @@ final class VariableParser {
             if (token.is("=")) {
                 return i + 1;
             }
-            if ((token.is(",") && !is(i - 2, "(")) || token.is(";") || isVariable(token)) {
+            if ((token.is(",") && !code.is(i - 2, "(")) || token.is(";") || isVariable(token)) {
                 return 0;
             }
         }
         return 0;
     }
 
-    private int endOfValue(int from) {
-        int depth = 0;
-        int cases = 0;
-        for (int i = from; i < code.size(); i++) {
-            Token token = code.get(i);
-            if (token.is("(")) {
-                depth++;
-            } else if (token.is(")") && --depth < 0) {
-                return i;
-            } else if (token.is("CASE") && (i == from || cases > 0 || isOperand(i))) {
-                cases++;
-            } else if (cases > 0 && token.is("END")) {
-                cases--;
-            } else if (token.is(";") || (depth == 0 && cases == 0 && (token.is(",") || endsValue(from, i)))) {
-                return i;
-            }
-        }
-        return code.size();
-    }
-
-    /**
-     * Returns whether another statement or clause starts at {@code i}. A call such as {@code REPLACE(…)} may be part of
-     * the value.
-     */
-    private boolean endsValue(int from, int i) {
-        Token token = code.get(i);
-        if (i == from || token.kind() != TokenKind.WORD || (is(i + 1, "(") && isOperand(i))) {
-            return false;
-        }
-        String word = upper(token);
-        return VERBS.contains(word)
-                || word.equals("SET")
-                || word.equals("ELSE")
-                || word.equals("FROM")
-                || word.equals("WHERE")
-                || word.equals("DECLARE")
-                || word.equals("BEGIN");
-    }
-
-    /** Returns whether the token at {@code i} follows an operator. */
-    private boolean isOperand(int i) {
-        return i > 0 && code.get(i - 1).kind() == TokenKind.SYMBOL && !is(i - 1, ")");
-    }
-
     private boolean isInsert(int into) {
-        return is(into - 1, "INSERT") || is(into - 1, "MERGE") || is(into - 1, "REPLACE") || is(into - 1, "IGNORE");
+        return code.is(into - 1, "INSERT")
+                || code.is(into - 1, "MERGE")
+                || code.is(into - 1, "REPLACE")
+                || code.is(into - 1, "IGNORE");
     }
 
     /** Parses the targets of {@code INTO a, b}. A query result is not a parameter, but it may be a known string. */
     private void targets(int from) {
-        int i = is(from, "STRICT") ? from + 1 : from;
+        int i = code.is(from, "STRICT") ? from + 1 : from;
         SelectInto.Row row = selected.rowAt(from - 1);
         for (int target = 0; i < code.size() && (code.get(i).isName() || isVariable(code.get(i))); target++) {
             Token variable = code.get(i);
@@ -361,15 +275,13 @@ final class VariableParser {
                 assigned.merge(name(variable), 1, Integer::sum);
                 Optional<Tokens> value = row.value(target);
                 if (value.isPresent()
-                        && Variables.tokenIn(value.get().list(), 0, value.get().size())
-                                .filter(this::isEpoch)
-                                .isPresent()) {
+                        && Variables.tokenIn(value.get()).filter(this::isEpoch).isPresent()) {
                     fromEpoch.add(name(variable));
                 }
                 // If the query finds no row, a MySQL user variable keeps its old value.
                 addValue(variable, row.value(target), false, row.isCertain() || !isVariable(variable));
             }
-            if (!is(i + 1, ",")) {
+            if (!code.is(i + 1, ",")) {
                 return;
             }
             i += 2;
@@ -387,7 +299,7 @@ final class VariableParser {
             fromEpoch.add(name);
         }
         int rest = startOfAppended(name, from, to);
-        boolean call = rest > from && is(from, "CONCAT");
+        boolean call = rest > from && code.is(from, "CONCAT");
         addValue(variable, value(rest, call ? to - 1 : to), rest > from, certain);
     }
 
@@ -399,10 +311,11 @@ final class VariableParser {
         if (from < 0 || to - from < 3) {
             return from;
         }
-        boolean call = is(from, "CONCAT") && is(from + 1, "(") && is(from + 3, ",") && is(to - 1, ")");
+        boolean call =
+                code.is(from, "CONCAT") && code.is(from + 1, "(") && code.is(from + 3, ",") && code.is(to - 1, ")");
         int own = call ? from + 2 : from;
         boolean itself = name(code.get(own)).equals(name);
-        return itself && (call || is(own + 1, "||") || is(own + 1, "+")) ? own + 2 : from;
+        return itself && (call || code.is(own + 1, "||") || code.is(own + 1, "+")) ? own + 2 : from;
     }
 
     private Optional<Tokens> value(int from, int to) {
@@ -414,7 +327,7 @@ final class VariableParser {
     }
 
     private boolean isEpoch(int from, int to) {
-        return Variables.tokenIn(code, from, to).filter(this::isEpoch).isPresent();
+        return Variables.tokenIn(code.part(from, to)).filter(this::isEpoch).isPresent();
     }
 
     private boolean isEpoch(Token only) {
@@ -437,15 +350,7 @@ final class VariableParser {
         return token.kind() == TokenKind.PARAMETER && text.charAt(token.start()) == '@';
     }
 
-    private boolean is(int i, String keyword) {
-        return i >= 0 && i < code.size() && code.get(i).is(keyword);
-    }
-
     private String name(Token token) {
         return tokens.nameOf(token);
-    }
-
-    private static String upper(Token token) {
-        return token.value().toUpperCase(Locale.ROOT);
     }
 }

@@ -3,9 +3,9 @@ package dev.fencing.sql.procedural;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.TokenCursor;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -143,7 +143,7 @@ public record Variables(
      * Returns the name of the parameter, placeholder or variable that the expression consists of, if it holds an epoch.
      */
     public Optional<String> token(Tokens expression) {
-        return tokenIn(expression.list(), 0, expression.size())
+        return tokenIn(expression)
                 .filter(only -> {
                     String name = expression.nameOf(only);
                     return only.kind() == TokenKind.STRING
@@ -157,28 +157,29 @@ public record Variables(
      * Returns the single token that remains after removing parentheses and casts from an expression. For
      * {@code current_setting('fencing.epoch')}, returns the string.
      */
-    public static Optional<Token> tokenIn(List<Token> code, int start, int end) {
-        int from = start;
-        int to = end;
+    public static Optional<Token> tokenIn(Tokens expression) {
+        TokenCursor code = TokenCursor.of(expression);
+        int from = 0;
+        int to = code.size();
         for (int layers = 0; layers < 8 && to - from > 1; layers++) {
             int cast = lastCast(code, from, to);
             if (cast > from) {
                 to = cast;
-            } else if (is(code, from + 1, "[") && closing(code, from + 1, to) == to - 1) {
+            } else if (code.is(from + 1, "[") && code.closing(from + 1) == to - 1) {
                 // An array element counts as the array variable.
                 to = from + 1;
-            } else if (is(code, from, "(") && is(code, to - 1, ")")) {
+            } else if (code.is(from, "(") && code.is(to - 1, ")")) {
                 from++;
                 to--;
-            } else if (is(code, from, "CAST") && is(code, from + 1, "(")) {
+            } else if (code.is(from, "CAST") && code.is(from + 1, "(")) {
                 from += 2;
-                to = find(code, from, to, "AS");
-            } else if (is(code, from, "NULLIF") && is(code, from + 1, "(") && is(code, to - 1, ")")) {
+                to = code.find(from, to, "AS");
+            } else if (code.is(from, "NULLIF") && code.is(from + 1, "(") && code.is(to - 1, ")")) {
                 // NULLIF returns its first argument or NULL, and a comparison with NULL matches no row.
                 from += 2;
-                to = find(code, from, to, ",");
+                to = code.find(from, to, ",");
             } else {
-                boolean setting = is(code, from, "current_setting")
+                boolean setting = code.is(from, "current_setting")
                         && from + 2 < to
                         && code.get(from + 2).kind() == TokenKind.STRING
                         && code.get(from + 2).value().equals("fencing.epoch");
@@ -190,40 +191,12 @@ public record Variables(
                 : Optional.empty();
     }
 
-    /** Where the mark or keyword stands outside parentheses; {@code to} if it does not. */
-    private static int find(List<Token> code, int from, int to, String mark) {
-        int depth = 0;
-        for (int i = from; i < to; i++) {
-            depth += is(code, i, "(") ? 1 : is(code, i, ")") ? -1 : 0;
-            if (depth == 0 && is(code, i, mark)) {
-                return i;
-            }
-        }
-        return to;
-    }
-
-    /** Where the bracket at {@code open} closes; {@code to} if it does not. */
-    private static int closing(List<Token> code, int open, int to) {
-        int depth = 0;
-        for (int i = open; i < to; i++) {
-            depth += is(code, i, "[") ? 1 : is(code, i, "]") ? -1 : 0;
-            if (depth == 0) {
-                return i;
-            }
-        }
-        return to;
-    }
-
-    private static int lastCast(List<Token> code, int from, int to) {
+    private static int lastCast(TokenCursor code, int from, int to) {
         for (int i = to - 2; i > from && i > to - 8; i--) {
-            if (is(code, i, "::")) {
+            if (code.is(i, "::")) {
                 return i;
             }
         }
         return -1;
-    }
-
-    private static boolean is(List<Token> code, int i, String keyword) {
-        return i >= 0 && i < code.size() && code.get(i).is(keyword);
     }
 }

@@ -92,7 +92,7 @@ final class PsqlValues {
     private void storeRow(String prefix, Tokens query) {
         PsqlRow row = PsqlRow.of(query);
         tokens += query.size();
-        if (row.hasUnlisted() || tokens > MAX_TOKENS) {
+        if (row.hasStar() || tokens > MAX_TOKENS) {
             invalidatedAt = commands;
             boolean withinLimits = unlisted.size() < MAX_PREFIXES && tokens <= MAX_TOKENS;
             unlisted.add(withinLimits ? prefix : "");

@@ -1,0 +1,59 @@
+package dev.fencing.sql.procedural;
+
+import dev.fencing.sql.TokenKind;
+import dev.fencing.sql.syntax.TokenCursor;
+import java.util.Locale;
+import java.util.Set;
+
+/** Finds where an assigned value ends in procedural code, whose statements need not end with a semicolon. */
+final class ValueBounds {
+
+    /** Keywords that are followed by a statement in a routine body. */
+    private static final Set<String> BEFORE_STATEMENT =
+            words("BEGIN DECLARE THEN ELSE LOOP REPEAT DO IS AS EXCEPTION ATOMIC");
+
+    /** Keywords that start a statement in which an equals sign does not assign a variable. */
+    private static final Set<String> VERBS = words("""
+            SELECT UPDATE DELETE INSERT MERGE WITH IF ELSIF ELSEIF WHILE UNTIL RETURN EXECUTE EXEC CASE WHEN FOR
+            CREATE ALTER PERFORM RAISE CALL FETCH OPEN CLOSE END EXIT CONTINUE CURSOR TYPE PROCEDURE FUNCTION
+            REPLACE TRUNCATE ASSERT LEAVE ITERATE""");
+
+    private ValueBounds() {}
+
+    /** Returns whether a statement of a routine body may start after the token at {@code i}. */
+    static boolean precedesStatement(TokenCursor code, int i) {
+        return code.is(i, ";") || isOneOf(code, i, BEFORE_STATEMENT);
+    }
+
+    /** Returns whether the token at {@code i} starts a statement that is not an assignment. */
+    static boolean isVerb(TokenCursor code, int i) {
+        return isOneOf(code, i, VERBS);
+    }
+
+    /** Returns the index after the expression that starts at {@code from}. */
+    static int end(TokenCursor code, int from) {
+        int i = from;
+        while (i < code.size() && !code.isAny(i, ";", ",", ")") && (i == from || !startsClause(code, i))) {
+            i = code.next(i);
+        }
+        return Math.min(i, code.size());
+    }
+
+    /** After an operator, a CASE expression or a call such as {@code REPLACE(…)} is part of the value. */
+    private static boolean startsClause(TokenCursor code, int i) {
+        boolean afterOperator = code.isKind(i - 1, TokenKind.SYMBOL) && !code.is(i - 1, ")");
+        if (afterOperator && (code.is(i + 1, "(") || code.groupEnd(i) > 0)) {
+            return false;
+        }
+        return isVerb(code, i) || code.isAny(i, "SET", "ELSE", "FROM", "WHERE", "DECLARE", "BEGIN");
+    }
+
+    private static boolean isOneOf(TokenCursor code, int i, Set<String> keywords) {
+        return code.isKind(i, TokenKind.WORD)
+                && keywords.contains(code.get(i).value().toUpperCase(Locale.ROOT));
+    }
+
+    private static Set<String> words(String text) {
+        return Set.of(text.split("\\s+"));
+    }
+}

@@ -1,0 +1,21 @@
+-- dialect: postgresql
+-- tables: inventory:writer_epoch:STRICT
+
+CREATE VIEW compared AS SELECT sku, quantity, shelf IS DISTINCT FROM bin AS moved FROM inventory;
+
+-- expect: MissingEpochPredicate
+UPDATE compared SET quantity = 0;
+
+CREATE VIEW checked AS SELECT * FROM inventory WITH LOCAL CHECK OPTION;
+
+-- expect: MissingEpochPredicate
+UPDATE checked SET quantity = 0;
+
+CREATE VIEW wrapped AS ((SELECT * FROM inventory WHERE quantity > 0)) WITH CHECK OPTION;
+
+-- expect: MissingEpochPredicate
+UPDATE wrapped SET quantity = 0;
+
+-- The comma in the array does not start another action.
+-- expect: none
+ALTER TABLE inventory ALTER history TYPE bigint[] USING ARRAY[history, writer_epoch];
