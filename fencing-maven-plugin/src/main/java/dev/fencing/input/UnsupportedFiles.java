@@ -5,9 +5,11 @@ import dev.fencing.input.file.Region;
 import dev.fencing.input.format.StatementText;
 import dev.fencing.input.format.TextFile;
 import dev.fencing.rule.check.UnreadPart;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Gives a status to the files that no reader understands, or understands only in part. */
 final class UnsupportedFiles {
@@ -58,7 +60,7 @@ final class UnsupportedFiles {
         } else {
             ledger.load(path).ifPresent(file -> {
                 boolean runs = isScript(path)
-                        && ((inNamedLocation && !JAVASCRIPT.contains(file.extension()))
+                        && ((inNamedLocation && !JAVASCRIPT.contains(file.extension()) && !isBuildScript(path))
                                 || namedAsMigration
                                 || CLIENT.matcher(file.chars()).find());
                 if (runs || StatementText.mayWrite(file.chars())) {
@@ -73,6 +75,12 @@ final class UnsupportedFiles {
                 }
             });
         }
+    }
+
+    /** A script beside a build file, such as {@code mvnw.cmd}, is reported only for its content. */
+    private static boolean isBuildScript(Path path) {
+        return Stream.of("pom.xml", "build.gradle", "build.gradle.kts")
+                .anyMatch(name -> Files.exists(path.resolveSibling(name)));
     }
 
     /** Records the code around the strings of a Kotlin, Groovy, Scala or Clojure file. */

@@ -164,6 +164,16 @@ class CheckRunTest extends CheckedFolder {
     }
 
     @Test
+    void scriptsBesideABuildFileAreReportedOnlyIfTheyUseTheDatabase() throws IOException {
+        write("db/pom.xml", "<project/>");
+        write("db/repair.sql", FENCED);
+        write("db/mvnw.cmd", "@echo off");
+        write("db/reset.cmd", "psql -d shop");
+
+        assertThat(findings(config())).containsExactly("db/reset.cmd:1:1 UnreadInput");
+    }
+
+    @Test
     void aMethodTakesTheTokenInEitherOfTwoWays() throws IOException {
         write("src/Stock.java", """
                 import dev.fencing.annotations.*;

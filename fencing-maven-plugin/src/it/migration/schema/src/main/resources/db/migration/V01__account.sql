@@ -1,0 +1,2 @@
+CREATE TABLE account (id BIGINT PRIMARY KEY);
+INSERT INTO account VALUES (1);
