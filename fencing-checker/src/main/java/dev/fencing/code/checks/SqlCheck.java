@@ -30,6 +30,7 @@ import dev.fencing.sql.dialect.Dialects;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
 import dev.fencing.text.Alternative;
+import dev.fencing.text.Expansion;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -107,6 +108,10 @@ record SqlCheck(
             }
             if (use.generated().isPresent()) {
                 placed = generated(placed, use.generated().get(), context(body, use));
+            }
+            if (!placed.edits().isEmpty() && Expansion.of(use.text()).size() > 1) {
+                // An edit for one value of the string may miss or break the others.
+                placed = placed.saying(placed.message(), placed.remedy().orElse(""));
             }
             all.add(orm.explain(placed, use));
         }

@@ -24,17 +24,24 @@ public final class BuilderAdvice {
 
     private final FencedTable table;
     private final String token;
+    private final boolean hasToken;
     private final SourceFile file;
 
     /** {@code place} is where the statement is put together, which may be given the claim's token. */
     public BuilderAdvice(FencedTable table, EnclosingMember place) {
         this.table = table;
-        this.token = token(place);
+        this.token = token(place).orElse("epoch");
+        this.hasToken = token(place).isPresent();
         this.file = place.in().file();
     }
 
     /** For a finding at a bound value that is not the epoch. The rest of the statement is right. */
     public Finding replacingValue(Finding finding) {
+        if (!hasToken) {
+            return finding.saying(
+                    finding.message(),
+                    "Pass the claim to this method, as a FencingToken or a @FencingEpoch long, and bind its epoch.");
+        }
         String value = file.written(new Span(finding.start(), finding.end()));
         // The value may be inside a map or a helper, and then the finding is at more than the value.
         return finding.saying(
@@ -50,7 +57,7 @@ public final class BuilderAdvice {
         String constant = name.toUpperCase(Locale.ROOT);
         String column = statement.contains(name + ".") || written.contains(constant)
                 ? constant + "." + table.epochColumn().toUpperCase(Locale.ROOT)
-                : "field(\"" + table.epochColumn() + "\", Long.class)";
+                : field() + "(\"" + table.epochColumn() + "\", Long.class)";
         if (statement.startsWith("INSERT")) {
             return "Add .set(" + column + ", " + token + "), or " + column + " to its columns and " + token
                     + " to each row of its values.";
@@ -97,6 +104,13 @@ public final class BuilderAdvice {
                 "where(" + (isRestricted(statement) ? "…, " : "") + "builder." + compares + ")");
     }
 
+    private String field() {
+        return file.imports().stream()
+                        .anyMatch(each -> each.isStatic() && each.name().matches("org\\.jooq\\.impl\\.DSL(\\.field)?"))
+                ? "field"
+                : "DSL.field";
+    }
+
     private boolean isStrict() {
         return table.comparison() == Comparison.STRICT;
     }
@@ -129,17 +143,16 @@ public final class BuilderAdvice {
                 : "Use " + (statement.startsWith("INSERT") ? stores : compares) + ".";
     }
 
-    private static String token(EnclosingMember place) {
+    private static Optional<String> token(EnclosingMember place) {
         List<Parameter> parameters = place.method().map(Method::parameters).orElse(List.of());
         Optional<String> epoch = place.epochs().stream()
                 .filter(each -> each < parameters.size())
                 .map(each -> parameters.get(each).name())
                 .findFirst();
         return epoch.or(() -> parameters.stream()
-                        .filter(each -> FencingRuntime.TOKEN.endsWith("." + each.type()))
-                        .map(each -> each.name() + ".epoch()")
-                        .findFirst())
-                .orElse("epoch");
+                .filter(each -> FencingRuntime.TOKEN.endsWith("." + each.type()))
+                .map(each -> each.name() + ".epoch()")
+                .findFirst());
     }
 
     String forDynamicSql(String statement) {
