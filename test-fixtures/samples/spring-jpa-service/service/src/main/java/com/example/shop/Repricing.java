@@ -1,6 +1,6 @@
 package com.example.shop;
 
-import dev.fencing.runtime.spring.FencedJobs;
+import dev.fencing.annotations.FencedJob;
 import java.io.IOException;
 import lombok.RequiredArgsConstructor;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -10,13 +10,13 @@ import org.springframework.stereotype.Component;
 @RequiredArgsConstructor
 class Repricing {
 
-    private final FencedJobs jobs;
     private final Products products;
     private final PriceFeed feed;
 
     @Scheduled(cron = "${shop.repricing}")
+    @FencedJob(value = "repricing", minInterval = "50m")
     public void run() throws IOException {
-        jobs.runIfFree("repricing", tx -> feed.read().forEach(this::apply));
+        feed.read().forEach(this::apply);
     }
 
     private void apply(String sku, int price) {

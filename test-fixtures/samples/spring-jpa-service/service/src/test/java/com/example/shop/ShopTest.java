@@ -34,6 +34,7 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 
+/** The application as in production: the guards refuse every write outside jobs and non-job writers. */
 class ShopTest {
 
     private static EmbeddedPostgres postgres;
@@ -53,7 +54,7 @@ class ShopTest {
                 "--spring.data.rest.base-path=/rest",
                 "--spring.jpa.open-in-view=true",
                 "--spring.datasource.connection-fetch=lazy",
-                "--shop.repricing=-",
+                "--fencing.test.allow-fixtures=false",
                 "--fencing.runtime.lease=1h",
                 "--fencing.runtime.ignored-findings=ForgetfulCommits");
         jobs = context.getBean(FencedJobs.class);
@@ -70,14 +71,14 @@ class ShopTest {
     @ParameterizedTest(name = "stale {0}")
     @CsvSource({"update, tea, 100", "insert, coffee, 100", "delete, tea, 0"})
     void aPausedWorkerOverwritesNothing(String kind, String sku, int price) throws Exception {
-        new Repricing(jobs, products, () -> Map.of("tea", 300)).run();
+        reprice(() -> Map.of("tea", 300));
         var paused = new CompletableFuture<Boolean>();
         var stalePrices = new CompletableFuture<Map<String, Integer>>();
         var staleRun = new FutureTask<>(() -> {
-            new Repricing(jobs, products, () -> {
+            reprice(() -> {
                 paused.complete(true);
                 return stalePrices.join();
-            }).run();
+            });
             return true;
         });
         new Thread(staleRun).start();
@@ -86,7 +87,7 @@ class ShopTest {
         // As if the worker's process had stopped for longer than its lease.
         jdbc.update("UPDATE fencing_lease SET lease_expires_at = now() - interval '1 second'");
         assertThat(rename("tea", kind)).isEqualTo(200);
-        new Repricing(jobs, products, () -> Map.of("tea", 450)).run();
+        reprice(() -> Map.of("tea", 450));
         stalePrices.complete(Map.of(sku, price));
 
         assertThatThrownBy(() -> staleRun.get(1, TimeUnit.MINUTES)).hasCauseInstanceOf(FencedOutException.class);
@@ -108,13 +109,13 @@ class ShopTest {
 
     @Test
     void aJobThatARequestStartsReadsFreshEntities() throws Exception {
-        new Repricing(jobs, products, () -> Map.of("mate", 1000)).run();
+        reprice(() -> Map.of("mate", 1000));
         try {
             assertThat(put("/products/mate/surcharge", "text/plain", "")).isEqualTo(200);
             assertThat(jdbc.queryForObject("SELECT price FROM product WHERE sku = 'mate'", Integer.class))
                     .isEqualTo(1101);
         } finally {
-            new Repricing(jobs, products, () -> Map.of("mate", 0)).run();
+            reprice(() -> Map.of("mate", 0));
         }
     }
 
@@ -150,6 +151,13 @@ class ShopTest {
         assertThat(put("/rest/stocks/1", "application/json", "{}")).isEqualTo(404);
         assertThat(put("/rest/products/cocoa", "application/json", "{}")).as("refused by the guards").isEqualTo(500);
         assertThat(products.existsById("cocoa")).isFalse();
+    }
+
+    private static void reprice(PriceFeed feed) throws IOException {
+        // As if the minimum interval had passed.
+        jdbc.update("UPDATE fencing_lease SET run_at = now()");
+        context.getBean(TestFeed.class).use(feed);
+        context.getBean(Repricing.class).run();
     }
 
     private static int rename(String sku, String name) throws Exception {
