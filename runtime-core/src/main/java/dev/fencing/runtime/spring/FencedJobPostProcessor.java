@@ -54,7 +54,17 @@ public final class FencedJobPostProcessor implements BeanPostProcessor, SmartIni
 
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
-        if (!needsAdvice(bean)) {
+        if (!isJob(bean)) {
+            return bean;
+        }
+        if (!ClassUtils.isPresent(
+                "org.springframework.transaction.TransactionDefinition",
+                getClass().getClassLoader())) {
+            throw new IllegalStateException(
+                    "The @FencedJob methods of the bean " + name + " need Spring's transactions."
+                            + " Add spring-boot-starter-jdbc or spring-boot-starter-data-jpa.");
+        }
+        if (JobProxy.hasJobAdvice(bean)) {
             return bean;
         }
         Class<?> type = typeOf(bean);
@@ -81,9 +91,12 @@ public final class FencedJobPostProcessor implements BeanPostProcessor, SmartIni
     public void afterSingletonsInstantiated() {
         for (String name : beans.getSingletonNames()) {
             Object bean = beans.getSingleton(name);
-            if (bean != null && JobProxy.hasJobAdvice(bean)) {
+            if (bean == null || !isJob(bean)) {
+                continue;
+            }
+            if (JobProxy.hasJobAdvice(bean)) {
                 jobs.obtain();
-            } else if (bean != null && needsAdvice(bean)) {
+            } else {
                 throw new IllegalStateException(
                         "The @FencedJob methods of the bean " + name + " would run unfenced, because"
                                 + " it was registered as a finished object, or created early for a post-processor."
@@ -92,12 +105,12 @@ public final class FencedJobPostProcessor implements BeanPostProcessor, SmartIni
         }
     }
 
-    /** A scoped proxy delegates to a bean that has the advice. */
-    private static boolean needsAdvice(Object bean) {
-        return !(bean instanceof ScopedObject)
-                && appliesTo(typeOf(bean))
-                && !JobProxy.hasJobAdvice(bean)
-                && !TestFrameworks.isMock(bean);
+    /**
+     * Must not load {@link JobProxy}, because an application without jobs may lack spring-tx. A scoped proxy delegates
+     * to a bean that has the advice.
+     */
+    private static boolean isJob(Object bean) {
+        return !(bean instanceof ScopedObject) && appliesTo(typeOf(bean)) && !TestFrameworks.isMock(bean);
     }
 
     /** A repository has its annotations on the proxy's interface, and other beans on the target. */
