@@ -10,14 +10,21 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
 import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
 import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.ConfigurationCondition;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.util.ClassUtils;
 
 /** Matches if {@code fencing.runtime.enabled} is true, or if it is not set and a bean has a {@code @FencedJob}. */
-final class RuntimeCondition extends SpringBootCondition {
+final class RuntimeCondition extends SpringBootCondition implements ConfigurationCondition {
 
     static final String PROPERTY = "fencing.runtime.enabled";
     static final String SPRING_JDBC = "org.springframework.jdbc.core.JdbcTemplate";
+
+    /** Beans from {@code @Bean} and {@code @Import} are not yet registered while configuration classes are parsed. */
+    @Override
+    public ConfigurationPhase getConfigurationPhase() {
+        return ConfigurationPhase.REGISTER_BEAN;
+    }
 
     @Override
     public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
@@ -51,7 +58,12 @@ final class RuntimeCondition extends SpringBootCondition {
     }
 
     /** Matches if {@code fencing.runtime.enabled} is not set and a bean has {@code @NonJobWriter}. */
-    static final class NonJobWriters extends SpringBootCondition {
+    static final class NonJobWriters extends SpringBootCondition implements ConfigurationCondition {
+
+        @Override
+        public ConfigurationPhase getConfigurationPhase() {
+            return ConfigurationPhase.REGISTER_BEAN;
+        }
 
         @Override
         public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
