@@ -219,7 +219,7 @@ public final class Scanner {
             case '"' ->
                 finish(
                         quotes.endOfDoubleQuoted(position),
-                        dialect.doubleQuotesAreStrings() ? TokenKind.STRING : TokenKind.QUOTED_NAME);
+                        dialect.doubleQuotesAreStrings() || isSqlArgument() ? TokenKind.STRING : TokenKind.QUOTED_NAME);
             case '`' -> {
                 if (dialect.backtickNames()) {
                     finish(quotes.endOfBacktick(position), TokenKind.QUOTED_NAME);
@@ -278,6 +278,11 @@ public final class Scanner {
         } else {
             finish(close, TokenKind.STRING);
         }
+    }
+
+    /** SQL Server passes a double-quoted argument of a procedure as a string. These procedures execute it. */
+    private boolean isSqlArgument() {
+        return follows("sp_msforeachtable", "sp_msforeachdb", "xp_cmdshell");
     }
 
     /** Returns whether the previous token is one of the given words. */
