@@ -162,7 +162,7 @@ final class Compilation {
                         retained.hasClaimStatements(),
                         name -> true,
                         paths::classFile,
-                        context.get(JavaFileManager.class)));
+                        paths::classesBelow));
         Declarations own = TableDeclarations.in(module)
                 .and(retained.declarations())
                 .and(Options.declared(state.errorProneOptions().getFlags()));

@@ -44,12 +44,7 @@ final class SearchPaths {
     /** Returns the content of a class on the class path or module path, or of one that an earlier compilation wrote. */
     Optional<byte[]> classFile(String binaryName) {
         try {
-            List<JavaFileManager.Location> locations =
-                    new ArrayList<>(List.of(StandardLocation.CLASS_PATH, StandardLocation.CLASS_OUTPUT));
-            if (files.hasLocation(StandardLocation.MODULE_PATH)) {
-                files.listLocationsForModules(StandardLocation.MODULE_PATH).forEach(locations::addAll);
-            }
-            for (JavaFileManager.Location location : locations) {
+            for (JavaFileManager.Location location : classLocations()) {
                 JavaFileObject file = files.getJavaFileForInput(location, binaryName, JavaFileObject.Kind.CLASS);
                 if (file != null) {
                     try (InputStream content = file.openInputStream()) {
@@ -61,6 +56,33 @@ final class SearchPaths {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Returns the contents of the classes in a package and its subpackages. */
+    List<byte[]> classesBelow(String name) {
+        try {
+            List<byte[]> classes = new ArrayList<>();
+            for (JavaFileManager.Location location : classLocations()) {
+                for (JavaFileObject file :
+                        files.list(location, name, Set.of(JavaFileObject.Kind.CLASS), !name.isEmpty())) {
+                    try (InputStream content = file.openInputStream()) {
+                        classes.add(content.readAllBytes());
+                    }
+                }
+            }
+            return classes;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private List<JavaFileManager.Location> classLocations() throws IOException {
+        List<JavaFileManager.Location> locations =
+                new ArrayList<>(List.of(StandardLocation.CLASS_PATH, StandardLocation.CLASS_OUTPUT));
+        if (files.hasLocation(StandardLocation.MODULE_PATH)) {
+            files.listLocationsForModules(StandardLocation.MODULE_PATH).forEach(locations::addAll);
+        }
+        return locations;
     }
 
     List<Path> of(JavaFileManager.Location location) throws IOException {

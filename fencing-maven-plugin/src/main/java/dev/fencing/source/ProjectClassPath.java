@@ -6,6 +6,7 @@ import dev.fencing.code.classpath.ClassPath;
 import dev.fencing.code.library.ManagedEntities;
 import dev.fencing.table.TableIndex;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.net.URI;
@@ -87,7 +88,22 @@ public final class ProjectClassPath implements AutoCloseable {
                 false,
                 names::contains,
                 name -> classFile(manager, name),
-                manager);
+                name -> classesBelow(manager, name));
+    }
+
+    private static List<byte[]> classesBelow(StandardJavaFileManager manager, String name) {
+        try {
+            List<byte[]> classes = new ArrayList<>();
+            for (JavaFileObject file : manager.list(
+                    StandardLocation.CLASS_PATH, name, Set.of(JavaFileObject.Kind.CLASS), !name.isEmpty())) {
+                try (InputStream content = file.openInputStream()) {
+                    classes.add(content.readAllBytes());
+                }
+            }
+            return classes;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static Optional<byte[]> classFile(StandardJavaFileManager manager, String binaryName) {

@@ -34,7 +34,6 @@ import javax.lang.model.type.TypeMirror;
 import javax.lang.model.util.ElementFilter;
 import javax.lang.model.util.Elements;
 import javax.lang.model.util.Types;
-import javax.tools.JavaFileManager;
 
 /** The classes on a class path. */
 public final class ClassPath implements Outside {
@@ -54,7 +53,8 @@ public final class ClassPath implements Outside {
 
     /**
      * Creates a lookup. Without a {@code module} to look from, javac searches every module of the JDK for each name.
-     * {@code classFiles} returns the content of a class by its binary name.
+     * {@code classFiles} returns the content of a class by its binary name, and {@code classesBelow} that of all
+     * classes in a package and its subpackages.
      */
     public ClassPath(
             Elements elements,
@@ -64,8 +64,8 @@ public final class ClassPath implements Outside {
             boolean hasClaimStatements,
             Predicate<String> mayUseFencing,
             Function<String, Optional<byte[]>> classFiles,
-            JavaFileManager files) {
-        this.subtypes = new CompiledSubtypes(files);
+            Function<String, List<byte[]>> classesBelow) {
+        this.subtypes = new CompiledSubtypes(classesBelow);
         this.classFiles = classFiles;
         this.elements = elements;
         this.module = module;

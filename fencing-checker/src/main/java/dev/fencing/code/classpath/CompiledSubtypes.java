@@ -1,8 +1,5 @@
 package dev.fencing.code.classpath;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -11,18 +8,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import javax.tools.JavaFileManager;
-import javax.tools.JavaFileObject;
-import javax.tools.StandardLocation;
+import java.util.function.Function;
 
 /** Finds the compiled classes that extend a type. It reads every class of a package and its subpackages, once. */
 final class CompiledSubtypes {
 
-    private final JavaFileManager files;
+    private final Function<String, List<byte[]>> classesBelow;
     private final Map<String, Map<String, List<String>>> byPackage = new HashMap<>();
 
-    CompiledSubtypes(JavaFileManager files) {
-        this.files = files;
+    CompiledSubtypes(Function<String, List<byte[]>> classesBelow) {
+        this.classesBelow = classesBelow;
     }
 
     List<String> of(String type, String rootPackage) {
@@ -38,24 +33,11 @@ final class CompiledSubtypes {
 
     private Map<String, List<String>> read(String rootPackage) {
         Map<String, List<String>> children = new HashMap<>();
-        try {
-            List<JavaFileManager.Location> locations = new ArrayList<>(List.of(StandardLocation.CLASS_PATH));
-            if (files.hasLocation(StandardLocation.MODULE_PATH)) {
-                files.listLocationsForModules(StandardLocation.MODULE_PATH).forEach(locations::addAll);
-            }
-            for (JavaFileManager.Location location : locations) {
-                for (JavaFileObject file :
-                        files.list(location, rootPackage, Set.of(JavaFileObject.Kind.CLASS), !rootPackage.isEmpty())) {
-                    try (InputStream content = file.openInputStream()) {
-                        Bytecode type = new Bytecode(content.readAllBytes());
-                        type.supertypes()
-                                .forEach(parent -> children.computeIfAbsent(parent, key -> new ArrayList<>())
-                                        .add(type.name()));
-                    }
-                }
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        for (byte[] content : classesBelow.apply(rootPackage)) {
+            Bytecode type = new Bytecode(content);
+            type.supertypes()
+                    .forEach(parent -> children.computeIfAbsent(parent, key -> new ArrayList<>())
+                            .add(type.name()));
         }
         return children;
     }
