@@ -21,7 +21,9 @@ import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Span;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.FenceChecker;
+import dev.fencing.rule.InternalAccess;
 import dev.fencing.rule.Rule;
+import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.rule.check.UpdateCountRules;
 import dev.fencing.table.Declarations;
 import java.time.LocalDate;
@@ -36,7 +38,7 @@ public final class JavaChecker {
 
     private final ProgramIndex module;
     private final Declarations declarations;
-    private final FenceChecker checker;
+    private final SqlChecker checker;
     private final EntityQueries queries;
     private final MethodSummaries summaries;
     private final Demand demand;
@@ -75,11 +77,11 @@ public final class JavaChecker {
         this.answering = Set.copyOf(answering);
         this.module = module;
         this.declarations = declarations;
-        this.checker = checker;
+        this.checker = InternalAccess.engine(checker);
         this.queries = EntityQueries.of(Entities.of(module), declarations, today);
         this.summaries = new MethodSummaries(
                 module,
-                new WriteClassifier(new UpdateCountRules(declarations), new UpdateCountRules(queries.declarations())));
+                new WriteClassifier(module.sql(), new UpdateCountRules(declarations), new UpdateCountRules(queries.declarations())));
         this.demand = new Demand(module, summaries, answering, declarations);
         this.orm = new OrmAnalysis(module, declarations);
         this.jobCalls = new JobCalls(orm, summaries);
@@ -125,7 +127,7 @@ public final class JavaChecker {
         return checker.acrossStatements(sql -> analyse(file, members, sql));
     }
 
-    private CheckResult analyse(SourceFile file, Predicate<Span> members, FenceChecker sql) {
+    private CheckResult analyse(SourceFile file, Predicate<Span> members, SqlChecker sql) {
         FileEvaluator evaluator = new FileEvaluator(module, file, declarations, today, answering, members);
         List<EvaluatedMember> evaluated = evaluator.read();
         MemberChecker rules = new MemberChecker(module, file, declarations, sql, queries, summaries, orm, today);

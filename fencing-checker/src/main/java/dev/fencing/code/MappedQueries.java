@@ -5,16 +5,14 @@ import dev.fencing.code.models.orm.EntityQueries;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.rule.Bindings;
 import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.JavaPlace;
 import dev.fencing.rule.JavaPlace.Permission;
+import dev.fencing.rule.JavaPlace;
+import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.sql.SqlSource;
-import dev.fencing.sql.script.Statement;
-import dev.fencing.sql.script.Statements;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableName;
 import dev.fencing.write.Target;
 import dev.fencing.write.Write;
-import dev.fencing.write.parse.WriteFinder;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Set;
@@ -39,25 +37,19 @@ public final class MappedQueries {
 
     /** Checks a query independently of its callers. */
     public CheckResult check(SqlSource query) {
-        return queries.check(query, ANYWHERE);
+        return queries.check(query.path(), ParsedSql.ofString(query), ANYWHERE);
     }
 
     /** Checks a string that may be SQL or an entity query. {@code asSql} is its result as SQL. */
     public CheckResult checkEither(SqlSource text, CheckResult asSql) {
-        return queries.inEither(text, ANYWHERE, asSql);
+        return queries.inEither(text.path(), ParsedSql.ofString(text), ANYWHERE, asSql);
     }
 
     /** Whether every entity that a query writes is known. */
     public boolean isKnown(SqlSource query) {
-        for (Statement statement : Statements.split(query.text(), query.dialect())) {
-            for (Write write : WriteFinder.writesIn(statement, query.dialect())) {
-                if (write instanceof Write.ToTable toTable
+        return ParsedSql.ofString(query).writes().stream()
+                .noneMatch(write -> write instanceof Write.ToTable toTable
                         && toTable.target().name() instanceof Target.Name.Known named
-                        && !known.contains(named.table().name())) {
-                    return false;
-                }
-            }
-        }
-        return true;
+                        && !known.contains(named.table().name()));
     }
 }

@@ -1,18 +1,16 @@
 package dev.fencing.code;
 
 import dev.fencing.code.checks.EntityCheck;
-import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.mapping.Entities.Entity;
+import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.FenceChecker;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Notation;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
-import dev.fencing.sql.SqlSource;
+import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.sql.SqlText;
-import dev.fencing.sql.dialect.Dialects;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.MappedClass;
@@ -27,13 +25,13 @@ public final class MappedRelations {
 
     private final ProgramIndex module;
     private final Declarations declarations;
-    private final FenceChecker checker;
+    private final SqlChecker checker;
 
     public MappedRelations(Module sources, Declarations declarations, LocalDate today) {
         ProgramIndex module = sources.index();
         this.module = module;
         this.declarations = declarations;
-        this.checker = new FenceChecker(declarations, today);
+        this.checker = new SqlChecker(declarations, today);
     }
 
     /** Checks the associations of a class. */
@@ -75,7 +73,7 @@ public final class MappedRelations {
                 .appendAt("TRUNCATE TABLE " + table.name(), relation.start())
                 .build();
         CheckResult found = checker.mapper(
-                new SqlSource(relation.path(), text, Dialects.detect(text)), Optional.empty(), Notation.SQL);
+                relation.path(), module.sql().parse(text), Optional.empty(), Notation.SQL);
         return new CheckResult(
                 found.findings().stream().map(each -> inWords(each, table)).toList(),
                 found.sites().stream().map(MappedRelations::inWords).toList());

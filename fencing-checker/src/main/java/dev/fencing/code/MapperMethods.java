@@ -9,7 +9,7 @@ import dev.fencing.code.state.Permissions;
 import dev.fencing.code.summary.ClaimContext;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.TypeDeclaration;
-import dev.fencing.code.value.Placeholders;
+import dev.fencing.rule.parse.Placeholders;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.Bindings.Source;
 import dev.fencing.rule.JavaPlace;

@@ -3,6 +3,7 @@ package dev.fencing.code;
 import dev.fencing.code.dataflow.FieldValues;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.tree.SourceFile;
+import dev.fencing.rule.parse.SqlParser;
 import dev.fencing.table.MappedClass;
 import java.util.List;
 
@@ -11,8 +12,8 @@ public final class Module {
 
     private final ProgramIndex index;
 
-    private Module(ProgramIndex index) {
-        this.index = index;
+    Module(List<SourceFile> files, Outside outside, List<MappedClass> mapped, SqlParser sql) {
+        this.index = new ProgramIndex(files, outside, mapped, sql, (program, value, in) -> new FieldValues(program).strings(value, in));
     }
 
     public static Module of(List<SourceFile> files, Outside outside) {
@@ -21,8 +22,7 @@ public final class Module {
 
     /** Creates a module in which mapping files map some classes to tables. */
     public static Module of(List<SourceFile> files, Outside outside, List<MappedClass> mapped) {
-        return new Module(new ProgramIndex(
-                files, outside, mapped, (index, value, in) -> new FieldValues(index).strings(value, in)));
+        return new Module(files, outside, mapped, SqlParser.detectingDialect());
     }
 
     ProgramIndex index() {

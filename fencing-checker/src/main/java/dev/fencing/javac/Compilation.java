@@ -17,6 +17,7 @@ import com.sun.tools.javac.util.Context;
 import com.sun.tools.javac.util.JCDiagnostic;
 import com.sun.tools.javac.util.Log;
 import dev.fencing.baseline.BaselineException;
+import dev.fencing.code.ConfiguredModule;
 import dev.fencing.code.JavaChecker;
 import dev.fencing.code.Module;
 import dev.fencing.code.TableDeclarations;
@@ -149,7 +150,7 @@ final class Compilation {
         SearchPaths paths = new SearchPaths(context.get(JavaFileManager.class));
         Dependencies dependencies = Dependencies.read(paths.dependencies());
         RetainedClasses retained = new RetainedClasses(context, sorted);
-        Module module = Module.of(
+        Module module = ConfiguredModule.of(
                 sorted,
                 new ClassPath(
                         JavacElements.instance(context),
@@ -162,7 +163,9 @@ final class Compilation {
                         retained.hasClaimStatements(),
                         name -> true,
                         paths::classFile,
-                        paths::classesBelow));
+                        paths::classesBelow),
+                List.of(),
+                Options.sqlParser(state.errorProneOptions().getFlags()));
         Declarations own = TableDeclarations.in(module)
                 .and(retained.declarations())
                 .and(Options.declared(state.errorProneOptions().getFlags()));

@@ -1,6 +1,7 @@
 package dev.fencing.javac;
 
 import com.google.errorprone.ErrorProneFlags;
+import dev.fencing.rule.parse.SqlParser;
 import dev.fencing.table.DeclarationException;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableOptions;
@@ -19,6 +20,7 @@ final class Options {
     private static final String OURS = "fencing:";
     private static final String TABLES = "Fencing:Tables";
     private static final String CLAIM_TABLES = "Fencing:ClaimTables";
+ private static final String DIALECT = "Fencing:Dialect";
 
     private Options() {}
 
@@ -39,12 +41,25 @@ final class Options {
     static Declarations declared(ErrorProneFlags flags) {
         Set<String> unknown = new TreeSet<>(flags.getFlagsMap().keySet());
         unknown.removeIf(flag -> !flag.toLowerCase(Locale.ROOT).startsWith(OURS));
-        unknown.removeAll(Set.of(TABLES, CLAIM_TABLES, BASELINE, ROOT, CHECK_TESTS));
+        unknown.removeAll(Set.of(TABLES, CLAIM_TABLES, DIALECT, BASELINE, ROOT, CHECK_TESTS));
         if (!unknown.isEmpty()) {
             throw new DeclarationException("There is no option -XepOpt:" + String.join(", -XepOpt:", unknown) + ". Use "
-                    + TABLES + ", " + CLAIM_TABLES + ", " + BASELINE + ", " + ROOT + " or " + CHECK_TESTS + ".");
+                    + TABLES + ", " + CLAIM_TABLES + ", " + DIALECT + ", " + BASELINE + ", " + ROOT + " or " + CHECK_TESTS + ".");
         }
         return TableOptions.parse(
                 flags.get(TABLES).orElse(""), flags.get(CLAIM_TABLES).orElse(""));
+    }
+
+    /**
+     * Returns the parser for SQL strings. Without the option, it detects the dialect of each string.
+     *
+     * @throws DeclarationException if the option names no dialect
+     */
+    static SqlParser sqlParser(ErrorProneFlags flags) {
+        try {
+            return SqlParser.forDialect(flags.get(DIALECT).orElse("auto"));
+        } catch (IllegalArgumentException unknown) {
+            throw new DeclarationException("The option -XepOpt:" + DIALECT + " is invalid. " + unknown.getMessage());
+        }
     }
 }

@@ -12,7 +12,7 @@ public interface Bindings {
      */
     Source boundTo(String name, int ordinal);
 
-    /** Returns bindings in which any parameter may be the token. */
+    /** Returns bindings in which any parameter may be the claim's epoch. */
     static Bindings unknown() {
         return (name, ordinal) -> new Source.Unknown();
     }

@@ -1,7 +1,6 @@
 package dev.fencing.rule;
 
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** The findings of a check, and every write to a declared table with its status. */
@@ -16,16 +15,12 @@ public record CheckResult(List<Finding> findings, List<WriteSite> sites) {
         return new CheckResult(List.of(), List.of());
     }
 
-    /** Whether nothing was found but {@link Rule#UnfencedInsert}, a warning that must not hide further checks. */
+    /** Whether there is no finding other than {@link Rule#UnfencedInsert}, a warning that must not hide further checks. */
     public boolean isAccepted() {
         return findings.stream().allMatch(finding -> finding.rule() == Rule.UnfencedInsert);
     }
 
-    /** The same without the findings of some rules. */
-    CheckResult without(Set<Rule> rules) {
-        return new CheckResult(
-                findings.stream().filter(f -> !rules.contains(f.rule())).toList(), sites);
-    }
+    
 
     public CheckResult and(CheckResult other) {
         return new CheckResult(

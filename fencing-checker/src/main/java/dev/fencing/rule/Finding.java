@@ -115,14 +115,14 @@ public record Finding(
         return new Finding(rule, path, start, end, table, message, remedy, edits, Optional.of(other));
     }
 
-    /** Returns this finding as the representative of another, so that a change to either statement is noticed. */
+    /** Returns a copy whose digest also covers the other finding's statement, so that a baseline notices a change to either. */
     public Finding alsoCovering(Finding other) {
         return other.statement
                 .map(theirs -> about(statement.map(own -> own.and(theirs)).orElse(theirs)))
                 .orElse(this);
     }
 
-    /** Findings that read the same are duplicates, even if they come from different variants of a statement. */
+    /** Findings with the same position and text are equal, even if they come from different variants of a statement. */
     @Override
     public boolean equals(Object other) {
         return other instanceof Finding finding && reported().equals(finding.reported());

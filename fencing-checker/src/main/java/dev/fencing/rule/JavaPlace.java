@@ -50,14 +50,14 @@ public record JavaPlace(
     /** The tables that the enclosing code may write. */
     public sealed interface Permission {
 
-        /** None: the place is in no {@code @FencedWrite} method. */
+        /** No table, because the code is not in a {@code @FencedWrite} method. */
         record None() implements Permission {}
 
         /**
-         * Those of a {@code @FencedWrite} method.
+         * The tables of a {@code @FencedWrite} method.
          *
-         * @param tables the tables it names; empty for all
-         * @param className the fully qualified name of the class that holds the method
+         * @param tables the tables that it names; empty for all
+         * @param className the fully qualified name of the class that declares the method
          */
         record FencedWrite(List<TableName> tables, String className) implements Permission {
             public FencedWrite {

@@ -52,19 +52,5 @@ public record WriteContext(
                 .min(Comparator.naturalOrder());
     }
 
-    /** Lists the accepted writes of a non-job writer as allowed: no claim fences them. */
-    CheckResult classify(CheckResult result) {
-        return nonJobTables.isEmpty()
-                ? result
-                : new CheckResult(
-                        result.findings(),
-                        result.sites().stream().map(this::classify).toList());
-    }
-
-    private WriteSite classify(WriteSite site) {
-        return nonJobReason(TableName.parse(site.table()).orElseGet(() -> TableName.of(site.table())))
-                .filter(reason -> site.status() == WriteSite.Status.FENCED)
-                .map(reason -> site.allowed("Not a job: " + reason))
-                .orElse(site);
-    }
+    
 }

@@ -2,7 +2,7 @@ package dev.fencing.rule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.rule.context.ParsedScript;
+import dev.fencing.rule.parse.ParsedScript;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.dialect.Dialects;
@@ -35,7 +35,7 @@ final class UnitTest {
     private static List<Object> content(ParsedScript.Step step) {
         return List.of(
                 step.statement().tokens().list(),
-                step.isBound(),
+                step.hasParameters(),
                 step.changes().size(),
                 step.writes().stream().map(write -> write.at().asWritten()).toList());
     }

@@ -13,6 +13,7 @@ import dev.fencing.report.Report;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.FenceChecker;
 import dev.fencing.rule.check.UnreadPartCheck;
+import dev.fencing.rule.parse.SqlParser;
 import dev.fencing.rule.result.ResultMerger;
 import dev.fencing.schema.Schema;
 import dev.fencing.source.JavaFile;
@@ -143,7 +144,7 @@ public final class CheckRun {
                         own.stream().filter(file -> excluded.contains(file.path())),
                         UpstreamSources.neededBy(own, javaFiles(others)).stream())
                 .toList();
-        return JavaSources.read(checked, known, mapped, config.release(), classPath);
+        return JavaSources.read(checked, known, mapped, config.release(), classPath, SqlParser.forDialect(config.dialect()));
     }
 
     private static List<JavaFile> javaFiles(Inputs inputs) {

@@ -9,6 +9,7 @@ import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteContext;
 import dev.fencing.rule.allowance.SharedAllowances;
 import dev.fencing.rule.check.UpdateCountRules;
+import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.rule.result.ResultMerger;
 import dev.fencing.rule.result.UnprovedWrites;
 import dev.fencing.sql.SqlSource;
@@ -53,7 +54,7 @@ final class MapperCheck {
         return statements.stream()
                 .filter(each -> methods.containsKey(each.method()))
                 .filter(each ->
-                        each.variants().stream().anyMatch(variant -> outcomes.matters(variant.text(), context(each))))
+                        each.variants().stream().anyMatch(variant -> outcomes.matters(ParsedSql.ofString(variant), context(each))))
                 .filter(each -> UnprovedWrites.countMatters(of(each)))
                 .map(MapperStatement::method)
                 .collect(Collectors.toUnmodifiableSet());
@@ -82,7 +83,7 @@ final class MapperCheck {
                     .orElseGet(() -> checker.mapper(variant, method, statement.notation()));
             variants.add(statement.ofProvider() ? withoutPlace(found) : found);
         }
-        return statement.inItsWords(statement.withTags(ResultMerger.merged(variants)));
+        return statement.inItsWords(statement.withTags(ResultMerger.merged(variants, statement.notation())));
     }
 
     /** An epoch that cannot be traced to a parameter of the method proves nothing. */

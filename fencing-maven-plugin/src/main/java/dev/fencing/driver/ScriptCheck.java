@@ -2,8 +2,10 @@ package dev.fencing.driver;
 
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.FenceChecker;
-import dev.fencing.rule.Finding;
+import dev.fencing.rule.InternalAccess;
 import dev.fencing.rule.allowance.SharedAllowances;
+import dev.fencing.rule.context.CommentStyle;
+import dev.fencing.rule.context.SqlOrigin;
 import dev.fencing.sql.SqlFiles;
 import dev.fencing.sql.SqlSource;
 import java.util.List;
@@ -14,8 +16,7 @@ import java.util.regex.Pattern;
 /** Checks scripts of SQL, and the statements that scripts of other languages pass to a client. */
 final class ScriptCheck {
 
-    private static final String IN_SQL = "directly before the statement: --";
-    private static final String ABOVE = "in the line above: #";
+    
 
     /** Scripts in languages whose drivers bind values. */
     private static final Pattern BINDING = Pattern.compile("\\.(?:py|rb|pl)$");
@@ -39,28 +40,19 @@ final class ScriptCheck {
                 (small ? scripts.parallelStream() : scripts.stream()).map(check).toList());
     }
 
-    /** In a single line of {@code psql -c "…"}, a comment of SQL would take the statement with it. */
     private static CheckResult of(SqlSource script, FenceChecker checker) {
-        boolean binds =
-                SqlFiles.isOne(script.path()) || BINDING.matcher(script.path()).find();
-        CheckResult found = binds ? checker.script(script) : checker.command(script);
+        boolean binds = SqlFiles.isOne(script.path()) || BINDING.matcher(script.path()).find();
+        CommentStyle style = isOneLineCommand(script) ? CommentStyle.SHELL : CommentStyle.SQL;
+        return InternalAccess.engine(checker)
+                .script(script, binds ? new SqlOrigin.Script(style) : new SqlOrigin.Command(style));
+    }
+
+    private static boolean isOneLineCommand(SqlSource script) {
         if (SqlFiles.isOne(script.path()) || script.text().length() > LONGEST_COMMAND) {
-            return found;
+            return false;
         }
         String text = script.text().text();
         int comment = text.lastIndexOf("*/");
-        String statement = text.substring(comment < 0 ? 0 : comment + 2).strip();
-        if (statement.contains("\n")) {
-            return found;
-        }
-        return new CheckResult(
-                found.findings().stream().map(ScriptCheck::allowedAbove).toList(), found.sites());
-    }
-
-    private static Finding allowedAbove(Finding finding) {
-        return finding.remedy()
-                .filter(remedy -> remedy.contains(IN_SQL))
-                .map(remedy -> finding.saying(finding.message(), remedy.replace(IN_SQL, ABOVE)))
-                .orElse(finding);
+        return !text.substring(comment < 0 ? 0 : comment + 2).strip().contains("\n");
     }
 }

@@ -1,5 +1,6 @@
 package dev.fencing.source;
 
+import dev.fencing.code.ConfiguredModule;
 import dev.fencing.code.FencedWriteTables;
 import dev.fencing.code.JavaChecker;
 import dev.fencing.code.MappedQueries;
@@ -18,6 +19,7 @@ import dev.fencing.rule.Notation;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
 import dev.fencing.rule.allowance.SharedAllowances;
+import dev.fencing.rule.parse.SqlParser;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.MappedClass;
@@ -61,16 +63,16 @@ public final class JavaSources {
      */
     public static JavaSources read(
             List<JavaFile> files, List<JavaFile> others, List<MappedClass> mapped, OptionalInt release) {
-        return read(files, others, mapped, release, new ProjectClassPath(List.of()));
+        return read(files, others, mapped, release, new ProjectClassPath(List.of()), SqlParser.detectingDialect());
     }
 
-    /** The same, with a class path for the types that have no source. */
+    /** The same, with a class path for the types that have no source, and a parser with the configured SQL dialect. */
     public static JavaSources read(
             List<JavaFile> files,
             List<JavaFile> others,
             List<MappedClass> mapped,
             OptionalInt release,
-            ProjectClassPath classPath) {
+            ProjectClassPath classPath, SqlParser sql) {
         List<JavaFile> sources = Stream.concat(files.stream(), others.stream()).toList();
         // Loading the parser is a visible part of a run that checks only SQL.
         Optional<SourceParser> parser = sources.isEmpty() ? Optional.empty() : Optional.of(new SourceParser(release));
@@ -93,7 +95,7 @@ public final class JavaSources {
             }
         }
         return new JavaSources(
-                read, unreadable, Module.of(all, all.isEmpty() ? Outside.unknown() : classPath.open(), mapped), parser);
+                read, unreadable, ConfiguredModule.of(all, all.isEmpty() ? Outside.unknown() : classPath.open(), mapped, sql), parser);
     }
 
     /** Returns the number of files that {@link #check} visits. */

@@ -13,15 +13,11 @@ import dev.fencing.code.value.SqlUse;
 import dev.fencing.mapper.MapperSql;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
-import dev.fencing.sql.Dialect;
 import dev.fencing.sql.SqlText;
-import dev.fencing.sql.dialect.Dialects;
-import dev.fencing.sql.script.Statements;
 import dev.fencing.table.Declarations;
 import dev.fencing.text.Expansion;
 import dev.fencing.write.Target;
 import dev.fencing.write.Write;
-import dev.fencing.write.parse.WriteFinder;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -98,12 +94,10 @@ final class ClaimMethodCheck {
     }
 
     private boolean writesClaimTable(SqlText sql, SqlUse use) {
-        Dialect dialect = Dialects.detect(sql);
+        
         boolean anyTable = declarations.claims().isEmpty() || use.language() == Operation.Language.ENTITIES;
         return MapperSql.isScript(sql)
-                || Statements.split(sql, dialect).stream()
-                        .filter(statement -> !statement.tokens().is(0, "DELETE"))
-                        .flatMap(statement -> WriteFinder.writesIn(statement, dialect).stream())
+                || module.sql().parse(sql).writesExcept("DELETE").stream()
                         .anyMatch(write -> anyTable
                                 || !(write instanceof Write.ToTable toTable
                                         && toTable.target().name() instanceof Target.Name.Known known)

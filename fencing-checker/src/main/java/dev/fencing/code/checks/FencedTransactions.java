@@ -9,13 +9,10 @@ import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
-import dev.fencing.sql.SqlText;
-import dev.fencing.sql.Tokens;
-import dev.fencing.sql.dialect.Dialects;
-import dev.fencing.sql.script.Statements;
+import dev.fencing.rule.parse.Commits;
+import dev.fencing.rule.parse.SqlParser;
 import dev.fencing.text.Expansion;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -23,10 +20,12 @@ import java.util.stream.Stream;
 final class FencedTransactions {
 
     private final SourceFile file;
+ private final SqlParser parser;
     private final Optional<TransactionFlow> flow;
 
     FencedTransactions(ProgramIndex module, SourceFile file) {
         this.file = file;
+ this.parser = module.sql();
 
         boolean relevant =
                 Stream.of("FencedTransaction", "nTransaction", ".connection(").anyMatch(file.text()::contains);
@@ -47,7 +46,7 @@ final class FencedTransactions {
         Stream<Span> statements = bodies.stream()
                 .flatMap(body -> body.uses().stream())
                 .filter(use -> use.isRun() && covers(use.at()))
-                .filter(use -> Expansion.of(use.text()).stream().anyMatch(each -> commits(each.atUse())))
+                .filter(use -> Expansion.of(use.text()).stream().anyMatch(each -> Commits.occurIn(parser.parse(each.atUse()))))
                 .map(SqlUse::at);
         return Stream.concat(flow.stream().flatMap(known -> known.commits().stream()), statements)
                 .map(
@@ -63,22 +62,5 @@ final class FencedTransactions {
                 .toList();
     }
 
-    private static boolean commits(SqlText text) {
-        for (var statement : Statements.split(text, Dialects.detect(text))) {
-            Tokens tokens = statement.tokens();
-            // MySQL also commits implicitly on BEGIN, START TRANSACTION and DDL, except for temporary tables.
-            boolean control = Stream.of("COMMIT", "END", "START").anyMatch(verb -> tokens.is(0, verb))
-                    || (tokens.is(0, "BEGIN") && tokens.size() <= 2);
-            boolean ddl = Stream.of("CREATE", "ALTER", "DROP", "RENAME").anyMatch(verb -> tokens.is(0, verb))
-                    && !tokens.is(1, "TEMPORARY")
-                    && !tokens.is(1, "TEMP");
-            if (control
-                    || ddl
-                    || (tokens.is(0, "SET")
-                            && tokens.asWritten().toLowerCase(Locale.ROOT).contains("autocommit"))) {
-                return true;
-            }
-        }
-        return false;
-    }
+    
 }

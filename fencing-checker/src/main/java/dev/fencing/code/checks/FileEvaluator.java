@@ -10,14 +10,14 @@ import dev.fencing.code.heuristics.SqlShapes;
 import dev.fencing.code.library.Callbacks;
 import dev.fencing.code.models.mapping.SqlProviders;
 import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
 import dev.fencing.code.resolve.ProgramIndex.KnownField;
+import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.state.Allowance;
 import dev.fencing.code.state.EnclosingMember;
 import dev.fencing.code.state.MethodState;
-import dev.fencing.code.state.Permissions;
 import dev.fencing.code.state.Permissions.Rights;
+import dev.fencing.code.state.Permissions;
 import dev.fencing.code.state.Problem;
 import dev.fencing.code.state.Receiver;
 import dev.fencing.code.summary.Demand;
@@ -36,12 +36,11 @@ import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
 import dev.fencing.rule.Bindings;
 import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.FenceChecker;
-import dev.fencing.rule.JavaPlace;
 import dev.fencing.rule.JavaPlace.Permission;
-import dev.fencing.sql.SqlSource;
+import dev.fencing.rule.JavaPlace;
+import dev.fencing.rule.Notation;
+import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.sql.SqlText;
-import dev.fencing.sql.dialect.Dialects;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.MappedClass;
 import dev.fencing.text.Expansion;
@@ -108,7 +107,7 @@ public final class FileEvaluator {
         Member whole = Member.initializers(known);
         body(whole, nowhere, evaluator -> annotations(evaluator, type.annotations(), Optional.empty()));
         mapping(whole, here);
-        Set<Span> words = MessageLists.words(type);
+        Set<Span> words = MessageLists.words(type, module.sql());
         for (Field field : type.fields()) {
             if (!demanded.test(field.span())
                     || (field.annotations().isEmpty()
@@ -327,8 +326,8 @@ public final class FileEvaluator {
     private boolean isFenced(SqlText update) {
         JavaPlace anywhere =
                 new JavaPlace(new Permission.FencedWrite(List.of(), ""), false, false, true, Bindings.unknown());
-        CheckResult found = new FenceChecker(declarations, today)
-                .java(new SqlSource(file.path(), update, Dialects.detect(update)), anywhere);
+        CheckResult found = new SqlChecker(declarations, today)
+                .java(file.path(), module.sql().parse(update), anywhere, Notation.SQL);
         return found.isAccepted()
                 && found.sites().stream().anyMatch(site -> site.kind().equals("UPDATE"));
     }

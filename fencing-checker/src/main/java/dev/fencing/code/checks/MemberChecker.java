@@ -24,13 +24,13 @@ import dev.fencing.code.value.Callee;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.Bindings;
 import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.FenceChecker;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Notation;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.Severity;
 import dev.fencing.rule.WriteContext;
 import dev.fencing.rule.WriteSite;
+import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.rule.classify.Sentences;
 import dev.fencing.rule.result.UnprovedWrites;
 import dev.fencing.table.Declarations;
@@ -75,7 +75,7 @@ public final class MemberChecker {
             ProgramIndex module,
             SourceFile file,
             Declarations declarations,
-            FenceChecker checker,
+            SqlChecker checker,
             EntityQueries queries,
             MethodSummaries summaries,
             OrmAnalysis analysis,
@@ -233,7 +233,7 @@ public final class MemberChecker {
         boolean isMessage = use.is(SqlUse.Trait.MESSAGE)
                 || (!use.isRun()
                         && texts.stream()
-                                .anyMatch(each -> Sentences.isOne(each.atUse().text())));
+                                .anyMatch(each -> Sentences.isSentence(module.sql().parse(each.atUse()))));
         for (Alternative each : texts) {
             if (each.isUnknown()) {
                 if (!use.is(SqlUse.Trait.CHECKED_ELSEWHERE)) {

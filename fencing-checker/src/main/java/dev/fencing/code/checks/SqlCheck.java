@@ -11,22 +11,21 @@ import dev.fencing.code.state.MethodState;
 import dev.fencing.code.state.Permissions;
 import dev.fencing.code.summary.ClaimContext;
 import dev.fencing.code.tree.SourceFile;
-import dev.fencing.code.value.Placeholders;
 import dev.fencing.code.value.SqlUse;
-import dev.fencing.rule.Bindings;
 import dev.fencing.rule.Bindings.Source;
+import dev.fencing.rule.Bindings;
 import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.FenceChecker;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.JavaPlace;
 import dev.fencing.rule.Notation;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteContext;
 import dev.fencing.rule.WriteSite;
+import dev.fencing.rule.check.SqlChecker;
+import dev.fencing.rule.parse.ParsedSql;
+import dev.fencing.rule.parse.Placeholders;
 import dev.fencing.rule.result.UnprovedWrites;
-import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
-import dev.fencing.sql.dialect.Dialects;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
 import dev.fencing.text.Alternative;
@@ -44,7 +43,7 @@ record SqlCheck(
         ProgramIndex module,
         SourceFile file,
         Declarations declarations,
-        FenceChecker checker,
+        SqlChecker checker,
         EntityQueries queries,
         FencedTransactions transactions,
         OrmCheck orm) {
@@ -65,8 +64,9 @@ record SqlCheck(
     CheckResult of(MethodState body, SqlUse use, Alternative text, Notation notation, boolean knownTableOnly) {
         List<SqlUse.Bound> others = new ArrayList<>();
         Set<Integer> unknown = new HashSet<>();
+ ParsedSql atUse = module.sql().parse(text.atUse());
         Bindings bindings = (name, ordinal) -> {
-            Optional<SqlUse.Bound> bound = use.bound(name, ordinal, Placeholders.in(text.atUse()));
+            Optional<SqlUse.Bound> bound = use.bound(name, ordinal, Placeholders.in(atUse));
             if (bound.isEmpty() || bound.get().source() instanceof Source.Unknown) {
                 unknown.add(ordinal);
             }
@@ -170,11 +170,11 @@ record SqlCheck(
                 bindings,
                 StatementParameters.at(body.place()),
                 context(body, use));
-        SqlSource source = new SqlSource(file.path(), text, Dialects.detect(text));
+        ParsedSql sql = module.sql().parse(text);
         return switch (use.language()) {
-            case SQL, MAPPER -> checker.java(source, place, notation);
-            case ENTITIES -> queries.check(source, place);
-            case UNKNOWN -> queries.inEither(source, place, checker.java(source, place, notation));
+            case SQL, MAPPER -> checker.java(file.path(), sql, place, notation);
+            case ENTITIES -> queries.check(file.path(), sql, place);
+            case UNKNOWN -> queries.inEither(file.path(), sql, place, checker.java(file.path(), sql, place, notation));
         };
     }
 

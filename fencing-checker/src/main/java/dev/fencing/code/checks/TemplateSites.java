@@ -2,8 +2,8 @@ package dev.fencing.code.checks;
 
 import dev.fencing.code.dataflow.StringTemplates;
 import dev.fencing.code.resolve.Member;
-import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.resolve.ProgramIndex.Known;
+import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.state.MethodState;
 import dev.fencing.code.state.Permissions;
 import dev.fencing.code.tree.Method;
@@ -11,12 +11,11 @@ import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
 import dev.fencing.rule.Bindings;
 import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.FenceChecker;
-import dev.fencing.rule.JavaPlace;
 import dev.fencing.rule.JavaPlace.Permission;
+import dev.fencing.rule.JavaPlace;
+import dev.fencing.rule.Notation;
 import dev.fencing.rule.Rule;
-import dev.fencing.sql.SqlSource;
-import dev.fencing.sql.dialect.Dialects;
+import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.text.Alternative;
 import dev.fencing.text.Expansion;
 import dev.fencing.text.TextExpression;
@@ -25,7 +24,7 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /** Decides whether SQL that is built from parameters is checked in its method or at the call sites. */
-record TemplateSites(ProgramIndex module, FenceChecker checker) {
+record TemplateSites(ProgramIndex module, SqlChecker checker) {
 
     /** Whether SQL in a method is checked at the method's call sites instead. */
     boolean isLeftToCallers(Known in, Method method, TextExpression text, boolean run) {
@@ -73,8 +72,7 @@ record TemplateSites(ProgramIndex module, FenceChecker checker) {
                 .toList();
         return !open.isEmpty()
                 && open.stream()
-                        .map(each -> new SqlSource("", each.atUse(), Dialects.detect(each.atUse())))
-                        .map(source -> checker.java(source, place))
+                        .map(each -> checker.java("", module.sql().parse(each.atUse()), place, Notation.SQL))
                         .allMatch(what);
     }
 

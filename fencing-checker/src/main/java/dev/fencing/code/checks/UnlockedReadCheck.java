@@ -82,7 +82,7 @@ final class UnlockedReadCheck {
 
     private List<RowAccess> direct(MethodState body, Expression call) {
         return body.executedBy(call).stream()
-                .flatMap(each -> RowAccess.of(each.use(), declarations).stream())
+                .flatMap(each -> RowAccess.of(each.use(), body.module().sql(), declarations).stream())
                 .toList();
     }
 
@@ -146,6 +146,6 @@ final class UnlockedReadCheck {
 
     private Stream<RowAccess> annotated(MethodState caller, Callee callee) {
         return AnnotationSql.of(caller.module(), callee).stream()
-                .flatMap(use -> RowAccess.of(use, declarations).stream());
+                .flatMap(use -> RowAccess.of(use, caller.module().sql(), declarations).stream());
     }
 }

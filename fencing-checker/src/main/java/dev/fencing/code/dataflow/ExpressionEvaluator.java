@@ -238,7 +238,7 @@ public final class ExpressionEvaluator implements Evaluator {
             values.add(Sequences.asElement(value, body.memory(), element.span()));
         }
         Value row = new Value.Row(values);
-        if (MessageLists.areMessages(elements)) {
+        if (MessageLists.areMessages(elements, body.module().sql())) {
             MessageLists.markMessage(row, body.uses());
         }
         return row;

@@ -7,6 +7,7 @@ import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
 import dev.fencing.rule.classify.Sentences;
+import dev.fencing.rule.parse.SqlParser;
 import dev.fencing.text.TextExpression;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -26,16 +27,16 @@ public final class MessageLists {
     private MessageLists() {}
 
     /** Whether the elements of an array or list are messages. */
-    public static boolean areMessages(List<Expression> elements) {
+    public static boolean areMessages(List<Expression> elements, SqlParser parser) {
         return elements.stream()
-                        .filter(MessageLists::isSentence)
+                        .filter(each -> isSentence(each, parser))
                         .limit(SENTENCES_IN_A_LIST)
                         .count()
                 == SENTENCES_IN_A_LIST;
     }
 
     /** Returns the arguments of enum constants at whose position some constant has a sentence. */
-    public static Set<Span> words(TypeDeclaration type) {
+    public static Set<Span> words(TypeDeclaration type, SqlParser parser) {
         List<List<Expression>> places = new ArrayList<>();
         for (Field constant : type.fields()) {
             if (type.kind() == TypeDeclaration.Kind.ENUM
@@ -50,7 +51,7 @@ public final class MessageLists {
             }
         }
         return places.stream()
-                .filter(place -> place.stream().anyMatch(MessageLists::isSentence))
+                .filter(place -> place.stream().anyMatch(each -> isSentence(each, parser)))
                 .flatMap(List::stream)
                 .map(Expression::span)
                 .collect(Collectors.toSet());
@@ -83,8 +84,8 @@ public final class MessageLists {
         }
     }
 
-    private static boolean isSentence(Expression expression) {
+    private static boolean isSentence(Expression expression, SqlParser parser) {
         return expression instanceof Expression.Text text
-                && Sentences.isOne(text.text().text());
+                && Sentences.isSentence(parser.parse(text.text()));
     }
 }

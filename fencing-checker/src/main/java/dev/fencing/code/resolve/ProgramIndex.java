@@ -8,6 +8,7 @@ import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.tree.WrittenType;
 import dev.fencing.code.value.Callee;
+import dev.fencing.rule.parse.SqlParser;
 import dev.fencing.table.MappedClass;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -61,6 +62,7 @@ public final class ProgramIndex {
     }
 
     private final Constants constants;
+ private final SqlParser sql;
     private final Map<Class<?>, Map<String, Object>> shared = new HashMap<>();
     private final List<SourceFile> files;
     private final ClasspathLookup outside;
@@ -79,7 +81,8 @@ public final class ProgramIndex {
     private final Methods methods = new Methods(this);
 
     public ProgramIndex(
-            List<SourceFile> files, ClasspathLookup outside, List<MappedClass> mapped, Constants constants) {
+            List<SourceFile> files, ClasspathLookup outside, List<MappedClass> mapped, SqlParser sql, Constants constants) {
+ this.sql = sql;
         this.constants = constants;
         this.files = List.copyOf(files);
         this.mentions = new NameIndex(this.files);
@@ -107,6 +110,11 @@ public final class ProgramIndex {
 
     public List<SourceFile> files() {
         return files;
+    }
+
+    /** Returns the parser for this module's SQL strings, which has the configured dialect. */
+    public SqlParser sql() {
+        return sql;
     }
 
     public boolean hasClaims() {

@@ -1,13 +1,12 @@
 package dev.fencing.code.summary;
 
 import dev.fencing.code.tree.Span;
-import dev.fencing.code.value.Placeholders;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.Bindings.Source;
+import dev.fencing.rule.parse.Placeholders;
+import dev.fencing.rule.parse.SqlParser;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.dialect.Dialects;
-import dev.fencing.sql.lex.Lexer;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
@@ -32,13 +31,13 @@ public record RowAccess(TableName table, boolean locks, List<Span> stored, List<
 
     private static final List<String> LOCKING = List.of("UPDATE", "SHARE", "UPDLOCK", "XLOCK", "HOLDLOCK");
 
-    public static List<RowAccess> of(SqlUse use, Declarations declarations) {
+    public static List<RowAccess> of(SqlUse use, SqlParser parser, Declarations declarations) {
         List<RowAccess> accesses = new ArrayList<>();
         for (Alternative sql : Expansion.of(use.text())) {
-            Tokens tokens = Lexer.tokens(sql.atUse(), Dialects.detect(sql.atUse()));
+            Tokens tokens = parser.parse(sql.atUse()).tokens();
             if (tokens.is(0, "UPDATE")) {
                 table(tokens, 1, declarations)
-                        .ifPresent(table -> accesses.add(update(table, tokens, use, Placeholders.in(sql.atUse()))));
+                        .ifPresent(table -> accesses.add(update(table, tokens, use, Placeholders.in(parser.parse(sql.atUse())))));
             } else if (tokens.is(0, "SELECT")) {
                 boolean locks = tokens.list().stream()
                         .anyMatch(token -> LOCKING.stream().anyMatch(token::is));

@@ -7,7 +7,8 @@ import dev.fencing.code.state.MethodState;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.WriteContext;
 import dev.fencing.rule.check.UpdateCountRules;
-import dev.fencing.sql.SqlText;
+import dev.fencing.rule.parse.ParsedSql;
+import dev.fencing.rule.parse.SqlParser;
 import dev.fencing.text.Alternative;
 import dev.fencing.text.Expansion;
 import java.util.List;
@@ -16,10 +17,12 @@ import java.util.function.BiPredicate;
 /** Classifies SQL by whether it writes a fenced table and whether its update count matters. */
 public final class WriteClassifier {
 
-    private final UpdateCountRules outcomes;
+    private final SqlParser parser;
+ private final UpdateCountRules outcomes;
     private final UpdateCountRules outcomesOfQueries;
 
-    public WriteClassifier(UpdateCountRules outcomes, UpdateCountRules outcomesOfQueries) {
+    public WriteClassifier(SqlParser parser, UpdateCountRules outcomes, UpdateCountRules outcomesOfQueries) {
+ this.parser = parser;
 
         this.outcomes = outcomes;
         this.outcomesOfQueries = outcomesOfQueries;
@@ -36,11 +39,11 @@ public final class WriteClassifier {
                 && Expansion.of(use.text()).stream().anyMatch(each -> isAny(use, each, UpdateCountRules::areFenced));
     }
 
-    private boolean isAny(SqlUse use, Alternative text, BiPredicate<UpdateCountRules, SqlText> wanted) {
+    private boolean isAny(SqlUse use, Alternative text, BiPredicate<UpdateCountRules, ParsedSql> wanted) {
         Budget.spend(10L * text.atUse().length());
-        return MapperScripts.of(text, use.language()).orElse(List.of()).stream()
-                .anyMatch(each -> (use.language() != Language.ENTITIES && wanted.test(outcomes, each.atUse()))
-                        || (takesEntities(use) && wanted.test(outcomesOfQueries, each.atUse())));
+        return MapperScripts.of(text, use.language()).orElse(List.of()).stream().map(each -> parser.parse(each.atUse()))
+                .anyMatch(each -> (use.language() != Language.ENTITIES && wanted.test(outcomes, each))
+                        || (takesEntities(use) && wanted.test(outcomesOfQueries, each)));
     }
 
     private static boolean takesEntities(SqlUse use) {

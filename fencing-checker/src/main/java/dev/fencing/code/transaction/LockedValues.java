@@ -9,10 +9,9 @@ import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.value.SqlUse;
+import dev.fencing.rule.parse.SqlParser;
 import dev.fencing.sql.BoundValue;
 import dev.fencing.sql.SqlText;
-import dev.fencing.sql.dialect.Dialects;
-import dev.fencing.sql.lex.Lexer;
 import dev.fencing.text.Expansion;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -31,12 +30,14 @@ public final class LockedValues {
     private final SourceFile file;
     private final TypeDeclaration type;
     private final Method method;
+ private final SqlParser parser;
     private final Function<Expression, List<SqlUse>> executed;
     private final MethodVariables variables;
 
     /** Analyses a method. {@code executed} returns the statements that a call executes. */
     public LockedValues(
-            SourceFile file, TypeDeclaration type, Method method, Function<Expression, List<SqlUse>> executed) {
+            SourceFile file, TypeDeclaration type, Method method, SqlParser parser, Function<Expression, List<SqlUse>> executed) {
+ this.parser = parser;
         this.file = file;
         this.type = type;
         this.method = method;
@@ -170,10 +171,8 @@ public final class LockedValues {
                         .allMatch(call ->
                                 new HeldLocks(variables, result.query(), call).holds(method, isTransactional()));
         return held
-                ? Optional.of(new BoundValue.Selected(
-                        Lexer.tokens(texts.get(0), Dialects.detect(texts.get(0))),
-                        result.column().orElse("1"),
-                        token -> Optional.empty()))
+                ? Optional.of(parser.parse(texts.get(0)).resultColumn(
+                        result.column().orElse("1")))
                 : Optional.empty();
     }
 

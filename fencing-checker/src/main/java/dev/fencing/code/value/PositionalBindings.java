@@ -1,5 +1,7 @@
 package dev.fencing.code.value;
 
+import dev.fencing.rule.parse.Placeholders;
+
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.SqlUse.Bound;
 import dev.fencing.rule.Bindings.Source;

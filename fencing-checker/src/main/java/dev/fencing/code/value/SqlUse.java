@@ -1,5 +1,7 @@
 package dev.fencing.code.value;
 
+import dev.fencing.rule.parse.Placeholders;
+
 import dev.fencing.code.library.Library;
 import dev.fencing.code.library.Operation.Language;
 import dev.fencing.code.tree.Span;

@@ -1,9 +1,9 @@
 package dev.fencing.rule.allowance;
 
 import dev.fencing.sql.Chars;
+import dev.fencing.table.Declarations;
 import dev.fencing.table.TableName;
 import java.time.LocalDate;
-import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -12,90 +12,89 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An allowance in a comment: {@code -- fencing:allow inventory until 2027-03-31 because …}, or {@code allow-file} at
- * the top of a file.
+ * An allowance in a comment: {@code -- fencing:allow inventory until 2027-03-31 because …}, or {@code allow-file} at the top of a file.
  *
- * @param start where the comment begins in the text, its marks included
- * @param end where it ends, exclusive
- * @param wholeFile whether it is meant for the whole file
- * @param allowance what it allows; its tables are the ones that could be read
- * @param fault why it cannot be understood, as a sentence without its full stop
+ * @param start the offset of the comment, including its delimiter
+ * @param end the offset after the comment
+ * @param wholeFile whether it applies to the whole file
+ * @param misspelling the keyword as written, if it only resembles {@code fencing:allow}
  */
-public record AllowanceComment(int start, int end, boolean wholeFile, Allowance allowance, Optional<String> fault) {
+public record AllowanceComment(int start, int end, boolean wholeFile, AllowanceTerms terms, Optional<String> misspelling) {
 
-    /** How it should have been written. */
-    public static final String FORM = "-- fencing:allow <table>[, <table>] [until <yyyy-mm-dd>] because <reason>";
+    
 
-    private static final Pattern HEAD = Pattern.compile(
+    private static final Pattern KEYWORD = Pattern.compile(
             "(fenc[a-z]*)([ \\t]*[:=-][ \\t]*)(al[a-z]*(?:-[a-z]+)?)(?![a-z-])", Pattern.CASE_INSENSITIVE);
 
     private static final Pattern UNTIL = Pattern.compile("\\buntil\\b[ \\t]*(\\S*)", Pattern.CASE_INSENSITIVE);
 
     private static final Pattern BECAUSE = Pattern.compile("\\bbecause\\b", Pattern.CASE_INSENSITIVE);
 
-    /**
-     * All comments of the text that are allowances, or mean to be: in order, also those that stand in the body of a
-     * routine.
-     */
+    /** Returns all allowance comments in order, including misspelt ones and those in routine bodies. */
     public static List<AllowanceComment> in(Chars text) {
         List<AllowanceComment> found = new ArrayList<>();
-        Matcher head = HEAD.matcher(text);
+        Matcher keyword = KEYWORD.matcher(text);
         int from = 0;
-        while (find(head, text, from)) {
-            from = head.end();
-            int mark = mark(text, head.start());
-            if (mark >= 0) {
-                boolean block = text.startsWith("/*", mark);
+        while (find(keyword, text, from)) {
+            from = keyword.end();
+            int commentStart = commentStart(text, keyword.start());
+            if (commentStart >= 0) {
+                boolean block = text.startsWith("/*", commentStart);
                 int close = block ? text.indexOf("*/", from) : lineEnd(text, from);
                 int end = close < 0 ? text.length() : block ? close + 2 : close;
                 String rest = text.substring(from, close < 0 ? text.length() : close);
-                found.add(read(mark, end, head.group(1), head.group(2), head.group(3), rest));
+                found.add(parse(commentStart, end, keyword.group(1), keyword.group(2), keyword.group(3), rest));
                 from = end;
             }
         }
         return found;
     }
 
+    /** Returns why the comment is invalid, as a sentence without its full stop; nothing if it is valid. */
+    public Optional<String> problem(Declarations declarations, LocalDate today) {
+        return misspelling
+                .map(written -> "\"" + written + "\" is misspelt")
+                .or(() -> terms.defect(declarations, today).map(defect -> AllowanceMessages.forComment(terms, defect)));
+    }
+
+    /** Whether its keyword or its date cannot be parsed. */
+    boolean isMalformed() {
+        return misspelling.isPresent() || terms.hasInvalidDate();
+    }
+
     /** Like {@link Matcher#find(int)}, which is slow for a pattern that ignores case. */
-    private static boolean find(Matcher head, Chars text, int from) {
+    private static boolean find(Matcher keyword, Chars text, int from) {
         for (int at = from; at < text.length(); at++) {
             char c = text.charAt(at);
-            if ((c == 'f' || c == 'F') && head.region(at, text.length()).lookingAt()) {
+            if ((c == 'f' || c == 'F') && keyword.region(at, text.length()).lookingAt()) {
                 return true;
             }
         }
         return false;
     }
 
-    private static AllowanceComment read(int start, int end, String who, String colon, String verb, String rest) {
+    private static AllowanceComment parse(int start, int end, String prefix, String separator, String verb, String rest) {
         boolean file = verb.equalsIgnoreCase("allow-file");
         Matcher because = BECAUSE.matcher(rest);
-        boolean reasoned = because.find();
-        String reason = reasoned ? rest.substring(because.end()).strip() : "";
-        String what = reasoned ? rest.substring(0, because.start()) : rest;
-        Optional<LocalDate> last = Optional.empty();
-        Optional<String> fault = Optional.empty();
-        Matcher until = UNTIL.matcher(what);
-        String tables = what;
+        boolean hasReason = because.find();
+        String reason = hasReason ? rest.substring(because.end()).strip() : "";
+        String beforeReason = hasReason ? rest.substring(0, because.start()) : rest;
+        Optional<String> date = Optional.empty();
+        Matcher until = UNTIL.matcher(beforeReason);
+        String tables = beforeReason;
         if (until.find()) {
-            tables = what.substring(0, until.start());
-            try {
-                last = Optional.of(LocalDate.parse(until.group(1)));
-            } catch (DateTimeParseException e) {
-                fault = Optional.of("The allowance has the invalid expiry date \"" + until.group(1) + "\"");
-            }
+            tables = beforeReason.substring(0, until.start());
+            date = Optional.of(until.group(1));
         }
-        boolean spelt = who.equalsIgnoreCase("fencing")
-                && colon.strip().equals(":")
+        boolean speltCorrectly = prefix.equalsIgnoreCase("fencing")
+                && separator.strip().equals(":")
                 && (file || verb.equalsIgnoreCase("allow"));
-        if (!spelt) {
-            fault = Optional.of("\"" + who + colon + verb + "\" is misspelt");
-        }
-        return new AllowanceComment(start, end, file, new Allowance(names(tables), reason, last), fault);
+        return new AllowanceComment(start, end, file, new AllowanceTerms(tableNames(tables), reason, date),
+ speltCorrectly ? Optional.empty() : Optional.of(prefix + separator + verb));
     }
 
-    /** The tables in front of the reason. Without a reason, words may follow that are no tables. */
-    private static List<TableName> names(String list) {
+    /** Parses the table list. If {@code because} is missing, words after a table name are ignored. */
+    private static List<TableName> tableNames(String list) {
         List<TableName> names = new ArrayList<>();
         for (String part : list.split(",", -1)) {
             String name = part.strip();
@@ -111,10 +110,8 @@ public record AllowanceComment(int start, int end, boolean wholeFile, Allowance 
         return names;
     }
 
-    /**
-     * Where the comment's marks begin, if nothing but them stands in front of {@code at} in the comment; otherwise -1.
-     */
-    private static int mark(Chars text, int at) {
+    /** Returns the offset of the comment delimiter directly before {@code at}, or -1 if there is none. */
+    private static int commentStart(Chars text, int at) {
         int i = at;
         while (i > 0 && (text.charAt(i - 1) == ' ' || text.charAt(i - 1) == '\t')) {
             i--;

@@ -1,202 +1,107 @@
 package dev.fencing.rule.allowance;
 
-import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
-import dev.fencing.rule.Rule;
-import dev.fencing.rule.WriteSite;
-import dev.fencing.rule.context.DeclaredTables;
-import dev.fencing.rule.context.ParsedScript;
-import dev.fencing.rule.result.Diagnostic;
-import dev.fencing.rule.result.Digests;
+import dev.fencing.rule.context.CommentStyle;
+import dev.fencing.rule.message.AllowanceSyntax;
+import dev.fencing.rule.message.Diagnostic;
+import dev.fencing.rule.parse.ParsedScript;
+import dev.fencing.rule.result.Exemptions;
 import dev.fencing.rule.result.PendingResult;
-import dev.fencing.rule.result.PendingResults;
-import dev.fencing.sql.StatementDigest;
-import dev.fencing.table.TableName;
+import dev.fencing.table.Declarations;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.ToIntFunction;
 
 /**
- * Lets through what comments allow, and reports the comments that allow nothing or cannot be valid.
+ * Applies the allowance comments of a script, and reports those that are invalid or unused.
  *
- * <p>An allowance covers the next statement and no other, and of it only what concerns the tables that it names; in the
- * body of a routine, the next statement of the body. One that is invalid is reported in the place of what it would have
- * covered.
+ * <p>An allowance covers only the next statement, and only its writes to the named tables. In a routine, that is the
+ * next statement of the body. An invalid allowance is reported instead of the violations that it would have covered.
  */
 public final class Allowances {
 
-    /** A write that may concern more tables than these is shown once, for any table. */
-    private static final int MOST_TABLES = 3;
-
-    private final ParsedScript unit;
-    private final DeclaredTables guards;
+    private final ParsedScript script;
+    private final Declarations declarations;
     private final LocalDate today;
-    private final AllowancePlaces places;
-    private final Digests digests;
+    private final CommentStyle style;
+    private final Map<PendingResult, String> allowed = new HashMap<>();
+    private final Set<PendingResult> replaced = new HashSet<>();
+    private final List<Finding> findings = new ArrayList<>();
 
-    public Allowances(ParsedScript unit, DeclaredTables guards, LocalDate today) {
-        this.unit = unit;
-        this.guards = guards;
+    private Allowances(ParsedScript script, Declarations declarations, LocalDate today, CommentStyle style) {
+        this.script = script;
+        this.declarations = declarations;
         this.today = today;
-        this.digests = new Digests(unit.source().dialect());
-        this.places = new AllowancePlaces(unit);
+        this.style = style;
     }
 
-    /** What remains of the drafts of the unit, which stand in order: findings, and the map of all writes. */
-    public CheckResult applyTo(List<PendingResult> drafts) {
-        return result(drafts, AllowanceComment.in(unit.text().chars()));
+    /** @param results the results for the script, in source order */
+    public static Exemptions apply(
+            ParsedScript script,
+            List<PendingResult> results,
+            Declarations declarations,
+            LocalDate today,
+            CommentStyle style) {
+        List<AllowanceComment> comments = AllowanceComment.in(script.text().chars());
+        return comments.isEmpty()
+                ? Exemptions.NONE
+                : new Allowances(script, declarations, today, style).applyAll(comments, results);
     }
 
-    private CheckResult result(List<PendingResult> drafts, List<AllowanceComment> comments) {
-        List<Finding> findings = new ArrayList<>();
-        List<PendingResult> byStep = comments.isEmpty()
-                ? List.of()
-                : drafts.stream()
-                        .sorted(Comparator.comparingInt(PendingResult::statement))
-                        .toList();
-        Map<PendingResult, String> allowed = new HashMap<>();
-        Set<PendingResult> silenced = new HashSet<>();
-        Set<Integer> read = new HashSet<>();
+    private Exemptions applyAll(List<AllowanceComment> comments, List<PendingResult> results) {
+        AllowanceScopes scopes = new AllowanceScopes(script);
+        List<PendingResult> byStatement =
+                results.stream().sorted(Comparator.comparingInt(PendingResult::statement)).toList();
+        Set<Integer> seen = new HashSet<>();
         for (AllowanceComment comment : comments) {
-            // What stands at the top of a file may have been put in front of the text twice.
-            boolean first = read.add(unit.text().sourceOffset(comment.start()));
-            Optional<AllowancePlaces.Place> place = places.of(comment);
-            if (first && place.isPresent()) {
-                List<PendingResult> near = place.get()
-                        .step()
-                        .map(s -> byStep.subList(
-                                AllowancePlaces.firstAt(byStep, PendingResult::statement, s),
-                                AllowancePlaces.firstAt(byStep, PendingResult::statement, s + 1)))
-                        .orElse(drafts);
-                judge(comment, place.get(), between(near, place.get()), allowed, silenced, findings);
-            }
+            // A comment at the top of a file may have been prepended to the text twice.
+            boolean first = seen.add(script.text().sourceOffset(comment.start()));
+            scopes.of(comment).filter(scope -> first).ifPresent(scope -> {
+                List<PendingResult> candidates = scope.statement()
+                        .map(index -> range(byStatement, PendingResult::statement, index, index + 1))
+                        .orElse(results);
+                applyOne(comment, scope, range(candidates, PendingResult::start, scope.from(), scope.to()));
+            });
         }
-        List<WriteSite> sites = new ArrayList<>();
-        IdentityHashMap<Diagnostic, Integer> summaries = new IdentityHashMap<>();
-        for (PendingResult draft : drafts) {
-            boolean wrong = draft.isWrong() && !allowed.containsKey(draft);
-            if (wrong && !silenced.contains(draft)) {
-                Diagnostic fault = draft.fault().orElseThrow();
-                Integer summary =
-                        PendingResults.isSummary(fault) ? summaries.putIfAbsent(fault, findings.size()) : null;
-                if (summary == null) {
-                    findings.add(finding(draft));
-                } else {
-                    findings.set(summary, findings.get(summary).alsoCovering(finding(draft)));
-                }
-            }
-            sites.addAll(sites(draft, wrong, allowed.getOrDefault(draft, "")));
-        }
-        return new CheckResult(findings, sites);
+        return new Exemptions(allowed, replaced, findings);
     }
 
-    /** What is to be said of the drafts where comments allow nothing. */
-    public CheckResult none(List<PendingResult> drafts) {
-        return result(drafts, List.of());
-    }
-
-    /** Those of the drafts that begin in the place; the drafts stand in order. */
-    private static List<PendingResult> between(List<PendingResult> drafts, AllowancePlaces.Place place) {
-        return drafts.subList(
-                AllowancePlaces.firstAt(drafts, PendingResult::start, place.from()),
-                AllowancePlaces.firstAt(drafts, PendingResult::start, place.to()));
-    }
-
-    private void judge(
-            AllowanceComment comment,
-            AllowancePlaces.Place place,
-            List<PendingResult> drafts,
-            Map<PendingResult, String> allowed,
-            Set<PendingResult> silenced,
-            List<Finding> findings) {
-        Allowance allowance = comment.allowance();
-        Optional<String> fault = comment.fault()
-                .or(() -> allowance.fault(today, t -> !guards.named(t).isEmpty()))
-                .or(place::fault);
-        // Nobody can say which table a misspelt allowance means: it answers for all of the statement.
-        boolean anyTable = fault.isPresent()
-                && (comment.fault().isPresent()
-                        || allowance.tables().stream()
-                                .allMatch(t -> guards.named(t).isEmpty()));
-        List<PendingResult> covered = new ArrayList<>();
-        for (PendingResult draft : drafts) {
-            if (draft.isWrong() && !allowed.containsKey(draft) && (anyTable || allowance.covers(draft.tables()))) {
-                covered.add(draft);
-            }
-        }
-        if (fault.isPresent()) {
-            if (place.fault().isPresent()
-                    && covered.isEmpty()
-                    && comment.fault().isEmpty()
-                    && place.last()) {
-                findings.add(unused(comment));
-                return;
-            }
-            silenced.addAll(covered);
-            findings.add(finding(
-                    comment,
-                    Rule.InvalidAllowance,
-                    fault.get() + ", so it has no effect.",
-                    "Write it directly before the statement: " + AllowanceComment.FORM));
-        } else if (covered.isEmpty()) {
-            findings.add(unused(comment));
-        } else {
-            covered.forEach(draft -> allowed.put(draft, allowance.reason()));
-        }
-    }
-
-    /** The write's place on the map: under each table that it may write, unless those are too many to tell. */
-    private List<WriteSite> sites(PendingResult draft, boolean wrong, String reason) {
-        if (draft.kind().isEmpty()) {
-            return List.of();
-        }
-        WriteSite.Status status = wrong
-                ? WriteSite.Status.VIOLATING
-                : draft.isWrong() ? WriteSite.Status.ALLOWED : WriteSite.Status.FENCED;
-        String note = wrong ? draft.fault().map(f -> f.rule().id()).orElse("") : reason;
-        List<String> tables = draft.tables().size() > MOST_TABLES
-                ? List.of("*")
-                : draft.tables().stream().map(TableName::toString).toList();
-        return tables.stream()
-                .map(table ->
-                        new WriteSite(table, draft.kind().get(), unit.source().path(), draft.start(), status, note))
+    private void applyOne(AllowanceComment comment, AllowanceScopes.Scope scope, List<PendingResult> inScope) {
+        AllowanceTerms terms = comment.terms();
+        Optional<String> problem = comment.problem(declarations, today).or(scope::problem);
+        // It is unclear which table a malformed allowance means, so it replaces all findings of the statement.
+        boolean anyTable = comment.isMalformed() || !terms.namesDeclaredTable(declarations);
+        List<PendingResult> covered = inScope.stream()
+                .filter(result -> result.isViolation() && !allowed.containsKey(result))
+                .filter(result -> anyTable || terms.covers(result.tables()))
                 .toList();
+        boolean leftOverAtEnd = scope.problem().isPresent() && scope.atEnd() && !comment.isMalformed();
+        if (covered.isEmpty() && (problem.isEmpty() || leftOverAtEnd)) {
+            report(comment, AllowanceMessages.unusedComment());
+        } else if (problem.isPresent()) {
+            replaced.addAll(covered);
+            report(comment, AllowanceMessages.invalidComment(problem.get(), "Write it " + AllowanceSyntax.withPosition(style)));
+        } else {
+            covered.forEach(result -> allowed.put(result, terms.reason()));
+        }
     }
 
-    private Finding unused(AllowanceComment comment) {
-        return finding(
-                comment,
-                Rule.UnusedAllowance,
-                "This allowance suppresses no finding and could hide a future violation.",
-                "Delete the comment.");
+    private void report(AllowanceComment comment, Diagnostic diagnostic) {
+        int start = script.text().sourceOffset(comment.start());
+        int end = Math.max(start, script.text().sourceOffset(Math.max(comment.end() - 1, comment.start())) + 1);
+        findings.add(diagnostic.at(script.path(), start, end, comment.terms().tables().stream().findFirst()));
     }
 
-    private Finding finding(AllowanceComment comment, Rule rule, String message, String remedy) {
-        int start = unit.text().sourceOffset(comment.start());
-        int end = Math.max(start, unit.text().sourceOffset(Math.max(comment.end() - 1, comment.start())) + 1);
-        Optional<String> table =
-                comment.allowance().tables().stream().findFirst().map(TableName::toString);
-        return new Finding(rule, unit.source().path(), start, end, table, message, Optional.of(remedy));
-    }
-
-    private Finding finding(PendingResult draft) {
-        Diagnostic fault = draft.fault().orElseThrow();
-        return new Finding(
-                fault.rule(),
-                unit.source().path(),
-                draft.start(),
-                draft.end(),
-                draft.table().map(TableName::toString),
-                fault.message(),
-                fault.remedy(),
-                fault.edits(),
-                draft.extents().stream().map(digests::of).reduce(StatementDigest::and));
+    /** Returns the results whose key is at least {@code from} and less than {@code to}. They must be sorted by it. */
+    private static List<PendingResult> range(
+            List<PendingResult> sorted, ToIntFunction<PendingResult> key, int from, int to) {
+        return sorted.subList(AllowanceScopes.lowerBound(sorted, key, from), AllowanceScopes.lowerBound(sorted, key, to));
     }
 }

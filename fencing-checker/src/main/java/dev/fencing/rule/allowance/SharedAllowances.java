@@ -12,41 +12,38 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * Puts together the results of texts of which several begin with the same comment: a changelog's or a mapper's
- * allowance for the whole file stands in front of each. It is unused if none of them needs it, and that is said once.
- */
+/** Combines the results of texts that share an allowance comment. The file allowance of a changelog or mapper is prepended to each of its statements. It is reported as unused once, and only if no statement needs it. */
 public final class SharedAllowances {
 
     private SharedAllowances() {}
 
     /**
-     * All results, one after the other.
+     * Concatenates the results.
      *
-     * @param results one for each of the texts
+     * @param results one result for each text
      */
     public static CheckResult of(List<SqlSource> texts, List<CheckResult> results) {
         Map<String, Integer> unused = new HashMap<>();
         results.forEach(result -> result.findings().stream()
                 .filter(SharedAllowances::isUnused)
-                .forEach(finding -> unused.merge(place(finding.path(), finding.start()), 1, Integer::sum)));
+                .forEach(finding -> unused.merge(position(finding.path(), finding.start()), 1, Integer::sum)));
         CheckResult all = ResultMerger.all(results);
         if (unused.isEmpty()) {
             return all;
         }
-        Map<String, Integer> standing = new HashMap<>();
+        Map<String, Integer> occurrences = new HashMap<>();
         for (SqlSource text : texts) {
-            Set<String> places = new HashSet<>();
+            Set<String> positions = new HashSet<>();
             AllowanceComment.in(text.text().chars())
-                    .forEach(c -> places.add(place(text.path(), text.text().sourceOffset(c.start()))));
-            places.forEach(place -> standing.merge(place, 1, Integer::sum));
+                    .forEach(comment -> positions.add(position(text.path(), text.text().sourceOffset(comment.start()))));
+            positions.forEach(position -> occurrences.merge(position, 1, Integer::sum));
         }
-        Set<String> said = new HashSet<>();
+        Set<String> reported = new HashSet<>();
         List<Finding> findings = new ArrayList<>();
         for (Finding finding : all.findings()) {
-            String place = place(finding.path(), finding.start());
-            boolean everywhere = unused.getOrDefault(place, 0) >= standing.getOrDefault(place, 0);
-            if (!isUnused(finding) || (everywhere && said.add(place))) {
+            String position = position(finding.path(), finding.start());
+            boolean unusedEverywhere = unused.getOrDefault(position, 0) >= occurrences.getOrDefault(position, 0);
+            if (!isUnused(finding) || (unusedEverywhere && reported.add(position))) {
                 findings.add(finding);
             }
         }
@@ -57,7 +54,7 @@ public final class SharedAllowances {
         return finding.rule() == Rule.UnusedAllowance;
     }
 
-    private static String place(String path, int start) {
+    private static String position(String path, int start) {
         return start + " " + path;
     }
 }

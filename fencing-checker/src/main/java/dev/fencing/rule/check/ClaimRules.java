@@ -11,12 +11,13 @@ import dev.fencing.rule.context.ConfiguredTables;
 import dev.fencing.rule.context.DeclaredTables;
 import dev.fencing.rule.context.EpochBindings;
 import dev.fencing.rule.context.EpochRestarts;
-import dev.fencing.rule.context.ParsedScript;
 import dev.fencing.rule.context.SqlOrigin;
+import dev.fencing.rule.fix.FixAdvisor;
 import dev.fencing.rule.message.ClaimMessages;
+import dev.fencing.rule.message.Diagnostic;
 import dev.fencing.rule.message.Messages;
 import dev.fencing.rule.message.WriteKindNames;
-import dev.fencing.rule.result.Diagnostic;
+import dev.fencing.rule.parse.ParsedScript;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.lex.Lexer;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Proves writes to claim tables with what the surrounding code establishes. */
 final class ClaimRules {
@@ -34,30 +36,57 @@ final class ClaimRules {
     private static final Set<String> SIMULTANEOUS_ASSIGNMENT =
             Set.of("postgresql", "h2", "oracle", "sqlserver", "sqlite");
 
-    private final SqlOrigin place;
+    private final SqlOrigin origin;
     private final EpochBindings bindings;
     private final EpochRestarts restarts;
 
     /** The last routine, by its statement and the text of its body. */
     private final Map<List<Object>, RoutineLocks> routine = new HashMap<>();
 
-    ClaimRules(SqlOrigin place, EpochBindings bindings, EpochRestarts restarts) {
-        this.place = place;
+    ClaimRules(SqlOrigin origin, EpochBindings bindings, EpochRestarts restarts) {
+        this.origin = origin;
         this.bindings = bindings;
         this.restarts = restarts;
     }
 
-    ClaimSetting setting(ParsedScript.Step step, Write write, DeclaredTables guards) {
-        Dialect dialect = step.unit().source().dialect();
-        boolean bound = place instanceof SqlOrigin.Code
-                && write.at().text() == step.unit().text();
+    /** Proves a write to a claim table, and reports {@code UnfencedClaim} or {@code UnfencedAcknowledgement}. */
+    WriteOutcome check(DeclaredWrite declared, ClaimTable declaration, DeclaredTables tables) {
+        Write.ToTable write = declared.write();
+        ClaimTable exposed = declared.target().rename(declaration);
+        ClaimSetting setting = setting(declared.step(), write, tables);
+ ClaimTable table = declaration.withLease(leaseKind(write, declaration, exposed, declared.proofRules(), setting));
+ ClaimTable target = exposed.withLease(table.leaseKind());
+        ClaimVerdict verdict = ClaimProof.judge(write, target, declared.proofRules(), setting);
+        if (verdict instanceof ClaimVerdict.Sound sound) {
+            return WriteOutcome.of(check(write, table, sound));
+        }
+        FixAdvisor advisor = declared.advisor(origin);
+        Predicate<Write.ToTable> isSound = corrected ->
+                ClaimProof.judge(corrected, target, declared.proofRules(), ClaimSetting.NONE.with(setting.locks()))
+                        instanceof ClaimVerdict.Sound;
+        Diagnostic diagnostic;
+        if (verdict instanceof ClaimVerdict.UnfencedClaim claim) {
+            diagnostic = advisor.forClaimTable(ClaimMessages.claim(table, write, claim.why()), target, true, isSound);
+        } else if (verdict instanceof ClaimVerdict.UnfencedAcknowledgement acknowledgement) {
+            Diagnostic plain = ClaimMessages.acknowledgement(table, write, acknowledgement.why());
+            diagnostic = ClaimMessages.orCancellation(table, write, advisor.forClaimTable(plain, target, false, isSound));
+        } else {
+            throw new AssertionError("unknown verdict: " + verdict);
+        }
+        return new WriteOutcome(Optional.of(diagnostic), EpochResetRules.isReset(declared, origin));
+    }
+
+    private ClaimSetting setting(ParsedScript.Step step, Write write, DeclaredTables tables) {
+        Dialect dialect = step.script().dialect();
+        boolean bound = origin instanceof SqlOrigin.Code
+                && write.at().text() == step.script().text();
         return new ClaimSetting(
-                place instanceof SqlOrigin.Code code && code.java().claims(),
+                origin instanceof SqlOrigin.Code code && code.java().claims(),
                 !SIMULTANEOUS_ASSIGNMENT.contains(dialect.id()),
                 bound
-                        ? token -> bindings.value(token, place.context())
+                        ? token -> bindings.value(token, origin.context())
                                 .map(value -> ConfiguredTables.resolve(
-                                        value, place.context().configuredTables(), guards))
+                                        value, origin.context().configuredTables(), tables, dialect))
                         : ClaimSetting.NONE.bound(),
                 locks(step, write, dialect));
     }
@@ -105,7 +134,7 @@ final class ClaimRules {
             restarts.addConstantClaim(table.name());
         }
         if (sound.claims()
-                && place instanceof SqlOrigin.Code code
+                && origin instanceof SqlOrigin.Code code
                 && code.java().moduleHasClaims()
                 && !code.java().claims()) {
             return Optional.of(ClaimMessages.claimOutside(table, code.java().method()));
@@ -113,8 +142,8 @@ final class ClaimRules {
         return bindings.other(sound.uses().stream()
                         .filter(use -> use.role() == TokenUse.Role.COMPARED)
                         .toList())
-                .map(what -> Messages.boundToOther(WriteKindNames.of(write), table.name(), what))
-                .or(() -> bindings.other(sound.uses()).map(what -> ClaimMessages.storesOther(table, what)))
+                .map(value -> Messages.boundToOther(WriteKindNames.of(write), table.name(), value))
+                .or(() -> bindings.other(sound.uses()).map(value -> ClaimMessages.storesOther(table, value)))
                 .or(() -> deletes(write) && restarts.addDelete(table.name())
                         ? Optional.of(ClaimMessages.restart(table))
                         : Optional.empty())

@@ -1,11 +1,15 @@
 package dev.fencing.rule.check;
 
 import dev.fencing.proof.fence.KeptEpoch;
+import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteContext;
+import dev.fencing.rule.WriteSite;
+import dev.fencing.rule.context.InsertColumns;
+import dev.fencing.rule.message.Diagnostic;
 import dev.fencing.rule.message.WriteKindNames;
-import dev.fencing.rule.result.Diagnostic;
 import dev.fencing.table.FencedTable;
+import dev.fencing.table.TableName;
 import dev.fencing.write.Write;
 import java.util.Optional;
 
@@ -14,7 +18,8 @@ final class NonJobRules {
 
     private NonJobRules() {}
 
-    static Optional<Diagnostic> check(Write.ToTable write, FencedTable table, WriteContext context) {
+    static Optional<Diagnostic> check(DeclaredWrite declared, FencedTable table, WriteContext context) {
+ Write.ToTable write = InsertColumns.resolve(declared.write(), declared.schema(), declared.dialect());
         String subject = "This " + WriteKindNames.of(write) + " of a @NonJobWriter ";
         if (WriteKindNames.isDdl(write) && !context.generated()) {
             return Optional.of(Diagnostic.of(
@@ -32,5 +37,21 @@ final class NonJobRules {
                 subject + "may change the epoch of " + table.name()
                         + " rows. A lower epoch admits stale workers, and a higher one locks out later claims.",
                 "Use an UPDATE or INSERT that names its columns, and leave out " + columns + "."));
+    }
+
+    /** Lists the accepted writes of a non-job writer as allowed instead of fenced, because they have no claim. */
+    static CheckResult markAllowed(CheckResult result, WriteContext context) {
+        return context.nonJobTables().isEmpty()
+                ? result
+                : new CheckResult(
+                        result.findings(),
+                        result.sites().stream().map(site -> markAllowed(site, context)).toList());
+    }
+
+    private static WriteSite markAllowed(WriteSite site, WriteContext context) {
+        return context.nonJobReason(TableName.parse(site.table()).orElseGet(() -> TableName.of(site.table())))
+                .filter(reason -> site.status() == WriteSite.Status.FENCED)
+                .map(reason -> site.allowed("Not a job: " + reason))
+                .orElse(site);
     }
 }

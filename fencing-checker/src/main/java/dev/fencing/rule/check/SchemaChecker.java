@@ -2,11 +2,12 @@ package dev.fencing.rule.check;
 
 import dev.fencing.rule.context.DeclaredTable;
 import dev.fencing.rule.context.DeclaredTables;
-import dev.fencing.rule.context.ParsedScript;
-import dev.fencing.rule.context.ParsedScript.Step;
 import dev.fencing.rule.context.ProtectionTimeline;
-import dev.fencing.rule.message.Messages;
-import dev.fencing.rule.result.Diagnostic;
+import dev.fencing.rule.context.TableResolver;
+import dev.fencing.rule.message.Diagnostic;
+import dev.fencing.rule.message.SchemaMessages;
+import dev.fencing.rule.parse.ParsedScript.Step;
+import dev.fencing.rule.parse.ParsedScript;
 import dev.fencing.rule.result.PendingResult;
 import dev.fencing.schema.Column;
 import dev.fencing.schema.DataType;
@@ -23,163 +24,162 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Judges what statements do to the epoch columns: {@code EpochColumnChanged} at once, {@code EpochColumnNullable},
- * {@code IndirectWrite} by cascades and {@code EpochColumnMissing} by the state at the end.
- */
+/** The rules for schema changes. {@code EpochColumnChanged} is reported at the change. {@code EpochColumnNullable}, {@code EpochColumnMissing} and {@code IndirectWrite} through a cascade depend on the final schema. */
 final class SchemaChecker {
 
-    private final DeclaredTables guards;
-    private final ProtectionTimeline protection;
-    private final List<PendingResult> drafts = new ArrayList<>();
-    /** Tables that were dropped in the migration that is read, and may be created anew in it. */
+    private final DeclaredTables tables;
+    private final ProtectionTimeline timeline;
+ private final TableResolver resolver;
+    private final List<PendingResult> results = new ArrayList<>();
+    /** The tables dropped in the current migration, which may still create them again. */
     private final Map<DeclaredTable, PendingResult> dropped = new LinkedHashMap<>();
-    /** Tables that were renamed in the migration that is read, and whose name another one may take in it. */
+    /** The tables renamed in the current migration, in which another table may still take their name. */
     private final Map<DeclaredTable, Renamed> renamed = new LinkedHashMap<>();
-    /** By the number of a table, the statement that left its epoch column nullable. */
+    /** By table id, the statement that left the epoch column nullable. */
     private final Map<Integer, PendingResult> nullable = new LinkedHashMap<>();
 
     private final IdentityHashMap<Tokens, Step> foreignKeys = new IdentityHashMap<>();
 
     /**
-     * A declared table that has got another name.
+     * A declared table that was renamed.
      *
-     * @param table its number; empty if nothing was known of it
+     * @param table its id; empty if the schema does not know the table
      */
-    private record Renamed(Optional<Integer> table, PendingResult draft) {}
+    private record Renamed(Optional<Integer> table, PendingResult pending) {}
 
-    SchemaChecker(DeclaredTables guards, ProtectionTimeline protection) {
-        this.guards = guards;
-        this.protection = protection;
+    SchemaChecker(DeclaredTables tables, ProtectionTimeline timeline) {
+        this.tables = tables;
+        this.timeline = timeline;
+ this.resolver = timeline.resolver();
     }
 
-    /** Looks at a change before it is applied. */
-    void before(SchemaChange change, Step step, Schema now) {
+    /** Checks a change before it is applied. */
+    void before(SchemaChange change, Step step, Schema schema) {
         if (change instanceof SchemaChange.DropColumn drop) {
-            for (DeclaredTable guard : changed(drop.table(), drop.column(), step, now)) {
-                drafts.add(columnChanged(
+            for (DeclaredTable declared : withEpochColumn(drop.table(), drop.column(), step, schema)) {
+                results.add(columnChanged(
                         step,
                         drop.at(),
-                        guard,
+                        declared,
                         "is dropped",
                         "Keep the column as long as the table is declared as fenced."));
             }
         } else if (change instanceof SchemaChange.RenameColumn rename) {
-            for (DeclaredTable guard : changed(rename.table(), rename.from(), step, now)) {
-                drafts.add(columnChanged(
+            for (DeclaredTable declared : withEpochColumn(rename.table(), rename.from(), step, schema)) {
+                results.add(columnChanged(
                         step,
                         rename.at(),
-                        guard,
+                        declared,
                         "is renamed to " + rename.to(),
                         "Keep the name, or change the declaration to " + rename.to() + " in the same release."));
             }
         } else if (change instanceof SchemaChange.RedefineColumn redefine) {
-            for (DeclaredTable guard : changed(redefine.table(), redefine.column(), step, now)) {
-                redefined(redefine, guard, old(redefine, now), step);
+            for (DeclaredTable declared : withEpochColumn(redefine.table(), redefine.column(), step, schema)) {
+                checkRedefinition(redefine, declared, oldColumn(redefine, schema), step);
             }
         } else if (change instanceof SchemaChange.DropTable drop) {
-            for (DeclaredTable guard : declared(drop.table(), now)) {
-                if (guard instanceof DeclaredTable.Fenced && protection.holds(guard, step)) {
-                    dropped.putIfAbsent(guard, draft(step, drop.at(), guard, Messages.tableDropped(guard)));
+            for (DeclaredTable declared : declarationsOf(drop.table(), schema)) {
+                if (declared instanceof DeclaredTable.Fenced && timeline.isProtected(declared, step)) {
+                    dropped.putIfAbsent(declared, result(step, drop.at(), declared, SchemaMessages.tableDropped(declared)));
                 }
             }
-            now.tables(drop.table()).forEach(t -> nullable.remove(t.id()));
+            schema.tables(drop.table()).forEach(each -> nullable.remove(each.id()));
         } else if (change instanceof SchemaChange.RenameTable rename) {
-            noteRenamed(rename, step, now);
+            recordRename(rename, step, schema);
         }
     }
 
-    private void noteRenamed(SchemaChange.RenameTable rename, Step step, Schema now) {
-        Optional<Integer> table = now.tables(rename.from()).stream().findFirst().map(Table::id);
-        for (DeclaredTable guard : declared(rename.from(), now)) {
-            if (guard instanceof DeclaredTable.Fenced fenced
-                    && protection.holds(guard, step)
-                    && guard.hasEpochColumn()) {
-                PendingResult draft = draft(step, rename.at(), guard, Messages.tableReplaced(fenced.table()));
-                renamed.putIfAbsent(guard, new Renamed(table, draft));
+    private void recordRename(SchemaChange.RenameTable rename, Step step, Schema schema) {
+        Optional<Integer> table = schema.tables(rename.from()).stream().findFirst().map(Table::id);
+        for (DeclaredTable declared : declarationsOf(rename.from(), schema)) {
+            if (declared instanceof DeclaredTable.Fenced fenced
+                    && timeline.isProtected(declared, step)
+                    && declared.hasEpochColumn()) {
+                PendingResult pending = result(step, rename.at(), declared, SchemaMessages.tableReplaced(fenced.table()));
+                renamed.putIfAbsent(declared, new Renamed(table, pending));
             }
         }
     }
 
-    /** The declared tables whose epochs a change sets by hand, each with what a finding is to stand at. */
-    Map<DeclaredTable, PendingResult> replaced(SchemaChange.ReplaceValues values, Step step, Schema now) {
-        Map<DeclaredTable, PendingResult> drafts = new LinkedHashMap<>();
-        for (DeclaredTable guard : changed(values.table(), values.column(), step, now)) {
-            drafts.put(guard, draft(step, values.at(), guard, Optional.empty()));
+    /** Returns the declared tables whose epochs a schema change overwrites, each with the position to report. */
+    Map<DeclaredTable, PendingResult> resetEpochs(SchemaChange.ReplaceValues values, Step step, Schema schema) {
+        Map<DeclaredTable, PendingResult> resets = new LinkedHashMap<>();
+        for (DeclaredTable declared : withEpochColumn(values.table(), values.column(), step, schema)) {
+            resets.put(declared, result(step, values.at(), declared, Optional.empty()));
         }
-        return drafts;
+        return resets;
     }
 
-    /** Looks at the schema that a change has left. */
-    void after(SchemaChange change, Step step, Schema now) {
+    /** Records foreign keys and nullable epoch columns after a change is applied. */
+    void after(SchemaChange change, Step step, Schema schema) {
         if (change instanceof SchemaChange.CreateTable create) {
             create.foreignKeys().forEach(key -> foreignKeys.put(key.at(), step));
-            noteNullable(create.table(), Optional.empty(), create.at(), step, now);
+            recordNullability(create.table(), Optional.empty(), create.at(), step, schema);
         } else if (change instanceof SchemaChange.AddForeignKey add) {
             foreignKeys.put(add.foreignKey().at(), step);
         } else if (change instanceof SchemaChange.AddColumn add) {
-            noteNullable(add.table(), Optional.of(add.column().name()), add.at(), step, now);
+            recordNullability(add.table(), Optional.of(add.column().name()), add.at(), step, schema);
         } else if (change instanceof SchemaChange.RenameColumn rename) {
-            noteNullable(rename.table(), Optional.of(rename.to()), rename.at(), step, now);
+            recordNullability(rename.table(), Optional.of(rename.to()), rename.at(), step, schema);
         } else if (change instanceof SchemaChange.RedefineColumn redefine) {
-            noteNullable(redefine.table(), Optional.of(redefine.column()), redefine.at(), step, now);
+            recordNullability(redefine.table(), Optional.of(redefine.column()), redefine.at(), step, schema);
         } else if (change instanceof SchemaChange.DropColumn drop) {
-            noteNullable(drop.table(), Optional.of(drop.column()), drop.at(), step, now);
+            recordNullability(drop.table(), Optional.of(drop.column()), drop.at(), step, schema);
         }
     }
 
-    /** Ends a migration. */
-    void endMigration(Schema now) {
-        dropped.forEach((guard, draft) -> {
-            boolean anew = now.tables().stream()
-                    .filter(t -> protection.declared(t, now).contains(guard))
-                    .anyMatch(t -> isReady(t, guard));
-            if (!anew) {
-                drafts.add(draft);
+    /** Reports the fenced tables that this migration dropped or replaced without restoring the epoch column. */
+    void endMigration(Schema schema) {
+        dropped.forEach((declared, pending) -> {
+            boolean recreated = schema.tables().stream()
+                    .filter(each -> resolver.declared(each, schema).contains(declared))
+                    .anyMatch(each -> startsAtEpochZero(each, declared));
+            if (!recreated) {
+                results.add(pending);
             }
         });
         dropped.clear();
-        renamed.forEach((guard, was) -> {
-            boolean replaced = now.tables(guard.name()).stream()
-                    .filter(t -> !was.table().equals(Optional.of(t.id())))
-                    .anyMatch(t ->
-                            t.columnsKnown() && t.column(guard.epochColumn()).isEmpty());
+        renamed.forEach((declared, rename) -> {
+            boolean replaced = schema.tables(declared.name()).stream()
+                    .filter(each -> !rename.table().equals(Optional.of(each.id())))
+                    .anyMatch(each ->
+                            each.columnsKnown() && each.column(declared.epochColumn()).isEmpty());
             if (replaced) {
-                drafts.add(was.draft());
+                results.add(rename.pending());
             }
         });
         renamed.clear();
     }
 
-    /** Ends the history: what is there now stays. */
-    List<PendingResult> end(Schema now) {
-        nullable.forEach((id, draft) -> {
-            boolean there = now.table(id)
-                    .filter(t -> protection.declared(t, now).stream().anyMatch(g -> g instanceof DeclaredTable.Fenced))
+    /** Checks the final schema, and returns all results. */
+    List<PendingResult> endHistory(Schema schema) {
+        nullable.forEach((id, pending) -> {
+            boolean stillFenced = schema.table(id)
+                    .filter(each -> resolver.declared(each, schema).stream().anyMatch(owner -> owner instanceof DeclaredTable.Fenced))
                     .isPresent();
-            if (there) {
-                drafts.add(draft);
+            if (stillFenced) {
+                results.add(pending);
             }
         });
-        for (Table table : now.tables()) {
-            for (DeclaredTable guard : protection.declared(table, now)) {
-                if (guard instanceof DeclaredTable.Fenced fenced && protection.holdsInTheEnd(guard)) {
-                    table.foreignKeys().forEach(key -> cascade(key, fenced));
+        for (Table table : schema.tables()) {
+            for (DeclaredTable declared : resolver.declared(table, schema)) {
+                if (declared instanceof DeclaredTable.Fenced fenced && timeline.isProtectedAtEnd(declared)) {
+                    table.foreignKeys().forEach(key -> checkCascade(key, fenced));
                 }
             }
         }
-        protection
-                .neverGiven()
-                .forEach((guard, made) ->
-                        drafts.add(draft(made.step(), made.change().at(), guard, Messages.columnMissing(guard))));
-        return drafts;
+        timeline
+                .missingEpochColumns()
+                .forEach((declared, creation) ->
+                        results.add(result(creation.step(), creation.change().at(), declared, SchemaMessages.columnMissing(declared))));
+        return results;
     }
 
-    private void cascade(ForeignKey key, DeclaredTable.Fenced guard) {
+    private void checkCascade(ForeignKey key, DeclaredTable.Fenced declared) {
         Step step = foreignKeys.get(key.at());
         // A cascade runs in the transaction of the parent's write, so a claim check there covers it.
-        boolean covered = !guard.hasEpochColumn()
-                && guards.named(key.parent()).stream().anyMatch(parent -> !parent.hasEpochColumn());
+        boolean covered = !declared.hasEpochColumn()
+                && tables.named(key.parent()).stream().anyMatch(parent -> !parent.hasEpochColumn());
         if (step == null || !key.writesChildren() || covered) {
             return;
         }
@@ -190,106 +190,104 @@ final class SchemaChecker {
         if (key.onUpdate() != ForeignKey.Action.REFUSE) {
             actions.add("ON UPDATE " + key.onUpdate().sql());
         }
-        Diagnostic fault = Messages.cascade(guard.table(), key.parent(), String.join(", ", actions));
-        PendingResult draft = draft(step, key.at(), guard, fault);
-        drafts.add(draft.with(Optional.of(String.join(", ", actions)), draft.fault()));
+        Diagnostic diagnostic = SchemaMessages.cascade(declared.table(), key.parent(), String.join(", ", actions));
+        PendingResult pending = result(step, key.at(), declared, diagnostic);
+        results.add(pending.with(Optional.of(String.join(", ", actions)), pending.diagnostic()));
     }
 
-    private void redefined(SchemaChange.RedefineColumn redefine, DeclaredTable guard, Optional<Column> old, Step step) {
-        // Of a column that nobody has seen, the least that a token needs is asked.
+    private void checkRedefinition(SchemaChange.RedefineColumn redefine, DeclaredTable declared, Optional<Column> old, Step step) {
+        // If the old type is unknown, assume BIGINT.
         DataType before =
-                old.map(Column::type).filter(t -> !t.equals(DataType.UNKNOWN)).orElse(DataType.BIGINT);
-        boolean narrowed = redefine.type().filter(t -> !t.holds(before)).isPresent();
-        boolean loosened =
+                old.map(Column::type).filter(each -> !each.equals(DataType.UNKNOWN)).orElse(DataType.BIGINT);
+        boolean narrowed = redefine.type().filter(each -> !each.holds(before)).isPresent();
+        boolean madeNullable =
                 redefine.nullable().orElse(false) && !old.map(Column::nullable).orElse(false);
         if (narrowed) {
             String type = redefine.type().map(DataType::name).orElse("");
-            drafts.add(columnChanged(
+            results.add(columnChanged(
                     step,
                     redefine.at(),
-                    guard,
+                    declared,
                     "becomes " + type + ", which is not an integer type of at least the same width",
                     "Use an integer type that is at least as wide: bigint NOT NULL DEFAULT 0"));
-        } else if (loosened) {
-            drafts.add(columnChanged(
+        } else if (madeNullable) {
+            results.add(columnChanged(
                     step,
                     redefine.at(),
-                    guard,
+                    declared,
                     "becomes nullable",
-                    "Declare it NOT NULL: " + guard.epochColumn() + " bigint NOT NULL DEFAULT 0"));
+                    "Declare it NOT NULL: " + declared.epochColumn() + " bigint NOT NULL DEFAULT 0"));
         }
     }
 
     /**
-     * Notes whether a change has left an epoch column nullable.
+     * Records whether a change has left an epoch column nullable.
      *
-     * @param column the one column that it concerns; empty if it may concern all
+     * @param column the changed column; empty if any column may have changed
      */
-    @SuppressWarnings("ReferenceEquality") // a step is the place where it stands, not what it says
-    private void noteNullable(TableName name, Optional<String> column, Tokens at, Step step, Schema now) {
-        for (Table table : now.tables(name)) {
-            for (DeclaredTable guard : protection.declaredOrBecoming(table, now)) {
-                boolean concerned = column.map(guard.epochColumn()::equals).orElse(true);
-                if (!concerned || !(guard instanceof DeclaredTable.Fenced fenced)) {
+    
+    private void recordNullability(TableName name, Optional<String> column, Tokens at, Step step, Schema schema) {
+        for (Table table : schema.tables(name)) {
+            for (DeclaredTable declared : resolver.declaredNowOrLater(table, schema)) {
+                boolean affected = column.map(declared.epochColumn()::equals).orElse(true);
+                if (!affected || !(declared instanceof DeclaredTable.Fenced fenced)) {
                     continue;
                 }
-                Optional<Column> epoch = table.column(guard.epochColumn());
+                Optional<Column> epoch = table.column(declared.epochColumn());
                 if (epoch.filter(Column::nullable).isEmpty()) {
                     nullable.remove(table.id());
-                } else if (drafts.stream()
-                        .noneMatch(d -> d.start() == ParsedScript.start(at)
-                                && d.unit() == step.unit()
-                                && d.statement() == step.index())) {
-                    nullable.putIfAbsent(table.id(), draft(step, at, guard, Messages.columnNullable(fenced.table())));
+                } else if (results.stream()
+                        .noneMatch(reported -> reported.start() == ParsedScript.start(at)
+                                && reported.script().equals(step.script())
+                                && reported.statement() == step.index())) {
+                    nullable.putIfAbsent(table.id(), result(step, at, declared, SchemaMessages.columnNullable(fenced.table())));
                 }
             }
         }
     }
 
-    /** The guards whose epoch column a change concerns, if they are protected by now. */
-    private List<DeclaredTable> changed(TableName table, String column, Step step, Schema now) {
-        return declared(table, now).stream()
-                .filter(g -> g.epochColumn().equals(column))
-                .filter(g -> protection.holds(g, step))
+    /** Returns the protected tables with this name whose epoch column is {@code column}. */
+    private List<DeclaredTable> withEpochColumn(TableName table, String column, Step step, Schema schema) {
+        return declarationsOf(table, schema).stream()
+                .filter(owner -> owner.epochColumn().equals(column))
+                .filter(owner -> timeline.isProtected(owner, step))
                 .toList();
     }
 
-    private List<DeclaredTable> declared(TableName name, Schema now) {
-        List<Table> tables = now.tables(name);
-        return tables.isEmpty()
-                ? guards.named(name)
-                : tables.stream()
-                        .flatMap(t -> protection.declared(t, now).stream())
+    private List<DeclaredTable> declarationsOf(TableName name, Schema schema) {
+        List<Table> known = schema.tables(name);
+ return known.isEmpty() ? tables.named(name) : known.stream()
+                        .flatMap(each -> resolver.declared(each, schema).stream())
                         .distinct()
                         .toList();
     }
 
-    private static Optional<Column> old(SchemaChange.RedefineColumn redefine, Schema now) {
-        return now.tables(redefine.table()).stream()
-                .flatMap(t -> t.column(redefine.column()).stream())
+    private static Optional<Column> oldColumn(SchemaChange.RedefineColumn redefine, Schema schema) {
+        return schema.tables(redefine.table()).stream()
+                .flatMap(each -> each.column(redefine.column()).stream())
                 .findFirst();
     }
 
-    /** Whether a new table begins before every claim: it has the epoch column, and new rows start at 0. */
-    private static boolean isReady(Table table, DeclaredTable guard) {
-        return !guard.hasEpochColumn()
+    /** Whether a new table accepts every claim: it has the epoch column, and new rows start at 0. */
+    private static boolean startsAtEpochZero(Table table, DeclaredTable declared) {
+        return !declared.hasEpochColumn()
                 || (table.created() && !table.columnsKnown())
-                || table.column(guard.epochColumn())
+                || table.column(declared.epochColumn())
                         .filter(Column::startsAtZero)
                         .isPresent();
     }
 
-    private static PendingResult columnChanged(Step step, Tokens at, DeclaredTable guard, String what, String remedy) {
-        return draft(step, at, guard, Messages.columnChanged(guard.name(), guard.epochColumn(), what, remedy));
+    private static PendingResult columnChanged(Step step, Tokens at, DeclaredTable declared, String change, String advice) {
+        return result(step, at, declared, SchemaMessages.columnChanged(declared.name(), declared.epochColumn(), change, advice));
     }
 
-    private static PendingResult draft(Step step, Tokens at, DeclaredTable guard, Diagnostic fault) {
-        return draft(step, at, guard, Optional.of(fault));
+    private static PendingResult result(Step step, Tokens at, DeclaredTable declared, Diagnostic diagnostic) {
+        return result(step, at, declared, Optional.of(diagnostic));
     }
 
-    private static PendingResult draft(Step step, Tokens at, DeclaredTable guard, Optional<Diagnostic> fault) {
+    private static PendingResult result(Step step, Tokens at, DeclaredTable declared, Optional<Diagnostic> diagnostic) {
         int start = ParsedScript.start(at);
         int end = ParsedScript.end(at.part(0, Math.min(3, at.size())));
-        return new PendingResult(step, start, end, at, List.of(guard.name()), Optional.empty(), fault);
+        return new PendingResult(step, start, end, at, List.of(declared.name()), Optional.empty(), diagnostic);
     }
 }

@@ -4,12 +4,14 @@ import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
-import dev.fencing.rule.allowance.Allowance;
 import dev.fencing.rule.allowance.AllowanceComment;
+import dev.fencing.rule.allowance.AllowanceMessages;
+import dev.fencing.rule.allowance.AllowanceTerms;
 import dev.fencing.rule.classify.Sentences;
 import dev.fencing.rule.context.DeclaredTable;
 import dev.fencing.rule.context.DeclaredTables;
 import dev.fencing.rule.context.WriteMentions;
+import dev.fencing.rule.message.AllowanceSyntax;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.StatementDigest;
 import dev.fencing.sql.dialect.Dialects;
@@ -116,9 +118,7 @@ public final class UnreadPartCheck {
                 .anyMatch(name -> tables.names().contains(name.group().toLowerCase(Locale.ROOT)));
     }
 
-    /**
-     * The syntax of the file is unknown, so a statement is taken to end at the quote that opened it, or with its line.
-     */
+    /** The syntax of the file is unknown, so a statement is assumed to end at its closing quote or at the end of its line. */
     private static boolean isSql(CharSequence content, Matcher write) {
         String sample = content.subSequence(write.start(), Math.min(content.length(), write.start() + SAMPLE))
                 .toString();
@@ -130,28 +130,21 @@ public final class UnreadPartCheck {
                 .filter(end -> end > 0)
                 .limit(quote > 0 && quote >= afterTable - 1 ? 1 : 3)
                 .map(end -> SqlText.of(sample.substring(0, end)))
-                .anyMatch(text -> Sentences.writes(text, Dialects.detect(text)));
+                .anyMatch(text -> Sentences.containsWrite(text, Dialects.detect(text)));
     }
 
     private void report(UnreadPart part, Rule rule, Optional<TableName> table, String consequence) {
         for (AllowanceComment comment : AllowanceComment.in(part.comments().chars())) {
-            Allowance allowance = comment.allowance();
-            Optional<String> fault = comment.fault()
-                    .or(() -> allowance.fault(today, name -> !tables.named(name).isEmpty()));
-            if (fault.isEmpty() && !allowance.covers(table.stream().toList())) {
+            AllowanceTerms allowance = comment.terms();
+            Optional<String> problem = comment.problem(tables.declarations(), today);
+            if (problem.isEmpty() && !allowance.covers(table.stream().toList())) {
                 continue;
             }
             int start = part.comments().sourceOffset(comment.start());
             appliedComments.add(start + " " + part.path());
-            if (fault.isPresent()) {
-                findings.add(new Finding(
-                        Rule.InvalidAllowance,
-                        part.path(),
-                        start,
-                        part.comments().sourceOffset(comment.end() - 1) + 1,
-                        allowance.tables().stream().findFirst().map(TableName::toString),
-                        fault.get() + ", so it has no effect.",
-                        Optional.of("Write it as: " + AllowanceComment.FORM)));
+            if (problem.isPresent()) {
+                findings.add(AllowanceMessages.invalidComment(problem.get(), "Write it as: " + AllowanceSyntax.FORM)
+                        .at(part.path(), start, part.comments().sourceOffset(comment.end() - 1) + 1, allowance.tables().stream().findFirst()));
             } else {
                 allowance
                         .tables()

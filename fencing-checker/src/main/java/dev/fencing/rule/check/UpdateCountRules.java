@@ -6,21 +6,16 @@ import dev.fencing.proof.claim.ClaimVerdict;
 import dev.fencing.proof.fence.ClaimCheck;
 import dev.fencing.rule.WriteContext;
 import dev.fencing.rule.context.ConfiguredTables;
-import dev.fencing.sql.Dialect;
-import dev.fencing.sql.SqlText;
-import dev.fencing.sql.dialect.Dialects;
-import dev.fencing.sql.script.Statement;
-import dev.fencing.sql.script.Statements;
+import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableName;
 import dev.fencing.write.Target;
 import dev.fencing.write.Write;
-import dev.fencing.write.parse.WriteFinder;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 
-/** Whether the number of rows that a text writes says something: a plain insert either works or throws. */
+/** Decides whether an update count can reveal a rejected write. That of a plain insert cannot: it succeeds or throws. */
 public final class UpdateCountRules {
 
     private final Declarations declarations;
@@ -29,35 +24,25 @@ public final class UpdateCountRules {
         this.declarations = declarations;
     }
 
-    /** Whether the number of rows that any statement in a text writes must be looked at. */
-    public boolean matters(SqlText text) {
-        return matters(text, WriteContext.NONE);
-    }
+    
 
-    /** The same in a known context. Nothing fences out a writer that is not a job. */
-    public boolean matters(SqlText text, WriteContext context) {
-        return isAny(
-                ConfiguredTables.resolve(text, context.configuredTables(), declarations),
+    /** Whether the caller must test the update count. A non-job writer need not, because it is never fenced out. */
+    public boolean matters(ParsedSql sql, WriteContext context) {
+        return anyWrite(
+                ConfiguredTables.resolve(sql, context.configuredTables(), declarations),
                 (write, table) -> context.nonJobReason(table).isEmpty() && matters(write, table));
     }
 
-    /** Whether any statement in a text writes a fenced table, be it by a plain insert. */
-    public boolean areFenced(SqlText text) {
-        return isAny(text, (write, table) -> declarations.fenced(table).isPresent());
+    /** Whether any statement writes a fenced table, including by a plain insert. */
+    public boolean areFenced(ParsedSql sql) {
+        return anyWrite(sql, (write, table) -> declarations.fenced(table).isPresent());
     }
 
-    private static boolean isAny(SqlText text, BiPredicate<Write.ToTable, TableName> wanted) {
-        Dialect dialect = Dialects.detect(text);
-        for (Statement statement : Statements.split(text, dialect)) {
-            for (Write write : WriteFinder.writesIn(statement, dialect)) {
-                if (write instanceof Write.ToTable toTable
+    private static boolean anyWrite(ParsedSql sql, BiPredicate<Write.ToTable, TableName> test) {
+        return sql.writes().stream()
+                .anyMatch(write -> write instanceof Write.ToTable toTable
                         && toTable.target().name() instanceof Target.Name.Known known
-                        && wanted.test(toTable, known.table())) {
-                    return true;
-                }
-            }
-        }
-        return false;
+                        && test.test(toTable, known.table()));
     }
 
     private boolean matters(Write.ToTable write, TableName table) {

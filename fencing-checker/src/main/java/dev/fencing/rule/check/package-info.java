@@ -1,4 +1,4 @@
-/** The rules for SQL, one class per family. */
+/** The rules for SQL, one class per family, and the checkers that run them. */
 @NullMarked
 package dev.fencing.rule.check;
 

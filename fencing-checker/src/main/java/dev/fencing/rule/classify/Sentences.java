@@ -1,24 +1,23 @@
 package dev.fencing.rule.classify;
 
+import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.sql.Dialect;
+import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
-import dev.fencing.sql.dialect.Dialects;
-import dev.fencing.sql.script.Statements;
 import dev.fencing.write.Write;
-import dev.fencing.write.parse.WriteFinder;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Knows texts that no database would take, whole or as a part of a statement: "Count the shelves". */
+/** Recognises English strings, such as "Count the shelves", that cannot be a SQL statement or a part of one. */
 public final class Sentences {
 
     private static final Pattern WORDS = Pattern.compile("\\s*(\\p{L}+)\\s+\\p{L}.*", Pattern.DOTALL);
-    private static final Set<String> WRITES = Set.of("update", "insert", "delete", "merge", "truncate");
+    private static final Set<String> WRITE_VERBS = Set.of("update", "insert", "delete", "merge", "truncate");
 
-    /** With these, a statement or a clause of one begins in some database. */
-    private static final Set<String> BEGINNINGS = Set.of("""
+    /** The keywords that can start a statement or a clause in some database. */
+    private static final Set<String> FIRST_KEYWORDS = Set.of("""
             select replace upsert with values table begin start commit rollback savepoint release set reset show use
             lock unlock create alter drop rename comment grant revoke analyze analyse vacuum reindex cluster refresh
             optimize repair check checksum checkpoint explain describe desc call exec execute do declare prepare
@@ -28,27 +27,31 @@ public final class Sentences {
 
     private Sentences() {}
 
-    /** Whether a text is a sentence, or the beginning of one. */
-    public static boolean isOne(String text) {
-        Matcher words = WORDS.matcher(text);
+    /** Whether a string is an English sentence, or the start of one. */
+    public static boolean isSentence(ParsedSql string) {
+ Matcher words = WORDS.matcher(string.text().text());
         if (!words.matches() || words.group(1).equals(words.group(1).toUpperCase(Locale.ROOT))) {
             return false;
         }
         String first = words.group(1).toLowerCase(Locale.ROOT);
-        return WRITES.contains(first) ? !writes(text) : !BEGINNINGS.contains(first);
+        return WRITE_VERBS.contains(first) ? !containsWrite(withoutHoles(string)) : !FIRST_KEYWORDS.contains(first);
     }
 
-    private static boolean writes(String text) {
-        SqlText read = SqlText.builder().appendAt(text, 0).build();
-        return writes(read, Dialects.detect(read));
+    /** An unknown part of a possible sentence is more likely a word than a table name, so it is not parsed as a hole. */
+    private static ParsedSql withoutHoles(ParsedSql string) {
+        return string.text().hasHoles()
+                ? string.rewrittenAs(SqlText.builder().appendAt(string.text().text(), 0).build())
+                : string;
     }
 
-    /** Whether a text that nobody is known to run writes something, rather than to speak of it. */
-    public static boolean writes(SqlText text, Dialect dialect) {
-        return !SqlStringClassifier.isSentence(text.text())
-                && Statements.split(text, dialect).stream()
-                        .flatMap(statement -> WriteFinder.writesIn(statement, dialect).stream())
-                        .anyMatch(write ->
-                                !(write instanceof Write.ToTable table) || SqlStringClassifier.readsAsSql(table));
+    /** Whether a text that is not known to be executed contains a SQL write, as opposed to a sentence about one. */
+    public static boolean containsWrite(SqlText text, Dialect dialect) {
+        return containsWrite(ParsedSql.ofString(new SqlSource("", text, dialect)));
+    }
+
+    private static boolean containsWrite(ParsedSql string) {
+        return !SqlStringClassifier.startsLikeSentence(string.text().text())
+                && string.writes().stream()
+                        .anyMatch(write -> !(write instanceof Write.ToTable toTable) || SqlStringClassifier.hasSqlForm(toTable));
     }
 }

@@ -9,26 +9,20 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Tells statements from sentences. Text that nobody is known to run may be a label or a message: "Update inventory
- * before closing" begins like a statement and goes on like a sentence.
- */
+/** Distinguishes SQL from English. A string that is not known to be executed may be a label or a message: "Update inventory before closing" starts like a statement but is a sentence. */
 public final class SqlStringClassifier {
 
-    /** The word that a text begins with; a text that begins with a remark has none. */
+    /** Matches the first word of a text, unless the text starts with a SQL comment. */
     private static final Pattern FIRST_WORD =
             Pattern.compile("(?!\\s{0,200}+(?:--|/\\*|#))[^A-Za-z]{0,200}+([A-Za-z]{1,200}+)");
 
-    /**
-     * The first quote of a text stands within a word; in SQL a string that follows a prefix follows one letter. Each
-     * unreadable statement of a text asks, so only its beginning is looked at.
-     */
+    /** Matches an apostrophe inside a word. A SQL string prefix such as {@code N'…'} has only one letter. Only the start of the text is searched, because this runs for each unparsable statement in it. */
     private static final Pattern APOSTROPHE = Pattern.compile("[^']{0,200}+(?<=\\p{L}{2})'\\p{L}");
 
-    /** Beyond this, a text goes on and no longer begins; each write in it asks. */
-    private static final int LONGEST_OPENING = 200;
+    /** The longest introduction before a colon. The bound keeps a text with many writes from being searched for each. */
+    private static final int MAX_INTRODUCTION = 200;
 
-    private static final Set<String> BEGINS_SQL = Set.of(
+    private static final Set<String> STATEMENT_KEYWORDS = Set.of(
             "SELECT",
             "INSERT",
             "UPDATE",
@@ -54,39 +48,41 @@ public final class SqlStringClassifier {
 
     private SqlStringClassifier() {}
 
-    /** {@code "Can't delete from inventory's shelves"}: the quote that never ends is an apostrophe. */
-    public static boolean isSentence(String text) {
+    /** Whether something that was parsed as a write is more likely an English sentence. */
+    public static boolean isEnglish(Write.ToTable write) {
+        return (write instanceof Write.Unreadable && startsLikeSentence(write.at().text().text())) || !hasSqlForm(write);
+    }
+
+    /** Whether the first word is no SQL keyword, or the first quote is an apostrophe, as in "Can't delete from inventory". */
+    static boolean startsLikeSentence(String text) {
         if (APOSTROPHE.matcher(text).lookingAt()) {
             return true;
         }
         Matcher first = FIRST_WORD.matcher(text);
-        return first.lookingAt() && !BEGINS_SQL.contains(first.group(1).toUpperCase(Locale.ROOT));
+        return first.lookingAt() && !STATEMENT_KEYWORDS.contains(first.group(1).toUpperCase(Locale.ROOT));
     }
 
-    /**
-     * {@code "Then run: DELETE FROM inventory"}: a colon announces what people are to do by hand. SQL has one before a
-     * statement only where {@code GOTO} leads to it.
-     */
-    private static boolean isAnnounced(Tokens write) {
+    /** In {@code "Then run: DELETE FROM inventory"}, the colon introduces an instruction for a person. In SQL, a colon precedes a statement only as the label of a {@code GOTO}. */
+    private static boolean followsIntroduction(Tokens write) {
         String text = write.text().text();
         int before = write.get(0).start() - 1;
         while (before > 0 && Character.isWhitespace(text.charAt(before))) {
             before--;
         }
         return before > 0
-                && before < LONGEST_OPENING
+                && before < MAX_INTRODUCTION
                 && text.charAt(before) == ':'
                 && Character.isLetter(text.charAt(before - 1))
                 && !text.toUpperCase(Locale.ROOT).contains("GOTO");
     }
 
-    public static boolean readsAsSql(Write.ToTable write) {
+    static boolean hasSqlForm(Write.ToTable write) {
         Tokens at = write.at();
         return at.isEmpty()
-                || (!isAnnounced(at) && !isQuestion(write.target().written()) && StatementForms.isOne(write));
+                || (!followsIntroduction(at) && !isQuestion(write.target().written()) && StatementForms.matches(write));
     }
 
-    /** {@code "Truncate inventory?"}: a parameter never completes a name, so the mark ends a question. */
+    /** In {@code "Truncate inventory?"} the question mark is punctuation, because a parameter cannot end a table name. */
     private static boolean isQuestion(Tokens name) {
         return name.size() > 1 && isQuestionMark(name.get(name.size() - 1));
     }

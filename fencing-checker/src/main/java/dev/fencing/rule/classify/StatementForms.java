@@ -5,10 +5,10 @@ import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
 import dev.fencing.write.Write;
 
-/** Says whether what stands behind a verb and a table's name has the form of a statement, or goes on in words. */
+/** Decides whether the text after a verb and a table name continues like SQL or like English. */
 final class StatementForms {
 
-    private static final String[] BEHIND_DELETE = {
+    private static final String[] AFTER_DELETE_TARGET = {
         "WHERE",
         "USING",
         "AS",
@@ -34,25 +34,25 @@ final class StatementForms {
 
     private StatementForms() {}
 
-    static boolean isOne(Write.ToTable write) {
+    static boolean matches(Write.ToTable write) {
         Tokens at = write.at();
-        if (isNamedBehind(write)) {
+        if (namesTableLater(write)) {
             return true;
         }
-        Tokens rest = behindTarget(write);
+        Tokens rest = afterTarget(write);
         if (rest.isEmpty() && at.get(0).isCapitalised()) {
             return false;
         }
         if (at.is(0, "UPDATE")) {
-            return assigns(rest, at.get(0).isCapitalised()) && !Phrases.isIn(rest);
+            return hasAssignments(rest, at.get(0).isCapitalised()) && !EnglishPhrases.occurIn(rest);
         }
         if (at.is(0, "DELETE")) {
-            return (at.is(1, "FROM") ? !isLabel(at, rest) : isWithoutFrom(at, rest))
+            return (at.is(1, "FROM") ? !isLabel(at, rest) : isDeleteWithoutFrom(at, rest))
                     && isDelete(rest)
-                    && !Phrases.isIn(rest);
+                    && !EnglishPhrases.occurIn(rest);
         }
         if (at.is(0, "INSERT") || at.is(0, "REPLACE")) {
-            return at.is(1, "BULK") || (isInsert(rest) && !Phrases.isIn(rest));
+            return at.is(1, "BULK") || (isInsert(rest) && !EnglishPhrases.occurIn(rest));
         }
         if (at.is(0, "MERGE")) {
             return (has(rest, "USING") && (has(rest, "ON") || hasHole(rest)))
@@ -71,13 +71,13 @@ final class StatementForms {
                     || has(rest, "STORAGE");
         }
         if (at.is(0, "COPY")) {
-            return rest.list().stream().anyMatch(t -> t.kind() == TokenKind.STRING || t.is("STDIN") || t.is("PROGRAM"));
+            return rest.list().stream().anyMatch(token -> token.kind() == TokenKind.STRING || token.is("STDIN") || token.is("PROGRAM"));
         }
         return true;
     }
 
-    /** {@code UPDATE i SET … FROM inventory i}, {@code DELETE i FROM …}: nobody says that. */
-    private static boolean isNamedBehind(Write.ToTable write) {
+    /** Matches {@code UPDATE i SET … FROM inventory i} and {@code DELETE i FROM …}, which are never English. */
+    private static boolean namesTableLater(Write.ToTable write) {
         Tokens at = write.at();
         int name = write.target().written().start();
         for (int i = 2; i < at.size() && at.get(i).start() < name; i++) {
@@ -88,7 +88,7 @@ final class StatementForms {
         return false;
     }
 
-    private static Tokens behindTarget(Write.ToTable write) {
+    private static Tokens afterTarget(Write.ToTable write) {
         Tokens at = write.at();
         int end = write.target().written().end();
         int i = 0;
@@ -98,11 +98,8 @@ final class StatementForms {
         return at.part(i, at.size());
     }
 
-    /**
-     * {@code "Update inventory set-up"} assigns nothing. A statement may still be without its assignments, where they
-     * are filled in or put behind it.
-     */
-    private static boolean assigns(Tokens rest, boolean capitalised) {
+    /** Rejects a label such as {@code "Update inventory set-up"}. An empty SET list can still be SQL, because the program may insert or append the assignments. */
+    private static boolean hasAssignments(Tokens rest, boolean capitalised) {
         int set = 0;
         while (set < rest.size() && !rest.is(set, "SET")) {
             set++;
@@ -111,28 +108,25 @@ final class StatementForms {
             return false;
         }
         Tokens values = rest.part(set + 1, rest.size());
-        boolean said = values.list().stream().anyMatch(Phrases::isSaid);
-        boolean onlyWords = said && values.list().stream().allMatch(StatementForms::isInSentences);
+        boolean hasEnglishWord = values.list().stream().anyMatch(EnglishPhrases::mayBeEnglish);
+        boolean onlyWords = hasEnglishWord && values.list().stream().allMatch(StatementForms::isWordOrPunctuation);
         boolean assigned =
                 values.list().stream().anyMatch(token -> token.value().contains("="));
-        return capitalised ? assigned || (!said && !values.isEmpty()) : !onlyWords;
+        return capitalised ? assigned || (!hasEnglishWord && !values.isEmpty()) : !onlyWords;
     }
 
-    private static boolean isInSentences(Token token) {
-        return Phrases.isSaid(token) || (token.kind() == TokenKind.SYMBOL && "-.,;:!".contains(token.value()));
+    private static boolean isWordOrPunctuation(Token token) {
+        return EnglishPhrases.mayBeEnglish(token) || (token.kind() == TokenKind.SYMBOL && "-.,;:!".contains(token.value()));
     }
 
-    /** {@code "Delete from user group"}: a table's other name that nothing uses is a word of people. */
+    /** In {@code "Delete from user group"}, the last word is English: as an alias it would be unused. */
     private static boolean isLabel(Tokens at, Tokens rest) {
-        return at.get(0).isCapitalised() && rest.size() == 1 && Phrases.isSaid(rest.get(0));
+        return at.get(0).isCapitalised() && rest.size() == 1 && EnglishPhrases.mayBeEnglish(rest.get(0));
     }
 
-    /**
-     * {@code "delete user group"}, {@code "Delete user from group"}: without FROM in front of the table, a clause has
-     * to tell a statement from a label, or a verb in capitals in front of a name that is not.
-     */
-    private static boolean isWithoutFrom(Tokens at, Tokens rest) {
-        boolean onlyVerbInCapitals = at.size() > 1 && !Phrases.isSaid(at.get(0)) && Phrases.isSaid(at.get(1));
+    /** A DELETE without FROM resembles a label such as {@code "delete user group"}. It counts as SQL if it ends after the table, has a SQL clause, or has an upper-case verb before a lower-case name. */
+    private static boolean isDeleteWithoutFrom(Tokens at, Tokens rest) {
+        boolean onlyVerbInCapitals = at.size() > 1 && !EnglishPhrases.mayBeEnglish(at.get(0)) && EnglishPhrases.mayBeEnglish(at.get(1));
         return rest.isEmpty()
                 || onlyVerbInCapitals
                 || has(rest, "WHERE")
@@ -145,16 +139,16 @@ final class StatementForms {
     }
 
     private static boolean isDelete(Tokens rest) {
-        // One word may follow that is the table's other name.
-        return endsOrSees(rest, 0) || (!isMark(rest.get(0)) && endsOrSees(rest, 1)) || isListOfTables(rest);
+        // An alias may follow the table name.
+        return isEndOrClause(rest, 0) || (!isPunctuation(rest.get(0)) && isEndOrClause(rest, 1)) || isListOfTables(rest);
     }
 
-    private static boolean endsOrSees(Tokens rest, int index) {
+    private static boolean isEndOrClause(Tokens rest, int index) {
         if (index >= rest.size()) {
             return true;
         }
         Token token = rest.get(index);
-        for (String word : BEHIND_DELETE) {
+        for (String word : AFTER_DELETE_TARGET) {
             if (token.is(word)) {
                 return true;
             }
@@ -162,8 +156,8 @@ final class StatementForms {
         return (token.is("NOT") && rest.is(index + 1, "INDEXED")) || (token.is("FOR") && rest.is(index + 1, "PORTION"));
     }
 
-    /** Whether a token is a mark that may end a sentence, rather than a word. */
-    private static boolean isMark(Token token) {
+    /** Whether a token is punctuation that could end a sentence. */
+    private static boolean isPunctuation(Token token) {
         return token.kind() == TokenKind.SYMBOL || SqlStringClassifier.isQuestionMark(token);
     }
 
@@ -180,7 +174,7 @@ final class StatementForms {
     }
 
     private static boolean isInsert(Tokens rest) {
-        return (rest.is(0, "(") && !Phrases.isOne(inParentheses(rest)))
+        return (rest.is(0, "(") && !EnglishPhrases.occurInExpression(inParentheses(rest)))
                 || has(rest, "VALUES")
                 || has(rest, "SELECT")
                 || has(rest, "SET")
@@ -199,7 +193,7 @@ final class StatementForms {
     }
 
     private static boolean has(Tokens tokens, String keyword) {
-        return tokens.list().stream().anyMatch(t -> t.is(keyword));
+        return tokens.list().stream().anyMatch(token -> token.is(keyword));
     }
 
     private static boolean hasHole(Tokens tokens) {

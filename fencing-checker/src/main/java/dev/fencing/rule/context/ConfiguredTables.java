@@ -1,16 +1,15 @@
 package dev.fencing.rule.context;
 
+import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.sql.BoundValue;
 import dev.fencing.sql.Dialect;
+import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.SqlText;
-import dev.fencing.sql.dialect.Dialects;
 import dev.fencing.sql.lex.Lexer;
-import dev.fencing.sql.script.Statements;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableName;
 import dev.fencing.write.Target;
 import dev.fencing.write.Write;
-import dev.fencing.write.parse.WriteFinder;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -24,17 +23,17 @@ public final class ConfiguredTables {
 
     private ConfiguredTables() {}
 
-    /** A name that may be several of the tables, or no declared one, stays unknown and is reported. */
-    public static SqlText resolve(SqlText text, List<TableName> configured, Declarations declarations) {
+    /** Substitutes each unknown target that matches exactly one configured table. Other targets stay unknown and are reported. */
+    public static ParsedSql resolve(ParsedSql sql, List<TableName> configured, Declarations declarations) {
         if (configured.isEmpty()) {
-            return text;
+            return sql;
         }
-        return substitute(text, text, configured, new DeclaredTables(declarations));
+        return sql.rewrittenAs(substitute(sql.text(), sql.writes(), configured, new DeclaredTables(declarations)));
     }
 
     /** Resolves the table of the query that returned a value, if only one of its tables is unknown. */
-    public static BoundValue resolve(BoundValue value, List<TableName> configured, DeclaredTables guards) {
-        if (configured.isEmpty() || value.selected().isEmpty()) {
+    public static BoundValue resolve(BoundValue value, List<TableName> configured, DeclaredTables tables, Dialect dialect) {
+ if (configured.isEmpty() || value.selected().isEmpty()) {
             return value;
         }
         BoundValue.Selected selected = value.selected().get();
@@ -51,27 +50,23 @@ public final class ConfiguredTables {
         SqlText write = SqlText.builder()
                 .appendWithHoles("DELETE FROM " + unknown.get(0), 0)
                 .build();
-        SqlText resolved = substitute(query, write, configured, guards);
+        SqlText resolved = substitute(query, ParsedSql.ofString(new SqlSource("", write, dialect)).writes(), configured, tables);
         return value.with(new BoundValue.Selected(
-                Lexer.tokens(resolved, Dialects.detect(resolved)), selected.column(), token -> Optional.empty()));
+                Lexer.tokens(resolved, dialect), selected.column(), token -> Optional.empty()));
     }
 
     /** Replaces in {@code text} the unknown targets of {@code writes}. */
-    private static SqlText substitute(SqlText text, SqlText writes, List<TableName> configured, DeclaredTables guards) {
-        Dialect dialect = Dialects.detect(text);
+    private static SqlText substitute(SqlText text, List<Write> writes, List<TableName> configured, DeclaredTables tables) {
         SqlText resolved = text;
-        for (var statement : Statements.split(writes, dialect)) {
-            for (Write write : WriteFinder.writesIn(statement, dialect)) {
-                if (write instanceof Write.ToTable toTable
-                        && toTable.target().name() instanceof Target.Name.Partial partial) {
-                    List<TableName> tables = guards.possible(partial).stream()
-                            .map(DeclaredTable::name)
-                            .filter(name -> configured.stream().anyMatch(name::matches))
-                            .distinct()
-                            .toList();
-                    if (tables.size() == 1) {
-                        resolved = replace(resolved, toTable.target().written().asWritten(), tables.get(0));
-                    }
+        for (Write write : writes) {
+            if (write instanceof Write.ToTable toTable && toTable.target().name() instanceof Target.Name.Partial partial) {
+                List<TableName> candidates = tables.possible(partial).stream()
+                        .map(DeclaredTable::name)
+                        .filter(name -> configured.stream().anyMatch(name::matches))
+                        .distinct()
+                        .toList();
+                if (candidates.size() == 1) {
+                    resolved = replace(resolved, toTable.target().written().asWritten(), candidates.get(0));
                 }
             }
         }

@@ -4,7 +4,7 @@ import dev.fencing.table.ClaimTable;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
 
-/** A declared table: one whose rows are protected, or the arbiter that hands the epochs out. */
+/** A fenced table, whose rows are protected, or a claim table, which issues the epochs. */
 public sealed interface DeclaredTable {
 
     TableName name();

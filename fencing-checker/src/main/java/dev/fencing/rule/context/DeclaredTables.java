@@ -10,24 +10,24 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The declared tables, found by name in the same time however many there are. */
+/** The declared tables, indexed by name. */
 public final class DeclaredTables {
 
     private final Declarations declarations;
     private final List<DeclaredTable> all = new ArrayList<>();
     private final Map<String, List<DeclaredTable>> byName = new HashMap<>();
 
-    private final Set<String> claimed;
+    private final Set<String> claimTableNames;
 
     public DeclaredTables(Declarations declarations) {
         this.declarations = declarations;
-        this.claimed = declarations.claims().stream()
+        this.claimTableNames = declarations.claims().stream()
                 .map(table -> table.name().name())
                 .collect(Collectors.toUnmodifiableSet());
-        declarations.fenced().forEach(t -> all.add(new DeclaredTable.Fenced(t)));
-        declarations.claims().forEach(t -> all.add(new DeclaredTable.Claims(t)));
-        all.forEach(g ->
-                byName.computeIfAbsent(g.name().name(), n -> new ArrayList<>(1)).add(g));
+        declarations.fenced().forEach(table -> all.add(new DeclaredTable.Fenced(table)));
+        declarations.claims().forEach(table -> all.add(new DeclaredTable.Claims(table)));
+        all.forEach(table ->
+                byName.computeIfAbsent(table.name().name(), name -> new ArrayList<>(1)).add(table));
     }
 
     public Declarations declarations() {
@@ -38,27 +38,27 @@ public final class DeclaredTables {
         return all;
     }
 
-    /** Their names without schemas, in lower case. */
+    /** Returns the table names in lower case, without schemas. */
     public Set<String> names() {
         return byName.keySet();
     }
 
-    /** The names of the claim tables, without schemas. */
-    public Set<String> claimed() {
-        return claimed;
+    /** Returns the names of the claim tables, without schemas. */
+    public Set<String> claimTableNames() {
+        return claimTableNames;
     }
 
-    /** The declared tables that a statement may mean by a name; one can be fenced and the arbiter of others. */
+    /** Returns the declared tables that a name in a statement may refer to. */
     public List<DeclaredTable> named(TableName written) {
         List<DeclaredTable> same = byName.getOrDefault(written.name(), List.of());
         return same.isEmpty()
                 ? same
-                : same.stream().filter(g -> g.name().matches(written)).toList();
+                : same.stream().filter(table -> table.name().matches(written)).toList();
     }
 
-    /** The declared tables that a name may mean of which only parts are known. */
+    /** Returns the declared tables that match a name which is partly computed at run time. */
     public List<DeclaredTable> possible(Target.Name.Partial partial) {
-        return all.stream().filter(g -> isPossible(g.name().name(), partial)).toList();
+        return all.stream().filter(table -> isPossible(table.name().name(), partial)).toList();
     }
 
     private static boolean isPossible(String name, Target.Name.Partial partial) {

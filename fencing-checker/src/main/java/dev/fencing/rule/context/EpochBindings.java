@@ -3,41 +3,40 @@ package dev.fencing.rule.context;
 import dev.fencing.proof.fence.Verdict.TokenUse;
 import dev.fencing.rule.Bindings;
 import dev.fencing.rule.WriteContext;
+import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.sql.BoundValue;
-import dev.fencing.sql.SqlSource;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
-import dev.fencing.sql.lex.Lexer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What is bound to the parameters that stand for an epoch. */
+/** Looks up the values that are bound to the epoch parameters of a statement. */
 public final class EpochBindings {
 
     private final Bindings bindings;
-    private final Optional<SqlSource> text;
+    private final Optional<ParsedSql> sql;
 
-    /** The number of parameters before each one, by position. Computed on first use, since it lexes the whole text. */
+    /** The ordinal of each parameter, by its offset. Computed on first use. */
     private @Nullable Map<Integer, Integer> ordinals;
 
-    private EpochBindings(Bindings bindings, Optional<SqlSource> text) {
+    private EpochBindings(Bindings bindings, Optional<ParsedSql> sql) {
         this.bindings = bindings;
-        this.text = text;
+        this.sql = sql;
     }
 
-    /** Nothing is known of them. */
+    /** Returns bindings in which every value is unknown. */
     public static EpochBindings unknown() {
         return new EpochBindings(Bindings.unknown(), Optional.empty());
     }
 
-    public static EpochBindings of(SqlSource source, Bindings bindings) {
-        return new EpochBindings(bindings, Optional.of(source));
+    public static EpochBindings of(ParsedSql sql, Bindings bindings) {
+        return new EpochBindings(bindings, Optional.of(sql));
     }
 
-    /** What is bound to one of them that is not the claim's token, as the user wrote it. */
+    /** Returns the source text of the first bound value that is known not to be the claim's epoch. */
     public Optional<String> other(List<TokenUse> uses) {
         for (TokenUse use : uses) {
             if (source(use) instanceof Bindings.Source.Other other) {
@@ -47,7 +46,7 @@ public final class EpochBindings {
         return Optional.empty();
     }
 
-    /** Whether the claim's token is known to be both compared and stored, under whatever names. */
+    /** Whether all uses are bound to the claim's epoch and one stores it, even if their parameter names differ. */
     public boolean storesClaim(List<TokenUse> uses) {
         boolean stored = false;
         for (TokenUse use : uses) {
@@ -73,10 +72,12 @@ public final class EpochBindings {
 
     private Map<Integer, Integer> ordinals() {
         if (ordinals == null) {
-            Map<Integer, Integer> found = new HashMap<>();
-            text.ifPresent(source -> Lexer.forEach(
-                    source.text(), source.dialect(), TokenKind.PARAMETER, start -> found.put(start, found.size())));
-            ordinals = found;
+            ordinals = new HashMap<>();
+            for (Token token : sql.map(parsed -> parsed.tokens().list()).orElse(List.of())) {
+                if (token.kind() == TokenKind.PARAMETER) {
+                    ordinals.put(token.start(), ordinals.size());
+                }
+            }
         }
         return ordinals;
     }

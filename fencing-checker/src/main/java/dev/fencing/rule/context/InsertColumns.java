@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Gives an INSERT without a column list the columns of the table that it fills, where the table is known. */
+/** Adds the column list to an INSERT that has none, if the schema knows the table's columns. */
 public final class InsertColumns {
 
     private InsertColumns() {}
@@ -32,27 +32,27 @@ public final class InsertColumns {
             return write;
         }
         if (insert.source() instanceof Write.Source.Values values) {
-            // Values may be fewer than columns; the columns left over get their defaults.
+            // There may be fewer values than columns. The remaining columns get their defaults.
             int most = values.rows().stream().mapToInt(List::size).max().orElse(0);
             int fewest = values.rows().stream().mapToInt(List::size).min().orElse(0);
             return most == fewest && most <= columns.get().size()
-                    ? with(insert, columns.get().subList(0, most), values)
+                    ? withColumns(insert, columns.get().subList(0, most), values)
                     : write;
         }
         Write.Source.Query query = (Write.Source.Query) insert.source();
         if (!query.items().isEmpty()) {
             return query.items().size() <= columns.get().size()
-                    ? with(insert, columns.get().subList(0, query.items().size()), query)
+                    ? withColumns(insert, columns.get().subList(0, query.items().size()), query)
                     : write;
         }
-        return star(query, schema, dialect)
+        return expandStar(query, schema, dialect)
                 .filter(expanded -> expanded.items().size() <= columns.get().size())
                 .<Write.ToTable>map(expanded ->
-                        with(insert, columns.get().subList(0, expanded.items().size()), expanded))
+                        withColumns(insert, columns.get().subList(0, expanded.items().size()), expanded))
                 .orElse(write);
     }
 
-    private static Write.Insert with(Write.Insert insert, List<String> columns, Write.Source source) {
+    private static Write.Insert withColumns(Write.Insert insert, List<String> columns, Write.Source source) {
         return new Write.Insert(
                 insert.at(),
                 insert.surroundings(),
@@ -62,8 +62,8 @@ public final class InsertColumns {
                 insert.onExisting());
     }
 
-    /** {@code SELECT * FROM table} with the table's columns in the place of the star. */
-    private static Optional<Write.Source.Query> star(Write.Source.Query query, Schema schema, Dialect dialect) {
+    /** Replaces the star in {@code SELECT * FROM table} with the table's columns. */
+    private static Optional<Write.Source.Query> expandStar(Write.Source.Query query, Schema schema, Dialect dialect) {
         Tokens tokens = query.query();
         boolean star = tokens.is(0, "SELECT") && tokens.is(1, "*") && (tokens.is(2, "FROM") || tokens.is(2, "INTO"));
         List<TableReference> from = query.from();
@@ -74,11 +74,11 @@ public final class InsertColumns {
             return Optional.empty();
         }
         return columns(from.get(0).name().get(), schema)
-                .filter(names -> !names.isEmpty() && names.stream().allMatch(InsertColumns::isPlain))
-                .map(names -> spelt(query, names, dialect));
+                .filter(names -> !names.isEmpty() && names.stream().allMatch(InsertColumns::needsNoQuotes))
+                .map(names -> expanded(query, names, dialect));
     }
 
-    private static Write.Source.Query spelt(Write.Source.Query query, List<String> names, Dialect dialect) {
+    private static Write.Source.Query expanded(Write.Source.Query query, List<String> names, Dialect dialect) {
         Tokens tokens = query.query();
         Token star = tokens.get(1);
         SqlText text = SqlText.builder()
@@ -86,15 +86,15 @@ public final class InsertColumns {
                 .appendAt(String.join(", ", names), tokens.text().sourceOffset(star.start()))
                 .append(tokens.text().slice(star.end(), tokens.end()))
                 .build();
-        Tokens spelt = Lexer.tokens(text, dialect);
+        Tokens expanded = Lexer.tokens(text, dialect);
         List<Tokens> items = new ArrayList<>();
         for (int i = 0; i < names.size(); i++) {
-            items.add(spelt.part(1 + 2 * i, 2 + 2 * i));
+            items.add(expanded.part(1 + 2 * i, 2 + 2 * i));
         }
-        return new Write.Source.Query(spelt, items, query.from());
+        return new Write.Source.Query(expanded, items, query.from());
     }
 
-    private static boolean isPlain(String name) {
+    private static boolean needsNoQuotes(String name) {
         return name.chars().allMatch(c -> c == '_' || Character.isLetterOrDigit(c))
                 && !Character.isDigit(name.charAt(0));
     }

@@ -4,122 +4,80 @@ import dev.fencing.proof.ProofRules;
 import dev.fencing.rule.JavaPlace;
 import dev.fencing.rule.Notation;
 import dev.fencing.rule.WriteContext;
-import dev.fencing.rule.message.Messages;
-import dev.fencing.table.TableName;
-import dev.fencing.write.Write;
-import java.util.Optional;
 
-/** What depends on the kind of place that a write stands in. */
+/** The kind of file or code that a statement comes from. It decides which proof rules and which advice apply. */
 public sealed interface SqlOrigin {
 
-    /** Which proof rules hold for statements that stand in no routine. */
-    ProofRules rules();
+    /** A standalone script. A program that runs it may bind its parameters. */
+    record Script(CommentStyle commentStyle) implements SqlOrigin {}
 
-    /** How a bind parameter for the epoch is usually written here. */
-    String placeholder();
+    /** SQL that a shell passes to a database client. The shell substitutes variables, and nothing is bound. */
+    record Command(CommentStyle commentStyle) implements SqlOrigin {}
+
+    /** A migration. Migration tools bind no parameters. */
+    record Migration() implements SqlOrigin {}
+
+    /** A statement in a mapper file whose Java interface is not available. */
+    record Mapper(Notation notation) implements SqlOrigin {}
+
+    /** A Java string, or a statement in a mapper file whose Java interface is available. */
+    record Code(JavaPlace java, Notation notation) implements SqlOrigin {}
+
+    default Notation notation() {
+        return Notation.SQL;
+    }
+
+    default CommentStyle commentStyle() {
+        return CommentStyle.SQL;
+    }
 
     default WriteContext context() {
         return this instanceof Code code ? code.java().context() : WriteContext.NONE;
     }
 
-    /** A file of SQL that stands alone. */
-    sealed interface SqlFile extends SqlOrigin {
-        @Override
-        default ProofRules rules() {
-            return ProofRules.SCRIPT;
-        }
-
-        @Override
-        default String placeholder() {
-            return ":epoch";
-        }
+    /** Returns the proof rules for statements outside routines. */
+    default ProofRules rules() {
+        return isProgram() ? ProofRules.CODE : ProofRules.SCRIPT;
     }
 
-    /** Whether a column is called by the name that a statement gives its table, if it gives one. */
-    default boolean isQualified() {
-        return false;
+    /** Whether the text is known to be SQL. A Java string that reaches no known sink may be an English sentence. */
+    default boolean isKnownSql() {
+        return !(this instanceof Code code) || code.java().run();
     }
 
-    /** Whether a statement as it should be could be put in the place of the one that is here. */
-    default boolean showsWhole() {
-        return true;
+    /** Whether the caller of a statement outside any routine can pass it a claim's epoch. */
+    default boolean canBindEpoch(boolean hasParameters) {
+        return isProgram() || (this instanceof Script && hasParameters);
     }
 
-    /**
-     * What to do about an unfenced write that can carry no claim's epoch, because nobody who runs it here has one.
-     *
-     * @param write a write that stands in no routine
-     * @param isBound whether the statement has parameters
-     * @return empty where a claim's epoch can be bound
-     */
-    default Optional<String> withoutClaim(TableName table, Write write, boolean isBound) {
-        return Optional.empty();
+    /** Returns the usual spelling of a bind parameter with this name. */
+    default String parameter(String name) {
+        return switch (notation()) {
+            case SQL -> isProgram() ? "?" : ":" + name;
+            case ENTITIES -> ":" + name;
+            case MAPPER, DYNAMIC_MAPPER, SQL_MAP -> "#{" + name + "}";
+        };
     }
 
-    /** A script that is run by hand or by a program, which may bind the parameters that stand in it. */
-    record Script() implements SqlFile {
-        @Override
-        public Optional<String> withoutClaim(TableName table, Write write, boolean isBound) {
-            return isBound ? Optional.empty() : Optional.of(Messages.withoutClaim("script", table, write));
-        }
+    /** Returns the usual bind parameter for the epoch. */
+    default String placeholder() {
+        return parameter("epoch");
     }
 
-    /** What a shell passes to a client: variables are filled in before, and nothing is bound. */
-    record Command() implements SqlFile {
-        @Override
-        public Optional<String> withoutClaim(TableName table, Write write, boolean isBound) {
-            return Optional.of(Messages.withoutClaim("script", table, write));
-        }
+    /** Whether columns must be qualified with the table's alias, if it has one. */
+    default boolean qualifiesColumns() {
+        return notation() == Notation.ENTITIES;
     }
 
-    /** A migration: whatever runs it binds nothing. */
-    record Migration() implements SqlFile {
-        @Override
-        public Optional<String> withoutClaim(TableName table, Write write, boolean isBound) {
-            return Optional.of(Messages.withoutClaim("migration", table, write)
-                    + " (if the migration is already applied, leave it unchanged and add the finding to the"
-                    + " baseline)");
-        }
+    /** Whether a corrected statement can replace the original. One variant of dynamic SQL cannot. */
+    default boolean canReplaceStatement() {
+        return switch (notation()) {
+            case SQL, ENTITIES, MAPPER -> true;
+            case DYNAMIC_MAPPER, SQL_MAP -> false;
+        };
     }
 
-    /** A statement of a mapper file whose interface nobody knows. */
-    record Mapper(Notation notation) implements SqlOrigin {
-        @Override
-        public ProofRules rules() {
-            return ProofRules.CODE;
-        }
-
-        @Override
-        public String placeholder() {
-            return notation.placeholder();
-        }
-
-        @Override
-        public boolean showsWhole() {
-            return notation.isWhole();
-        }
-    }
-
-    /** Text in Java, or a statement of a mapper file whose interface is known. */
-    record Code(JavaPlace java, Notation notation) implements SqlOrigin {
-        @Override
-        public ProofRules rules() {
-            return ProofRules.CODE;
-        }
-
-        @Override
-        public String placeholder() {
-            return notation.placeholder();
-        }
-
-        @Override
-        public boolean isQualified() {
-            return notation.isQualified();
-        }
-
-        @Override
-        public boolean showsWhole() {
-            return notation.isWhole();
-        }
+    private boolean isProgram() {
+        return this instanceof Code || this instanceof Mapper;
     }
 }

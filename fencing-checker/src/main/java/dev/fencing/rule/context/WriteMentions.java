@@ -1,5 +1,7 @@
 package dev.fencing.rule.context;
 
+import dev.fencing.rule.parse.TableNamePrefilter;
+
 import dev.fencing.sql.SqlText;
 import dev.fencing.table.TableName;
 import java.util.LinkedHashSet;
@@ -53,7 +55,7 @@ public record WriteMentions(Set<DeclaredTable> tables, boolean mayWrite) {
             Set<DeclaredTable> named = new LinkedHashSet<>();
             boolean verb = false;
             while (match.find()) {
-                for (String word : readings(match.group().toLowerCase(Locale.ROOT))) {
+                for (String word : interpretations(match.group().toLowerCase(Locale.ROOT))) {
                     if (word.equals(";")) {
                         named.clear();
                         verb = false;
@@ -71,8 +73,8 @@ public record WriteMentions(Set<DeclaredTable> tables, boolean mayWrite) {
         return new WriteMentions(written, mayWrite);
     }
 
-    /** A dollar sign is part of a name or of a quote; leading digits are part of a name or a number. */
-    private static List<String> readings(String word) {
+    /** Returns the word and its parts. A {@code $} may belong to a name or a dollar quote, and leading digits to a name or a number. */
+    private static List<String> interpretations(String word) {
         if (word.indexOf('$') < 0 && !Character.isDigit(word.charAt(0))) {
             return List.of(word);
         }

@@ -1,4 +1,4 @@
-/** What a check knows about a statement: the declared tables, its script and its origin. */
+/** The facts that rules need besides the statement: the declared tables, when they are protected, and where the SQL comes from. */
 @NullMarked
 package dev.fencing.rule.context;
 

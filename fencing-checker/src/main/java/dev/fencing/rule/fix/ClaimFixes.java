@@ -65,7 +65,7 @@ final class ClaimFixes {
             if (row.size() != insert.columns().orElse(List.of()).size()) {
                 return List.of();
             }
-            edits.add(Edit.replace(row.get(epoch), "0"));
+            edits.add(Edits.replace(row.get(epoch), "0"));
         }
         return List.of(edits);
     }
@@ -106,7 +106,7 @@ final class ClaimFixes {
             return List.of();
         }
         List<Edit> edits = new ArrayList<>();
-        edits.add(Edit.insert(tokens.get(end - 1).end(), ", " + given));
+        edits.add(Edits.insert(tokens.get(end - 1).end(), ", " + given));
         if (tokens.is(end, "INTO")) {
             int last = end + 1;
             while (tokens.is(last + 1, ",")) {
@@ -116,7 +116,7 @@ final class ClaimFixes {
                 // A variable or table that could take the epoch has to be made first.
                 return List.of();
             }
-            edits.add(Edit.insert(tokens.get(last).end(), ", " + token));
+            edits.add(Edits.insert(tokens.get(last).end(), ", " + token));
         }
         return edits;
     }

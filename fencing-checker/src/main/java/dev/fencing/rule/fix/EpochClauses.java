@@ -10,17 +10,17 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * The changes that put the epoch into the clauses of one statement.
+ * Builds the edits that add the epoch to the clauses of one statement. Methods return a list of candidates, each of which is a list of edits.
  *
- * @param mark how the row's epoch must compare with the token: {@code <}, {@code <=} or {@code =}
- * @param culprit what stands in the token's place and is none
+ * @param operator how the row's epoch must compare with the claim's: {@code <}, {@code <=} or {@code =}
+ * @param wrongEpoch the expression that the statement uses instead of the claim's epoch, if any
  */
-record EpochClauses(StatementLayout layout, String epochColumn, String mark, Optional<Tokens> culprit) {
+record EpochClauses(StatementLayout layout, String epochColumn, String operator, Optional<Tokens> wrongEpoch) {
 
-    /** No change. */
+    /** One candidate without edits. */
     static final List<List<Edit>> AS_IT_IS = List.of(List.of());
 
-    /** Each change of one set together with each of the other. */
+    /** Combines each candidate of one list with each candidate of the other. */
     static List<List<Edit>> both(List<List<Edit>> some, List<List<Edit>> others) {
         List<List<Edit>> both = new ArrayList<>();
         for (List<Edit> one : some) {
@@ -33,38 +33,38 @@ record EpochClauses(StatementLayout layout, String epochColumn, String mark, Opt
         return both;
     }
 
-    /** The epoch column as the statement must call it; none if it has another name for the table that is lost here. */
+    /** Returns the epoch column, qualified with the table's name or alias as the statement spells it. */
     String column(String table) {
         return layout.spelled(table).orElse(table) + "." + epochColumn;
     }
 
     /**
-     * The ways to make a WHERE clause compare the epoch.
+     * Returns the candidates that make the WHERE clause compare the epoch.
      *
-     * @param column the epoch column, qualified if it must be
-     * @param fresh where a WHERE clause may be put if there is none
+     * @param whereOffset where a WHERE clause can be inserted if there is none
+     * @param column the epoch column, qualified if necessary
      */
-    List<List<Edit>> compares(Condition condition, OptionalInt fresh, String column, String token) {
-        String predicate = column + " " + mark + " " + token;
+    List<List<Edit>> withEpochPredicate(Condition condition, OptionalInt whereOffset, String column, String epoch) {
+        String predicate = column + " " + operator + " " + epoch;
         Optional<Tokens> where = condition.parts().stream()
                 .filter(part -> layout.precedes("WHERE", part))
                 .findFirst();
         if (where.isPresent()) {
-            return narrows(where.get(), predicate, token);
+            return restrict(where.get(), predicate, epoch);
         }
-        return fresh.isPresent() ? List.of(List.of(Edit.insert(fresh.getAsInt(), " WHERE " + predicate))) : List.of();
+        return whereOffset.isPresent() ? List.of(List.of(Edits.insert(whereOffset.getAsInt(), " WHERE " + predicate))) : List.of();
     }
 
-    /** The ways to make a condition that is there compare the epoch. */
-    List<List<Edit>> narrows(Tokens condition, String predicate, String token) {
-        List<List<Edit>> ways = new ArrayList<>();
-        comparison(condition).ifPresent(edit -> ways.add(List.of(edit)));
-        culprit.filter(c -> isWithin(c, condition)).ifPresent(c -> ways.add(List.of(Edit.replace(c, token))));
-        ways.add(and(condition, predicate));
-        return ways;
+    /** Returns the candidates that make an existing condition compare the epoch. */
+    List<List<Edit>> restrict(Tokens condition, String predicate, String epoch) {
+        List<List<Edit>> candidates = new ArrayList<>();
+        comparison(condition).ifPresent(edit -> candidates.add(List.of(edit)));
+        wrongEpoch.filter(c -> isWithin(c, condition)).ifPresent(c -> candidates.add(List.of(Edits.replace(c, epoch))));
+        candidates.add(and(condition, predicate));
+        return candidates;
     }
 
-    /** {@code epoch = ?} and {@code epoch <= ?} ask for the wrong relation to the right value. */
+    /** Corrects the operator of a comparison such as {@code epoch = ?}, which already has the right operands. */
     private Optional<Edit> comparison(Tokens condition) {
         int from = layout.indexAt(condition.start());
         int to = from + condition.size();
@@ -72,12 +72,12 @@ record EpochClauses(StatementLayout layout, String epochColumn, String mark, Opt
             if (!layout.isNamed(i, epochColumn)) {
                 continue;
             }
-            if (EpochSpelling.compares(layout, i + 1) && layout.isParameter(i + 2)) {
-                return Optional.of(Edit.replace(layout.tokens().part(i + 1, i + 2), mark));
+            if (EpochSpelling.isComparison(layout, i + 1) && layout.isParameter(i + 2)) {
+                return Optional.of(Edits.replace(layout.tokens().part(i + 1, i + 2), operator));
             }
             int name = layout.tokens().is(i - 1, ".") ? i - 2 : i;
-            if (EpochSpelling.compares(layout, name - 1) && layout.isParameter(name - 2)) {
-                return Optional.of(Edit.replace(layout.tokens().part(name - 1, name), mark.replace('<', '>')));
+            if (EpochSpelling.isComparison(layout, name - 1) && layout.isParameter(name - 2)) {
+                return Optional.of(Edits.replace(layout.tokens().part(name - 1, name), operator.replace('<', '>')));
             }
         }
         return Optional.empty();
@@ -87,12 +87,12 @@ record EpochClauses(StatementLayout layout, String epochColumn, String mark, Opt
         int from = layout.indexAt(condition.start());
         int to = from + condition.size();
         if (!layout.has(from, to, "OR", "||", "XOR")) {
-            return List.of(Edit.insert(condition.end(), " AND " + predicate));
+            return List.of(Edits.insert(condition.end(), " AND " + predicate));
         }
-        return List.of(Edit.insert(condition.start(), "("), Edit.insert(condition.end(), ") AND " + predicate));
+        return List.of(Edits.insert(condition.start(), "("), Edits.insert(condition.end(), ") AND " + predicate));
     }
 
-    /** The change of a SET list that stores the value, if there is one. */
+    /** Returns the candidate that makes a SET list store this value in the epoch column, if there is one. */
     List<List<Edit>> stores(List<Assignment> assignments, String value) {
         List<Edit> edits = new ArrayList<>();
         boolean assigned = false;
@@ -103,20 +103,20 @@ record EpochClauses(StatementLayout layout, String epochColumn, String mark, Opt
             if (assignment.column().equals(epochColumn)) {
                 assigned = true;
                 if (!assignment.value().asWritten().equals(value)) {
-                    edits.add(Edit.replace(assignment.value(), value));
+                    edits.add(Edits.replace(assignment.value(), value));
                 }
             }
         }
         if (!assigned && !assignments.isEmpty()) {
             Assignment last = assignments.get(assignments.size() - 1);
             String column = last.qualifier().map(this::column).orElse(epochColumn);
-            edits.add(Edit.insert(layout.behindRow(last.value().end()), ", " + column + " = " + value));
+            edits.add(Edits.insert(layout.behindRow(last.value().end()), ", " + column + " = " + value));
         }
         return assignments.isEmpty() ? List.of() : List.of(edits);
     }
 
-    /** Where a WHERE clause may be put behind a SET list. */
-    OptionalInt behind(List<Assignment> assignments) {
+    /** Returns the offset after a SET list at which a WHERE clause can be inserted. */
+    OptionalInt whereOffsetAfter(List<Assignment> assignments) {
         if (assignments.isEmpty()) {
             return OptionalInt.empty();
         }

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** How a statement would write the claim's token: as it does already, or in the style of its other placeholders. */
+/** Chooses how a fix spells the epoch parameter: as the statement already does, or like its other parameters. */
 final class EpochSpelling {
 
     private static final List<String> COMPARISONS = List.of("<", "<=", "=", ">=", ">");
@@ -18,11 +18,11 @@ final class EpochSpelling {
 
     private EpochSpelling() {}
 
-    /** The spellings that may be right, the likeliest first. */
-    static List<String> in(Write.ToTable write, StatementLayout layout, String epochColumn, SqlOrigin place) {
-        Set<String> spellings = new LinkedHashSet<>(beside(layout, epochColumn));
+    /** Returns the possible spellings, most likely first. */
+    static List<String> in(Write.ToTable write, StatementLayout layout, String epochColumn, SqlOrigin origin) {
+        Set<String> spellings = new LinkedHashSet<>(comparedOrAssigned(layout, epochColumn));
         if (write.surroundings().kind() == WriteScope.Kind.SCRIPT) {
-            spellings.add(inStyle(layout, place.placeholder()));
+            spellings.add(inStyle(layout, origin.placeholder()));
         } else {
             write.surroundings().variables().tokens().stream()
                     .filter(name -> name.contains("epoch") || name.contains("token"))
@@ -32,26 +32,26 @@ final class EpochSpelling {
         return new ArrayList<>(spellings);
     }
 
-    /** The parameters that the epoch column is compared with or set to. */
-    private static List<String> beside(StatementLayout layout, String epochColumn) {
-        List<String> beside = new ArrayList<>();
+    /** Returns the parameters that the epoch column is compared with or set to. */
+    private static List<String> comparedOrAssigned(StatementLayout layout, String epochColumn) {
+        List<String> parameters = new ArrayList<>();
         for (int i = 0; i < layout.tokens().size(); i++) {
             if (!layout.isNamed(i, epochColumn)) {
                 continue;
             }
-            if (layout.isParameter(i + 2) && compares(layout, i + 1)) {
-                beside.add(layout.written(layout.tokens().get(i + 2)));
+            if (layout.isParameter(i + 2) && isComparison(layout, i + 1)) {
+                parameters.add(layout.written(layout.tokens().get(i + 2)));
             }
             int name = layout.tokens().is(i - 1, ".") ? i - 2 : i;
-            if (layout.isParameter(name - 2) && compares(layout, name - 1)) {
-                beside.add(layout.written(layout.tokens().get(name - 2)));
+            if (layout.isParameter(name - 2) && isComparison(layout, name - 1)) {
+                parameters.add(layout.written(layout.tokens().get(name - 2)));
             }
         }
-        return beside;
+        return parameters;
     }
 
-    static boolean compares(StatementLayout layout, int index) {
-        return COMPARISONS.stream().anyMatch(mark -> layout.tokens().is(index, mark));
+    static boolean isComparison(StatementLayout layout, int index) {
+        return COMPARISONS.stream().anyMatch(operator -> layout.tokens().is(index, operator));
     }
 
     private static String inStyle(StatementLayout layout, String usual) {
@@ -67,14 +67,14 @@ final class EpochSpelling {
                 highest = Math.max(highest, Integer.parseInt(numbered.group(2)));
                 found = numbered.group(1) + (highest + 1);
             } else if (highest == 0) {
-                found = like(written, found);
+                found = inStyleOf(written, found);
             }
         }
         return found;
     }
 
-    /** {@code epoch} in the style of another placeholder. One that puts text in place is no example to follow. */
-    private static String like(String written, String otherwise) {
+    /** Spells {@code epoch} like another parameter. Text substitutions such as <code>${x}</code> are not imitated. */
+    private static String inStyleOf(String written, String otherwise) {
         return switch (written.charAt(0)) {
             case '?' -> "?";
             case '#' -> "#{epoch}";

@@ -17,18 +17,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/**
- * The changes that may put a write right: the predicate into its condition, the epoch into what it stores. Each is a
- * guess at what the author meant; {@link VerifiedFix} keeps the first that the proof accepts.
- */
-public final class Fixes {
+/** Generates candidate fixes, which add the epoch predicate to a write and make it store the epoch. Each candidate is a guess at the author's intention; {@link VerifiedFix} keeps the first that the proof accepts. */
+final class Fixes {
 
     private final EpochClauses clauses;
     private final StatementLayout layout;
     private final Dialect dialect;
     private final boolean qualified;
 
-    /** @param qualified whether columns are called by the name that the statement gives their table */
+    /** @param qualified whether columns must be qualified with the table's alias */
     private Fixes(EpochClauses clauses, Dialect dialect, boolean qualified) {
         this.clauses = clauses;
         this.qualified = qualified;
@@ -36,88 +33,83 @@ public final class Fixes {
         this.layout = clauses.layout();
     }
 
-    /**
-     * The changes that may fence a write.
-     *
-     * @param verdict what is wrong with it
-     */
-    public static List<List<Edit>> of(
-            Write.ToTable write, FencedTable table, Verdict verdict, SqlOrigin place, Dialect dialect) {
+    /** Returns the candidates for a write to a fenced table. */
+    static List<List<Edit>> of(
+            Write.ToTable write, FencedTable table, Verdict verdict, SqlOrigin origin, Dialect dialect) {
         if (!VerifiedFix.mayBeShown(write)) {
             return List.of();
         }
         StatementLayout layout = StatementLayout.of(write.at());
-        String mark = table.comparison() == Comparison.STRICT ? "<" : "<=";
-        Optional<Tokens> culprit =
+        String operator = table.comparison() == Comparison.STRICT ? "<" : "<=";
+        Optional<Tokens> wrongEpoch =
                 verdict instanceof Verdict.NotFromClaim other ? Optional.of(other.value()) : Optional.empty();
-        Fixes repairs =
-                new Fixes(new EpochClauses(layout, table.epochColumn(), mark, culprit), dialect, place.isQualified());
-        boolean compares = verdict instanceof Verdict.NotAdvanced;
-        List<List<Edit>> ways = new ArrayList<>();
-        for (String token : EpochSpelling.in(write, layout, table.epochColumn(), place)) {
-            ways.addAll(repairs.ways(write, token, compares));
+        Fixes fixes =
+                new Fixes(new EpochClauses(layout, table.epochColumn(), operator, wrongEpoch), dialect, origin.qualifiesColumns());
+        boolean conditionIsFenced = verdict instanceof Verdict.NotAdvanced;
+        List<List<Edit>> candidates = new ArrayList<>();
+        for (String epoch : EpochSpelling.in(write, layout, table.epochColumn(), origin)) {
+            candidates.addAll(fixes.candidates(write, epoch, conditionIsFenced));
         }
-        return ways;
+        return candidates;
     }
 
     /**
-     * The changes that may make a write to a claim table advance the epoch, or carry that of the claim.
+     * Returns the candidates that make a claim increment the epoch, or another write to a claim table compare it.
      *
-     * @param statement all of the statement that the write is a part of
-     * @param claims whether it obtains work
+     * @param statement the whole statement that contains the write
      */
-    public static List<List<Edit>> of(
-            Write.ToTable write, Tokens statement, ClaimTable table, boolean claims, SqlOrigin place, Dialect dialect) {
+    static List<List<Edit>> of(
+            Write.ToTable write, Tokens statement, ClaimTable table, boolean isClaim, SqlOrigin origin, Dialect dialect) {
         if (!VerifiedFix.mayBeShown(write)) {
             return List.of();
         }
         StatementLayout layout = StatementLayout.of(write.at());
         EpochClauses clauses = new EpochClauses(layout, table.epochColumn(), "=", Optional.empty());
-        Fixes repairs = new Fixes(clauses, dialect, place.isQualified());
-        List<String> tokens = EpochSpelling.in(write, layout, table.epochColumn(), place);
-        if (claims) {
-            String token = tokens.stream().findFirst().orElse(place.placeholder());
-            return new ClaimFixes(clauses, dialect, statement).ways(write, token);
+        Fixes fixes = new Fixes(clauses, dialect, origin.qualifiesColumns());
+        List<String> spellings = EpochSpelling.in(write, layout, table.epochColumn(), origin);
+        if (isClaim) {
+            String epoch = spellings.stream().findFirst().orElse(origin.placeholder());
+            return new ClaimFixes(clauses, dialect, statement).ways(write, epoch);
         }
         if (ClaimMessages.reachesAll(write)) {
             return List.of();
         }
-        List<List<Edit>> ways = new ArrayList<>();
-        for (String token : tokens) {
-            ways.addAll(repairs.narrowed(write, token));
+        List<List<Edit>> candidates = new ArrayList<>();
+        for (String epoch : spellings) {
+            candidates.addAll(fixes.withPredicate(write, epoch));
         }
-        return ways;
+        return candidates;
     }
 
-    /** @param compares whether the condition is right as it is */
-    private List<List<Edit>> ways(Write.ToTable write, String token, boolean compares) {
+    /** @param conditionIsFenced whether the condition already compares the epoch correctly */
+    private List<List<Edit>> candidates(Write.ToTable write, String epoch, boolean conditionIsFenced) {
         if (write instanceof Write.Update update) {
-            List<List<Edit>> conditions = compares ? EpochClauses.AS_IT_IS : narrowed(write, token);
-            return EpochClauses.both(clauses.stores(update.assignments(), token), conditions);
+            List<List<Edit>> conditions = conditionIsFenced ? EpochClauses.AS_IT_IS : withPredicate(write, epoch);
+            return EpochClauses.both(clauses.stores(update.assignments(), epoch), conditions);
         }
         if (write instanceof Write.Delete) {
-            return narrowed(write, token);
+            return withPredicate(write, epoch);
         }
         if (write instanceof Write.Insert insert) {
-            return new InsertFixes(clauses, insert).ways(token, compares);
+            return new InsertFixes(clauses, insert).candidates(epoch, conditionIsFenced);
         }
-        return write instanceof Write.Merge merge ? new MergeFixes(clauses, merge, dialect).ways(token) : List.of();
+        return write instanceof Write.Merge merge ? new MergeFixes(clauses, merge, dialect).candidates(epoch) : List.of();
     }
 
-    /** The ways to make the condition of an UPDATE or DELETE compare the epoch. */
-    private List<List<Edit>> narrowed(Write.ToTable write, String token) {
+    /** Returns the candidates that make the condition of an UPDATE or DELETE compare the epoch. */
+    private List<List<Edit>> withPredicate(Write.ToTable write, String epoch) {
         if (write instanceof Write.Update update) {
-            OptionalInt fresh = isPlain(update.others()) ? clauses.behind(update.assignments()) : OptionalInt.empty();
-            return clauses.compares(update.condition(), fresh, column(update, update.others()), token);
+            OptionalInt whereOffset = isPlain(update.others()) ? clauses.whereOffsetAfter(update.assignments()) : OptionalInt.empty();
+            return clauses.withEpochPredicate(update.condition(), whereOffset, column(update, update.others()), epoch);
         }
         if (write instanceof Write.Delete delete) {
-            OptionalInt fresh = isPlain(delete.others()) ? behindTable(delete.target()) : OptionalInt.empty();
-            return clauses.compares(delete.condition(), fresh, column(delete, delete.others()), token);
+            OptionalInt whereOffset = isPlain(delete.others()) ? whereOffsetAfter(delete.target()) : OptionalInt.empty();
+            return clauses.withEpochPredicate(delete.condition(), whereOffset, column(delete, delete.others()), epoch);
         }
         return List.of();
     }
 
-    /** Whether a statement has neither a WHERE clause that speaks of other tables nor joins. */
+    /** Whether the statement has no other tables and no WHERE clause. */
     private boolean isPlain(List<TableReference> others) {
         return others.isEmpty() && layout.places("WHERE").isEmpty();
     }
@@ -128,13 +120,13 @@ public final class Fixes {
         return alone ? clauses.epochColumn() : clauses.column(nameOf(write.target()));
     }
 
-    /** By what name the rest of a statement calls the table that it writes. */
+    /** Returns the name by which the statement refers to its target: the alias, or else the table name. */
     static String nameOf(Target target) {
         Tokens written = target.written();
         return target.alias().orElse(written.get(written.size() - 1).value());
     }
 
-    private OptionalInt behindTable(Target target) {
+    private OptionalInt whereOffsetAfter(Target target) {
         int next = layout.indexAt(target.written().end());
         if (target.alias().isPresent()) {
             next += layout.tokens().is(next, "AS") ? 2 : 1;

@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** The changes that may fence an INSERT: the token among its values, the predicate in what it does to existing rows. */
+/** Generates candidate fixes for an INSERT: the epoch in its values, and the predicate in its upsert clause. */
 final class InsertFixes {
 
     private final EpochClauses clauses;
@@ -23,36 +23,36 @@ final class InsertFixes {
         this.insert = insert;
     }
 
-    /** @param compares whether the conditions are right as they are */
-    List<List<Edit>> ways(String token, boolean compares) {
+    /** @param conditionIsFenced whether the upsert's condition already compares the epoch correctly */
+    List<List<Edit>> candidates(String epoch, boolean conditionIsFenced) {
         List<List<Edit>> rows = new ArrayList<>();
         if (!(insert.onExisting() instanceof Write.OnExisting.Fails)) {
             rows.addAll(EpochClauses.AS_IT_IS);
         }
-        rows(token).ifPresent(rows::add);
-        return EpochClauses.both(rows, existing(compares));
+        rows(epoch).ifPresent(rows::add);
+        return EpochClauses.both(rows, existing(conditionIsFenced));
     }
 
-    private Optional<List<Edit>> rows(String token) {
+    private Optional<List<Edit>> rows(String epoch) {
         if (insert.columns().isEmpty()) {
             return Optional.empty();
         }
         List<List<Tokens>> rows = insert.source() instanceof Write.Source.Values values
                 ? values.rows()
                 : List.of(((Write.Source.Query) insert.source()).items());
-        int epoch = insert.columns().get().indexOf(clauses.epochColumn());
+        int position = insert.columns().get().indexOf(clauses.epochColumn());
         List<Edit> edits = new ArrayList<>();
         for (List<Tokens> row : rows) {
             if (row.size() != insert.columns().get().size() || row.isEmpty()) {
                 return Optional.empty();
             }
-            if (epoch < 0) {
-                edits.add(Edit.insert(row.get(row.size() - 1).end(), ", " + stored(token)));
+            if (position < 0) {
+                edits.add(Edits.insert(row.get(row.size() - 1).end(), ", " + stored(epoch)));
             } else {
-                edits.add(Edit.replace(row.get(epoch), token));
+                edits.add(Edits.replace(row.get(position), epoch));
             }
         }
-        if (epoch < 0 && !isSetForm()) {
+        if (position < 0 && !isSetForm()) {
             int open = layout.indexAt(insert.target().written().end());
             while (open < layout.tokens().size() && layout.closing(open) < 0) {
                 open++;
@@ -61,13 +61,13 @@ final class InsertFixes {
             if (close < 0) {
                 return Optional.empty();
             }
-            edits.add(Edit.insert(layout.tokens().get(close - 1).end(), ", " + clauses.epochColumn()));
+            edits.add(Edits.insert(layout.tokens().get(close - 1).end(), ", " + clauses.epochColumn()));
         }
         return edits.isEmpty() ? Optional.empty() : Optional.of(edits);
     }
 
-    private String stored(String token) {
-        return isSetForm() ? clauses.epochColumn() + " = " + token : token;
+    private String stored(String epoch) {
+        return isSetForm() ? clauses.epochColumn() + " = " + epoch : epoch;
     }
 
     /** MySQL: {@code INSERT INTO t SET a = 1}. */
@@ -75,28 +75,28 @@ final class InsertFixes {
         return layout.tokens().is(layout.indexAt(insert.target().written().end()), "SET");
     }
 
-    private List<List<Edit>> existing(boolean compares) {
+    private List<List<Edit>> existing(boolean conditionIsFenced) {
         if (insert.onExisting() instanceof Write.OnExisting.Updates updates) {
-            return updates(updates, compares);
+            return updates(updates, conditionIsFenced);
         }
         return insert.onExisting() instanceof Write.OnExisting.Assigns assigns
                 ? assigns(assigns)
                 : EpochClauses.AS_IT_IS;
     }
 
-    private List<List<Edit>> updates(Write.OnExisting.Updates updates, boolean compares) {
+    private List<List<Edit>> updates(Write.OnExisting.Updates updates, boolean conditionIsFenced) {
         String incoming = updates.incoming().toUpperCase(Locale.ROOT) + "." + clauses.epochColumn();
-        OptionalInt fresh =
-                updates.condition().parts().isEmpty() ? clauses.behind(updates.assignments()) : OptionalInt.empty();
-        List<List<Edit>> conditions = compares
+        OptionalInt whereOffset =
+                updates.condition().parts().isEmpty() ? clauses.whereOffsetAfter(updates.assignments()) : OptionalInt.empty();
+        List<List<Edit>> conditions = conditionIsFenced
                 ? EpochClauses.AS_IT_IS
-                : clauses.compares(updates.condition(), fresh, clauses.column(Fixes.nameOf(insert.target())), incoming);
+                : clauses.withEpochPredicate(updates.condition(), whereOffset, clauses.column(Fixes.nameOf(insert.target())), incoming);
         List<List<Edit>> stored = new ArrayList<>(EpochClauses.AS_IT_IS);
         stored.addAll(clauses.stores(updates.assignments(), incoming));
         return EpochClauses.both(stored, conditions);
     }
 
-    /** {@code ON DUPLICATE KEY UPDATE} has no condition: each assignment asks for itself, and the epoch comes last. */
+    /** {@code ON DUPLICATE KEY UPDATE} has no WHERE clause, so each assignment gets its own condition. The epoch is assigned last, because later assignments would see its new value. */
     private List<List<Edit>> assigns(Write.OnExisting.Assigns assigns) {
         String column = clauses.epochColumn();
         String incoming = assigns.incoming()
@@ -116,17 +116,17 @@ final class InsertFixes {
                     ? layout.spelled(table).orElse(table) + "." + assignment.column()
                     : assignment.column();
             if (assigned) {
-                edits.add(Edit.replace(assignment.value(), "GREATEST(" + own + ", " + incoming + ")"));
+                edits.add(Edits.replace(assignment.value(), "GREATEST(" + own + ", " + incoming + ")"));
             } else if (!assignment.value().is(0, "IF") && !assignment.value().is(0, "CASE")) {
-                edits.add(Edit.insert(
-                        assignment.value().start(), "IF(" + own + " " + clauses.mark() + " " + incoming + ", "));
-                edits.add(Edit.insert(assignment.value().end(), ", " + old + ")"));
+                edits.add(Edits.insert(
+                        assignment.value().start(), "IF(" + own + " " + clauses.operator() + " " + incoming + ", "));
+                edits.add(Edits.insert(assignment.value().end(), ", " + old + ")"));
             }
         }
         if (!assigned && !assigns.assignments().isEmpty()) {
             Tokens last =
                     assigns.assignments().get(assigns.assignments().size() - 1).value();
-            edits.add(Edit.insert(last.end(), ", " + column + " = GREATEST(" + own + ", " + incoming + ")"));
+            edits.add(Edits.insert(last.end(), ", " + column + " = GREATEST(" + own + ", " + incoming + ")"));
         }
         return List.of(edits);
     }

@@ -8,9 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The changes that may fence a MERGE: the predicate in each branch that changes rows, the token in each that stores.
- */
+/** Generates the candidate fix for a MERGE: the predicate in each UPDATE and DELETE branch, and the epoch in each UPDATE and INSERT branch. */
 final class MergeFixes {
 
     private final EpochClauses clauses;
@@ -25,8 +23,8 @@ final class MergeFixes {
         this.merge = merge;
     }
 
-    /** The one way, or none where a branch has a form that is not understood. */
-    List<List<Edit>> ways(String token) {
+    /** Returns one candidate, or none if a branch has an unsupported form. */
+    List<List<Edit>> candidates(String epoch) {
         List<Edit> edits = new ArrayList<>();
         int branch = 0;
         for (int then : layout.places("THEN")) {
@@ -38,7 +36,7 @@ final class MergeFixes {
             if (branch == merge.branches().size()) {
                 return List.of();
             }
-            Optional<List<Edit>> one = branch(merge.branches().get(branch), then, token);
+            Optional<List<Edit>> one = branch(merge.branches().get(branch), then, epoch);
             if (one.isEmpty()) {
                 return List.of();
             }
@@ -48,19 +46,19 @@ final class MergeFixes {
         return branch == merge.branches().size() ? List.of(edits) : List.of();
     }
 
-    private Optional<List<Edit>> branch(Write.Branch branch, int then, String token) {
-        String predicate = clauses.column(Fixes.nameOf(merge.target())) + " " + clauses.mark() + " " + token;
+    private Optional<List<Edit>> branch(Write.Branch branch, int then, String epoch) {
+        String predicate = clauses.column(Fixes.nameOf(merge.target())) + " " + clauses.operator() + " " + epoch;
         if (branch instanceof Write.Branch.Updates updates) {
-            return updated(updates, then, predicate, token);
+            return updated(updates, then, predicate, epoch);
         }
         if (branch instanceof Write.Branch.Deletes deletes) {
-            return condition(deletes.condition().parts(), then, predicate, token);
+            return condition(deletes.condition().parts(), then, predicate, epoch);
         }
-        return inserted((Write.Branch.Inserts) branch, then, token);
+        return inserted((Write.Branch.Inserts) branch, then, epoch);
     }
 
-    private Optional<List<Edit>> updated(Write.Branch.Updates updates, int then, String predicate, String token) {
-        List<List<Edit>> stored = clauses.stores(updates.assignments(), token);
+    private Optional<List<Edit>> updated(Write.Branch.Updates updates, int then, String predicate, String epoch) {
+        List<List<Edit>> stored = clauses.stores(updates.assignments(), epoch);
         if (stored.isEmpty()) {
             return Optional.empty();
         }
@@ -71,40 +69,40 @@ final class MergeFixes {
                     .get(updates.assignments().size() - 1)
                     .value()
                     .end();
-            edits.add(Edit.insert(end, " WHERE " + predicate));
+            edits.add(Edits.insert(end, " WHERE " + predicate));
             return Optional.of(edits);
         }
-        Optional<List<Edit>> condition = condition(parts, then, predicate, token);
+        Optional<List<Edit>> condition = condition(parts, then, predicate, epoch);
         condition.ifPresent(edits::addAll);
-        return condition.map(narrowed -> edits);
+        return condition.map(any -> edits);
     }
 
-    private Optional<List<Edit>> condition(List<Tokens> parts, int then, String predicate, String token) {
+    private Optional<List<Edit>> condition(List<Tokens> parts, int then, String predicate, String epoch) {
         if (parts.isEmpty()) {
             return dialect.mergeConditionsStandBehind()
                     ? Optional.empty()
                     : Optional.of(
-                            List.of(Edit.insert(layout.tokens().get(then - 1).end(), " AND " + predicate)));
+                            List.of(Edits.insert(layout.tokens().get(then - 1).end(), " AND " + predicate)));
         }
         return parts.size() == 1
-                ? Optional.of(clauses.narrows(parts.get(0), predicate, token).get(0))
+                ? Optional.of(clauses.restrict(parts.get(0), predicate, epoch).get(0))
                 : Optional.empty();
     }
 
-    private Optional<List<Edit>> inserted(Write.Branch.Inserts inserts, int then, String token) {
+    private Optional<List<Edit>> inserted(Write.Branch.Inserts inserts, int then, String epoch) {
         int close = layout.closing(then + 2);
         if (inserts.columns().isEmpty()
                 || close < 0
                 || inserts.columns().get().size() != inserts.values().size()) {
             return Optional.empty();
         }
-        int epoch = inserts.columns().get().indexOf(clauses.epochColumn());
-        if (epoch >= 0) {
-            return Optional.of(List.of(Edit.replace(inserts.values().get(epoch), token)));
+        int position = inserts.columns().get().indexOf(clauses.epochColumn());
+        if (position >= 0) {
+            return Optional.of(List.of(Edits.replace(inserts.values().get(position), epoch)));
         }
         Tokens last = inserts.values().get(inserts.values().size() - 1);
         return Optional.of(List.of(
-                Edit.insert(layout.tokens().get(close - 1).end(), ", " + clauses.epochColumn()),
-                Edit.insert(last.end(), ", " + token)));
+                Edits.insert(layout.tokens().get(close - 1).end(), ", " + clauses.epochColumn()),
+                Edits.insert(last.end(), ", " + epoch)));
     }
 }

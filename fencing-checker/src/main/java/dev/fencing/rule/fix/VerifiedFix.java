@@ -16,64 +16,64 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * A statement as it should be. It is never given on trust: the corrected text has been read and judged like any other.
+ * A corrected statement that has been parsed and proved like any other.
  *
  * @param statement the corrected statement
- * @param edits what to change in the source to get it; empty if the statement does not stand there letter for letter
+ * @param edits the source edits that produce it; empty if the statement does not appear verbatim in the source
  */
-public record VerifiedFix(String statement, List<Edit> edits) {
+record VerifiedFix(String statement, List<Edit> edits) {
 
     /** A longer statement is not repeated in a message. */
-    private static final int LONGEST = 600;
+    private static final int MAX_LENGTH = 600;
 
-    private static final int MOST_TRIES = 12;
+    private static final int MAX_CANDIDATES = 12;
 
-    public VerifiedFix {
+    VerifiedFix {
         edits = List.copyOf(edits);
     }
 
-    /** Whether the statement is of a size that a reader wants to see again, and complete where it stands. */
+    /** Whether the write is short enough to print, and is not dynamic SQL whose parameters are bound elsewhere. */
     static boolean mayBeShown(Write write) {
-        return write.at().end() - write.at().start() <= LONGEST
+        return write.at().end() - write.at().start() <= MAX_LENGTH
                 && !write.surroundings().boundElsewhere();
     }
 
     /**
-     * The first repair of a write that makes it right.
+     * Returns the first candidate that makes the write correct.
      *
-     * @param statement all of the statement that the write is a part of: with a WITH clause, or a SELECT around it
-     * @param repairs sets of edits of the write's own text
-     * @param isRight the judgement on the repaired write
+     * @param statement the whole statement that contains the write, including any WITH clause or enclosing SELECT
+     * @param candidates alternative lists of edits to the text of the write
+     * @param isCorrect proves a corrected write
      */
-    public static Optional<VerifiedFix> of(
+    static Optional<VerifiedFix> of(
             Write.ToTable write,
             Tokens statement,
-            List<List<Edit>> repairs,
+            List<List<Edit>> candidates,
             Dialect dialect,
-            Predicate<Write.ToTable> isRight) {
+            Predicate<Write.ToTable> isCorrect) {
         if (!mayBeShown(write)) {
             return Optional.empty();
         }
-        boolean read = (statement.is(0, "WITH") || statement.is(0, "SELECT"))
+        boolean showEnclosing = (statement.is(0, "WITH") || statement.is(0, "SELECT"))
                 && statement.text() == write.at().text()
-                && statement.end() - statement.start() <= LONGEST;
-        Tokens whole = read ? statement : write.at();
-        for (List<Edit> repair : repairs.subList(0, Math.min(MOST_TRIES, repairs.size()))) {
-            Tokens repaired = Lexer.tokens(repaired(whole, Edit.inOrder(repair)), dialect);
-            if (areRight(WriteFinder.writesIn(repaired, write.surroundings(), dialect), write, isRight)) {
+                && statement.end() - statement.start() <= MAX_LENGTH;
+        Tokens whole = showEnclosing ? statement : write.at();
+        for (List<Edit> candidate : candidates.subList(0, Math.min(MAX_CANDIDATES, candidates.size()))) {
+            Tokens corrected = Lexer.tokens(applyEdits(whole, Edits.sorted(candidate)), dialect);
+            if (areCorrect(WriteFinder.writesIn(corrected, write.surroundings(), dialect), write, isCorrect)) {
                 return Optional.of(new VerifiedFix(
-                        shown(repaired, column(whole)), inSource(write.at().text(), repair)));
+                        format(corrected, indentation(whole)), toSourceEdits(write.at().text(), candidate)));
             }
         }
         return Optional.empty();
     }
 
-    private static boolean areRight(List<Write> repaired, Write.ToTable broken, Predicate<Write.ToTable> isRight) {
+    private static boolean areCorrect(List<Write> corrected, Write.ToTable original, Predicate<Write.ToTable> isCorrect) {
         boolean found = false;
-        for (Write write : repaired) {
+        for (Write write : corrected) {
             if (write instanceof Write.ToTable same
-                    && same.target().name().equals(broken.target().name())) {
-                if (!same.getClass().equals(broken.getClass()) || !isRight.test(same)) {
+                    && same.target().name().equals(original.target().name())) {
+                if (!same.getClass().equals(original.getClass()) || !isCorrect.test(same)) {
                     return false;
                 }
                 found = true;
@@ -82,59 +82,59 @@ public record VerifiedFix(String statement, List<Edit> edits) {
         return found;
     }
 
-    private static SqlText repaired(Tokens statement, List<Edit> edits) {
+    private static SqlText applyEdits(Tokens statement, List<Edit> edits) {
         SqlText text = statement.text();
-        SqlText.Builder repaired = SqlText.builder();
+        SqlText.Builder corrected = SqlText.builder();
         int at = statement.start();
         for (Edit edit : edits) {
-            repaired.append(text.slice(at, edit.start())).appendAt(edit.text(), text.sourceOffset(edit.start()));
+            corrected.append(text.slice(at, edit.start())).appendAt(edit.text(), text.sourceOffset(edit.start()));
             at = edit.end();
         }
-        return repaired.append(text.slice(at, statement.end())).build();
+        return corrected.append(text.slice(at, statement.end())).build();
     }
 
-    /** The statement in the lines of its author, as far to the right of its first word as they were. */
-    private static String shown(Tokens tokens, int column) {
+    /** Formats the statement with the author's line breaks, indented relative to its first word. */
+    private static String format(Tokens tokens, int indentation) {
         Chars text = tokens.text().chars();
-        StringBuilder shown = new StringBuilder();
+        StringBuilder formatted = new StringBuilder();
         int at = 0;
         for (Token token : tokens.list()) {
             String gap = text.substring(at, token.start());
-            shown.append(gap.isBlank() ? space(gap, column) : gap.replaceAll("\n[ \t]{0," + column + "}", "\n"));
-            shown.append(token.kind() == TokenKind.HOLE ? "…" : text.substring(token.start(), token.end()));
+            formatted.append(gap.isBlank() ? space(gap, indentation) : gap.replaceAll("\n[ \t]{0," + indentation + "}", "\n"));
+            formatted.append(token.kind() == TokenKind.HOLE ? "…" : text.substring(token.start(), token.end()));
             at = token.end();
         }
-        return shown.toString().replace(SqlText.HOLE, '…');
+        return formatted.toString().replace(SqlText.HOLE, '…');
     }
 
-    private static String space(String gap, int column) {
+    private static String space(String gap, int indentation) {
         int line = gap.lastIndexOf('\n');
         if (line < 0) {
             return gap.isEmpty() ? "" : " ";
         }
-        return "\n" + " ".repeat(Math.max(0, gap.length() - line - 1 - column));
+        return "\n" + " ".repeat(Math.max(0, gap.length() - line - 1 - indentation));
     }
 
-    /** How far to the right a statement begins; 0 if something else stands before it in its line. */
-    private static int column(Tokens statement) {
+    /** Returns the indentation of a statement, or 0 if it does not start its line. */
+    private static int indentation(Tokens statement) {
         Chars text = statement.text().chars();
         int line = text.lastIndexOf('\n', statement.start()) + 1;
         String before = text.substring(line, statement.start());
         return before.isBlank() ? before.length() : 0;
     }
 
-    private static List<Edit> inSource(SqlText text, List<Edit> edits) {
-        List<Edit> inSource = new ArrayList<>();
-        for (Edit edit : Edit.inOrder(edits)) {
-            // What stands in a string of another language would need that language's escapes.
-            boolean plain = edit.text().chars().noneMatch(c -> c == '\'' || c == '"' || c == '\\' || c == '`');
+    private static List<Edit> toSourceEdits(SqlText text, List<Edit> edits) {
+        List<Edit> sourceEdits = new ArrayList<>();
+        for (Edit edit : Edits.sorted(edits)) {
+            // Inside a string of another language, quotes and backslashes would need that language's escapes.
+            boolean needsNoEscapes = edit.text().chars().noneMatch(c -> c == '\'' || c == '"' || c == '\\' || c == '`');
             int from = Math.min(edit.start() - 1, edit.end() - 1);
-            if (!plain || from < 0 || !text.isVerbatim(from, edit.end())) {
+            if (!needsNoEscapes || from < 0 || !text.isVerbatim(from, edit.end())) {
                 return List.of();
             }
             int start = text.sourceOffset(from) + (edit.start() - from);
-            inSource.add(new Edit(start, start + (edit.end() - edit.start()), edit.text()));
+            sourceEdits.add(new Edit(start, start + (edit.end() - edit.start()), edit.text()));
         }
-        return inSource;
+        return sourceEdits;
     }
 }

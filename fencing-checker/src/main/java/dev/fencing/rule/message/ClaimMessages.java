@@ -2,7 +2,6 @@ package dev.fencing.rule.message;
 
 import dev.fencing.rule.JavaPlace.InterfaceMethod;
 import dev.fencing.rule.Rule;
-import dev.fencing.rule.result.Diagnostic;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
 import dev.fencing.table.ClaimTable;
@@ -42,10 +41,9 @@ public final class ClaimMessages {
                 Rule.UnfencedClaim,
                 "This claim of " + table.name() + " is not fenced because " + why + "."
                         + noOrder(table, List.of(write.at())),
-                fix
-                        + (mayEndClaim(table, write)
-                                ? ". If the holder runs it, add AND " + epoch + " = " + Messages.TOKEN
-                                : ""));
+                mayEndClaim(table, write)
+ ? Advice.of(fix + ". If the holder runs it, add AND " + epoch + " = ").appendEpoch()
+ : Advice.of(fix));
     }
 
     private static boolean increments(ClaimTable table, Write write) {
@@ -152,7 +150,7 @@ public final class ClaimMessages {
     }
 
     public static Diagnostic acknowledgement(ClaimTable table, Write write, String why) {
-        String predicate = table.epochColumn() + " = " + Messages.TOKEN;
+        String comparison = table.epochColumn() + " = ";
         String problem =
                 "This write to " + table.name() + " may change a row that another worker holds because " + why + ".";
         if (discardsRows(write)) {
@@ -173,9 +171,9 @@ public final class ClaimMessages {
         return Diagnostic.of(
                 Rule.UnfencedAcknowledgement,
                 problem + (noOrder.isEmpty() ? " A caller without a claim can add " + onlyFree + "." : noOrder),
-                reachesAll(write)
-                        ? "Select the job by key and epoch: WHERE <its key> AND " + predicate
-                        : "Add to its condition: AND " + predicate);
+                Advice.of(reachesAll(write)
+ ? "Select the job by key and epoch: WHERE <its key> AND " + comparison
+ : "Add to its condition: AND " + comparison).appendEpoch());
     }
 
     public static boolean discardsRows(Write write) {
@@ -205,7 +203,7 @@ public final class ClaimMessages {
         }
         String alternative = "\n-- Or, for a caller without an epoch, add only: AND (" + free(table) + ")";
         return new Diagnostic(
-                fault.rule(), fault.message(), fault.remedy().map(fix -> fix + alternative), fault.edits());
+                fault.rule(), fault.message(), Advice.of(fault.advice().text() + alternative), fault.edits());
     }
 
     /** Whether the statement looks like a cancellation or a reaper, whose caller has no epoch. */

@@ -5,38 +5,36 @@ import dev.fencing.rule.Notation;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.context.DeclaredTable;
 import dev.fencing.rule.context.SqlOrigin;
-import dev.fencing.rule.result.Diagnostic;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
 import dev.fencing.write.Write;
 import java.util.List;
 import java.util.Optional;
 
-/** The wording of diagnostics: the problem in one sentence, then the fix. */
+/** The messages about writes to fenced tables: the problem in one sentence, then the fix. */
 public final class Messages {
 
-    /** How advice writes the claim's token. */
-    public static final String TOKEN = ":epoch";
+    
 
-    /** How a method in Java is given the claim's token. */
-    private static final String TAKEN = "a FencingToken or @FencingEpoch long parameter";
+    /** The two ways in which a Java method receives the claim's epoch. */
+    private static final String EPOCH_PARAMETER = "a FencingToken or @FencingEpoch long parameter";
 
     private Messages() {}
 
-    public static Diagnostic unparsable(String kind, TableName table, String why) {
+    public static Diagnostic unparsable(String kind, TableName table, String reason) {
         return Diagnostic.of(
                 Rule.UnparsableSql,
-                "This " + kind + " may write " + table + " and cannot be parsed: " + why + ".",
-                "Correct the statement, or allow it: " + allow(table));
+                "This " + kind + " may write " + table + " and cannot be parsed: " + reason + ".",
+                "Correct the statement, or allow it: " + AllowanceSyntax.forTables(table.toString()));
     }
 
-    public static Diagnostic unverifiable(String kind, List<TableName> tables, SqlOrigin place) {
+    public static Diagnostic unverifiable(String kind, List<TableName> tables, SqlOrigin origin) {
         boolean few = tables.size() <= 3;
         String names =
                 String.join(", ", tables.stream().map(TableName::toString).toList());
         String which =
                 tables.size() == 1 ? names : few ? "one of " + names : "any of " + tables.size() + " declared tables";
-        boolean inJava = place instanceof SqlOrigin.Code code && code.notation() == Notation.SQL;
+        boolean inJava = origin instanceof SqlOrigin.Code code && code.notation() == Notation.SQL;
         return Diagnostic.of(
                 Rule.UnverifiableWrite,
                 "The target table of this " + kind + " is computed at run time and may be " + which + ".",
@@ -48,30 +46,35 @@ public final class Messages {
                         + ". If the name can never be a protected table, add: "
                         + (inJava
                                 ? "@SuppressWarnings(\"" + Rule.UnverifiableWrite + "\")"
-                                : allow(few ? names : "<table>, …")));
+                                : AllowanceSyntax.forTables(few ? names : "<table>, …")));
     }
 
-    public static Diagnostic unknownText() {
+    public static Diagnostic unknownSql() {
         return Diagnostic.of(
                 Rule.UnverifiableSql,
                 "The SQL executed here cannot be determined and may write a fenced table.",
                 "Use constant SQL with bind parameters, or at least a constant verb and table name.");
     }
 
-    public static Diagnostic outside(String kind, FencedTable table, SqlOrigin.Code place) {
+    public static Diagnostic outsideFencedWrite(String kind, FencedTable table, SqlOrigin.Code origin) {
+        String annotation = "FencedWrite(\"" + table.name() + "\")";
+        String ofRepository = table.repository().map(name -> " of " + name).orElse("");
+        Optional<InterfaceMethod> method = origin.java().method();
+        String advice;
+        if (method.isPresent() && table.repository().isEmpty()) {
+            advice = annotate(method.get(), annotation, origin.notation());
+        } else if (method.isEmpty() && !table.hasEpochColumn()) {
+            advice = "Move it into a @" + annotation + " method" + ofRepository
+                    + " that takes a FencedTransaction. If no job runs this code, declare it with @NonJobWriter.";
+        } else {
+            advice = "Move it into a method annotated @" + annotation + ofRepository + " that takes " + EPOCH_PARAMETER
+                    + (kind.equals("INSERT") ? "." : " and returns the update count.");
+        }
         return Diagnostic.of(
-                Rule.UnfencedWrite,
-                "This " + kind + " writes " + table.name() + " outside a @FencedWrite method.",
-                place.java()
-                        .method()
-                        .filter(method -> table.repository().isEmpty())
-                        .map(method -> annotate(method, "FencedWrite(\"" + table.name() + "\")", place.notation()))
-                        .orElse("Move it into a method annotated @FencedWrite(\"" + table.name() + "\")"
-                                + table.repository().map(r -> " of " + r).orElse("") + " that takes " + TAKEN
-                                + (kind.equals("INSERT") ? "." : " and returns the update count.")));
+                Rule.UnfencedWrite, "This " + kind + " writes " + table.name() + " outside a @FencedWrite method.", advice);
     }
 
-    /** What to do where a library runs the statement of a method without code: there is nothing to move. */
+    /** A mapper or repository method has no body to move, so the advice is to annotate it. */
     private static String annotate(InterfaceMethod method, String annotation, Notation notation) {
         String parameter = switch (notation) {
             case SQL, ENTITIES, SQL_MAP -> "";
@@ -81,15 +84,15 @@ public final class Messages {
                 + (method.takesEpoch() ? "." : ", and add the parameter " + parameter + "@FencingEpoch long epoch.");
     }
 
-    public static Diagnostic otherTables(String kind, FencedTable table, SqlOrigin.Code place) {
+    public static Diagnostic tableNotPermitted(String kind, FencedTable table, SqlOrigin.Code origin) {
         return Diagnostic.of(
                 Rule.UnfencedWrite,
                 "This " + kind + " writes " + table.name() + ", which the method's @FencedWrite does not name.",
                 "Add \"" + table.name() + "\" to the @FencedWrite of "
-                        + place.java().method().map(InterfaceMethod::name).orElse("the method") + ".");
+                        + origin.java().method().map(InterfaceMethod::name).orElse("the method") + ".");
     }
 
-    public static Diagnostic otherClass(String kind, FencedTable table, String repository) {
+    public static Diagnostic outsideRepository(String kind, FencedTable table, String repository) {
         return Diagnostic.of(
                 Rule.UnfencedWrite,
                 "This " + kind + " writes " + table.name() + " outside its declared repository, " + repository + ".",
@@ -97,29 +100,28 @@ public final class Messages {
     }
 
     public static Diagnostic neverFenced(String kind, FencedTable table) {
-        String instead = switch (kind) {
+        Advice instead = switch (kind) {
             case "TRUNCATE", "DROP PARTITION", "DISCARD TABLESPACE" ->
-                "DELETE FROM " + table.name() + " WHERE " + predicate(table) + ".";
+                withPredicate("DELETE FROM " + table.name() + " WHERE ", table);
             case "REPLACE", "INSERT OR REPLACE", "MERGE … KEY" ->
-                "Use an upsert whose update compares " + table.epochColumn() + " with the incoming epoch.";
-            case "WHERE CURRENT OF" -> "Select the row by its key, and add: AND " + predicate(table) + ".";
+                Advice.of("Use an upsert whose update compares " + table.epochColumn() + " with the incoming epoch");
+            case "WHERE CURRENT OF" -> withPredicate("Select the row by its key, and add: AND ", table);
             default ->
-                "Load into a staging table, then INSERT … SELECT from it with the claim's epoch in "
-                        + table.epochColumn() + ".";
+                Advice.of("Load into a staging table, then INSERT … SELECT from it with the claim's epoch in "
+                        + table.epochColumn());
         };
         return Diagnostic.of(
                 Rule.UnfencedWrite,
-                kind + " cannot have an epoch predicate, so a stale worker can overwrite " + table.name() + ".",
-                instead);
+                kind + " cannot have an epoch predicate, so a stale worker can overwrite " + table.name() + ".", instead.withFullStop(true));
     }
 
-    /** @param epoch how the trigger can read the session's epoch, if it can */
+    /** @param epoch the expression with which a trigger reads the session's epoch, if the dialect has one */
     public static Diagnostic trigger(
-            String kind, FencedTable table, Optional<TableName> firesOn, String why, Optional<String> epoch) {
+            String kind, FencedTable table, Optional<TableName> firesOn, String reason, Optional<String> epoch) {
         return Diagnostic.of(
                 Rule.IndirectWrite,
-                "A trigger or rule" + firesOn.map(t -> " on " + t).orElse("") + " writes " + table.name() + ", and its "
-                        + kind + " is not fenced because " + why + ".",
+                "A trigger or rule" + firesOn.map(name -> " on " + name).orElse("") + " writes " + table.name() + ", and its "
+                        + kind + " is not fenced because " + reason + ".",
                 epoch.map(session -> "Compare and store the session's epoch: " + table.epochColumn() + " < " + session
                                         + ", or write ")
                                 .orElse("Write ")
@@ -130,13 +132,12 @@ public final class Messages {
      * A mapper usually sets only the epoch to stamp a row. The text is the same for all variants of a statement,
      * because the way that equal findings are merged affects their fingerprint.
      */
-    public static Diagnostic resetInMapper(FencedTable table, String token) {
+    public static Diagnostic resetInMapper(FencedTable table, SqlOrigin origin) {
         return Diagnostic.of(
                 Rule.EpochReset,
                 "This UPDATE sets only " + table.name() + "." + table.epochColumn() + " and is not fenced.",
-                "To stamp the row, store " + token + " and require "
-                        + predicate(table).replace(TOKEN, token)
-                        + " outside any <if> or <choose>. To reset epochs, set the claim counter too.");
+                "To stamp the row, store " + origin.placeholder() + " and require " + predicate(table, origin.placeholder())
+ + " outside any " + dynamicElement(origin.notation()) + ". To reset epochs, set the claim counter too.");
     }
 
     public static Diagnostic reset(DeclaredTable table) {
@@ -150,133 +151,79 @@ public final class Messages {
                         + " IS NULL.");
     }
 
-    public static Diagnostic missingPredicate(String kind, FencedTable table, String why) {
+    public static Diagnostic missingPredicate(String kind, FencedTable table, String reason) {
         return Diagnostic.of(
                 Rule.MissingEpochPredicate,
-                "This " + kind + preposition(kind) + table.name() + " is not fenced because " + why + ".",
-                "Add to its condition: " + predicate(table));
+                "This " + kind + preposition(kind) + table.name() + " is not fenced because " + reason + ".",
+                withPredicate("Add to its condition: ", table));
     }
 
-    /** What to do about a write through a view in which the epoch cannot be named. */
-    public static String throughView(FencedTable table, TableName view) {
-        return "Write to " + table.name() + " directly, or make " + view + " expose " + table.epochColumn() + ".";
+    /** Returns the advice for a write through a view that hides the epoch column. */
+    public static Advice throughView(FencedTable table, TableName view) {
+ return Advice.of("Write to " + table.name() + " directly, or make " + view + " expose " + table.epochColumn() + ".");
     }
 
-    public static Diagnostic notFromClaim(String kind, FencedTable table, String why, SqlOrigin place) {
+    public static Diagnostic notFromClaim(String kind, FencedTable table, String reason, SqlOrigin origin) {
         return Diagnostic.of(
                 Rule.EpochNotFromClaim,
-                "The epoch in this " + kind + preposition(kind) + table.name() + " does not come from the claim: " + why
+                "The epoch in this " + kind + preposition(kind) + table.name() + " does not come from the claim: " + reason
                         + ".",
-                "Bind the claim's token" + (place instanceof SqlOrigin.Code ? " (" + TAKEN + ")" : "") + ": "
-                        + predicate(table));
+                withPredicate("Bind the claim's token" + (origin instanceof SqlOrigin.Code ? " (" + EPOCH_PARAMETER + ")" : "") + ": ", table));
     }
 
-    public static Diagnostic boundToOther(String kind, TableName table, String what) {
+    public static Diagnostic boundToOther(String kind, TableName table, String value) {
         return Diagnostic.of(
                 Rule.EpochNotFromClaim,
-                "The epoch in this " + kind + preposition(kind) + table + " is bound to " + what
+                "The epoch in this " + kind + preposition(kind) + table + " is bound to " + value
                         + ", which is not the claim's token.",
-                "Bind the claim's token: " + TAKEN + ".");
+                "Bind the claim's token: " + EPOCH_PARAMETER + ".");
     }
 
-    public static Diagnostic notAdvanced(String kind, FencedTable table, String why) {
+    public static Diagnostic notAdvanced(String kind, FencedTable table, String reason) {
         return Diagnostic.of(
                 Rule.EpochNotAdvanced,
-                "This " + kind + preposition(kind) + table.name() + " does not store the claim's epoch: " + why + ".",
+                "This " + kind + preposition(kind) + table.name() + " does not store the claim's epoch: " + reason + ".",
                 kind.equals("UPDATE")
-                        ? "Add to its SET list: " + table.epochColumn() + " = :epoch"
-                        : "Add " + table.epochColumn() + " to its columns and :epoch to its values");
-    }
-
-    public static Diagnostic cascade(FencedTable table, TableName parent, String actions) {
-        return Diagnostic.of(
-                Rule.IndirectWrite,
-                "A foreign key to " + parent + " (" + actions + ") writes " + table.name() + " without a fence.",
-                "Remove the referential action, and write " + table.name()
-                        + (table.hasEpochColumn()
-                                ? " with the epoch predicate first."
-                                : " in a fenced transaction first."));
+                        ? Advice.of("Add to its SET list: " + table.epochColumn() + " = ").appendEpoch()
+ : Advice.of("Add " + table.epochColumn() + " to its columns and ").appendEpoch().append(" to its values"));
     }
 
     public static Diagnostic truncateCascade(TableName truncated, FencedTable table) {
+ String delete = "Truncate without CASCADE, after DELETE FROM " + table.name();
+ Advice advice = table.hasEpochColumn() ? withPredicate(delete + " WHERE ", table) : Advice.of(delete + " in a fenced transaction");
         return Diagnostic.of(
                 Rule.IndirectWrite,
-                "TRUNCATE " + truncated + " CASCADE also empties " + table.name() + " without a fence.",
-                "Truncate without CASCADE, after DELETE FROM " + table.name()
-                        + (table.hasEpochColumn() ? " WHERE " + predicate(table) : " in a fenced transaction") + ".");
+                "TRUNCATE " + truncated + " CASCADE also empties " + table.name() + " without a fence.", advice.withFullStop(true));
     }
 
-    public static Diagnostic columnChanged(TableName table, String column, String what, String remedy) {
-        return Diagnostic.of(
-                Rule.EpochColumnChanged, "The epoch column " + table + "." + column + " " + what + ".", remedy);
+    /** Returns the advice for a write in a script or migration, whose caller has no claim. */
+    public static Advice withoutClaim(SqlOrigin origin, TableName table, Write write) {
+        boolean migration = origin instanceof SqlOrigin.Migration;
+        boolean copiesRows = write instanceof Write.Insert insert && insert.source() instanceof Write.Source.Query;
+        return Advice.of("A " + (migration ? "migration" : "script") + " has no fencing token. "
+                + (copiesRows ? "Copy the source rows' epochs too, or stop" : "Stop") + " the workers that write " + table
+                + " while it runs, and add this comment " + AllowanceSyntax.withPosition(origin.commentStyle(), table)
+                + (migration ? " (if the migration is already applied, leave it unchanged and add the finding to the baseline)" : ""));
     }
 
-    public static Diagnostic tableDropped(DeclaredTable table) {
-        if (!table.hasEpochColumn()) {
-            return Diagnostic.of(
-                    Rule.EpochColumnChanged,
-                    "The fenced table " + table.name() + " is dropped.",
-                    "Create it again in the same script, or delete its declaration.");
-        }
-        return Diagnostic.of(
-                Rule.EpochColumnChanged,
-                "The fenced table " + table.name() + " is dropped, so its stored epochs are lost.",
-                "Create it again in the same script, with " + table.epochColumn()
-                        + " bigint NOT NULL DEFAULT 0, or delete its declaration.");
+    /** Adapts advice to a stored routine that has no epoch parameter yet, and suggests {@code parameter} as its name. */
+    public static Advice inRoutine(Advice advice, String parameter) {
+        return advice.mentionsEpoch()
+                ? advice.withEpoch(parameter)
+                        .append(", where " + parameter + " is a routine parameter that receives the claim's epoch")
+                        .withFullStop(false)
+                : advice;
     }
 
-    public static Diagnostic tableReplaced(FencedTable table) {
-        return Diagnostic.of(
-                Rule.EpochColumnChanged,
-                "The fenced table " + table.name() + " is replaced by a table without " + table.epochColumn() + ".",
-                "Give the new table " + table.epochColumn() + " bigint NOT NULL, and copy the epochs into it.");
+    /** Returns the sentence to add to a finding that affects only some variants of a dynamic statement. */
+    public static String onlySomeVariants(Notation notation) {
+        return "Only some variants of this dynamic SQL are affected: the fence must not depend on "
+                + (notation == Notation.SQL_MAP ? "a " : "an ") + dynamicElement(notation) + ".";
     }
 
-    public static Diagnostic columnMissing(DeclaredTable table) {
-        String what = table instanceof DeclaredTable.Fenced ? "fenced" : "claim";
-        String why =
-                table instanceof DeclaredTable.Fenced ? "so no write to it can be fenced" : "so no claim has an epoch";
-        return Diagnostic.of(
-                Rule.EpochColumnMissing,
-                "The migrations create the " + what + " table " + table.name() + " but never add " + table.epochColumn()
-                        + ", " + why + ".",
-                "In a new migration: ALTER TABLE " + table.name() + " ADD COLUMN " + table.epochColumn()
-                        + " bigint NOT NULL DEFAULT 0;");
-    }
-
-    public static Diagnostic columnNullable(FencedTable table) {
-        return Diagnostic.of(
-                Rule.EpochColumnNullable,
-                table.name() + "." + table.epochColumn()
-                        + " may be NULL, and a row with a NULL epoch rejects every fenced write.",
-                "Declare it as " + table.epochColumn() + " bigint NOT NULL DEFAULT 0");
-    }
-
-    /**
-     * Returns the fix for a write that runs without a claim.
-     *
-     * @param what the kind of file that contains it
-     */
-    public static String withoutClaim(String what, TableName table, Write write) {
-        String copied = write instanceof Write.Insert insert && insert.source() instanceof Write.Source.Query
-                ? "Copy the source rows' epochs too, or stop"
-                : "Stop";
-        return "A " + what + " has no fencing token. " + copied + " the workers that write " + table
-                + " while it runs, and add this comment directly before the statement: " + allow(table);
-    }
-
-    /**
-     * The fault of a statement in a routine that has no parameter for the epoch yet.
-     *
-     * @param parameter what the routine would call it
-     */
-    public static Diagnostic asParameter(Diagnostic fault, String parameter) {
-        return fault.remedy()
-                .filter(advice -> advice.contains(TOKEN))
-                .map(advice -> advice.endsWith(".") ? advice.substring(0, advice.length() - 1) : advice)
-                .map(advice -> fault.advising(advice.replace(TOKEN, parameter) + ", where " + parameter
-                        + " is a routine parameter that receives the claim's epoch"))
-                .orElse(fault);
+    /** Names the conditional elements of a mapper. iBATIS 2 has too many to list. */
+    public static String dynamicElement(Notation notation) {
+        return notation == Notation.SQL_MAP ? "dynamic element" : "<if> or <choose>";
     }
 
     private static String preposition(String kind) {
@@ -287,18 +234,19 @@ public final class Messages {
         };
     }
 
-    public static String predicate(FencedTable table) {
+    /** Returns the condition that fences a write, with {@code epoch} as the parameter. */
+    public static String predicate(FencedTable table, String epoch) {
+        return comparison(table) + epoch;
+    }
+
+    private static Advice withPredicate(String text, FencedTable table) {
+        return Advice.of(text + comparison(table)).appendEpoch();
+    }
+
+    private static String comparison(FencedTable table) {
         return switch (table.comparison()) {
-            case STRICT -> table.epochColumn() + " < :epoch";
-            case REENTRANT -> table.epochColumn() + " <= :epoch";
+            case STRICT -> table.epochColumn() + " < ";
+            case REENTRANT -> table.epochColumn() + " <= ";
         };
-    }
-
-    private static String allow(TableName table) {
-        return allow(table.toString());
-    }
-
-    private static String allow(String tables) {
-        return "-- fencing:allow " + tables + " because <reason>";
     }
 }

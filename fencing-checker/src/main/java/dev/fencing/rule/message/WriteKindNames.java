@@ -3,7 +3,7 @@ package dev.fencing.rule.message;
 import dev.fencing.write.Write;
 import java.util.stream.Stream;
 
-/** What users call the kinds of writes. */
+/** The names of the statement kinds in messages and reports. */
 public final class WriteKindNames {
 
     private WriteKindNames() {}

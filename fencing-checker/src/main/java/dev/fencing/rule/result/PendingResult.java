@@ -1,32 +1,35 @@
 package dev.fencing.rule.result;
 
-import dev.fencing.rule.context.ParsedScript;
+import dev.fencing.rule.message.Diagnostic;
+import dev.fencing.rule.message.WriteKindNames;
+import dev.fencing.rule.parse.ParsedScript;
 import dev.fencing.sql.Tokens;
 import dev.fencing.table.TableName;
+import dev.fencing.write.Write;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What is to be said of a place, before the allowances are looked at.
+ * The result for one write or schema change, before allowances are applied.
  *
- * @param statement the index of its statement in the unit
- * @param start where it stands in the source
- * @param end where the words that a finding points at end
- * @param extents the SQL concerned; several if dynamic SQL has alternatives
- * @param tables the declared tables concerned; several if it may be any of them, none if nothing is known
- * @param kind the kind of statement, if it writes
- * @param fault what is wrong; empty for a write that is right
+ * @param statement the index of its statement in the script
+ * @param start the source offset at which a finding starts
+ * @param end the source offset at which a finding ends
+ * @param extents the SQL that identifies the finding; several if dynamic SQL has alternatives
+ * @param tables the declared tables that it may affect; empty if the target is unknown
+ * @param kind the statement kind, if it is a write
+ * @param diagnostic the violation; empty if the write is correct
  */
 public record PendingResult(
-        ParsedScript unit,
+        ParsedScript script,
         int statement,
         int start,
         int end,
         List<Extent> extents,
         List<TableName> tables,
         Optional<String> kind,
-        Optional<Diagnostic> fault) {
+        Optional<Diagnostic> diagnostic) {
 
     public PendingResult {
         extents = List.copyOf(extents);
@@ -40,21 +43,35 @@ public record PendingResult(
             Tokens extent,
             List<TableName> tables,
             Optional<String> kind,
-            Optional<Diagnostic> fault) {
-        this(step.unit(), step.index(), start, end, List.of(Extent.of(extent)), tables, kind, fault);
+            Optional<Diagnostic> diagnostic) {
+        this(step.script(), step.index(), start, end, List.of(Extent.of(extent)), tables, kind, diagnostic);
     }
 
-    public PendingResult with(Optional<String> newKind, Optional<Diagnostic> newFault) {
-        return new PendingResult(unit, statement, start, end, extents, tables, newKind, newFault);
+    /** Creates the result for a write. Its range runs from the verb to the end of the table name. */
+    public static PendingResult ofWrite(
+            ParsedScript.Step step, Write write, List<TableName> tables, Optional<Diagnostic> diagnostic) {
+        Tokens last = write.at().part(0, Math.min(1, write.at().size()));
+        Optional<String> kind = Optional.empty();
+        if (write instanceof Write.ToTable toTable) {
+            kind = Optional.of(WriteKindNames.of(toTable));
+            last = toTable.target().written().isEmpty() ? last : toTable.target().written();
+        }
+        int start = ParsedScript.start(write.at());
+        int end = Math.max(start, ParsedScript.end(last));
+        return new PendingResult(step, start, end, step.statement().extentOf(write), tables, kind, diagnostic);
+    }
+
+    public PendingResult with(Optional<String> newKind, Optional<Diagnostic> newDiagnostic) {
+        return new PendingResult(script, statement, start, end, extents, tables, newKind, newDiagnostic);
     }
 
     /** Merges two results for the same write: the first violation wins, and covers the SQL of both. */
     PendingResult or(PendingResult other) {
-        if (!isWrong() || !other.isWrong()) {
-            return isWrong() ? this : other;
+        if (!isViolation() || !other.isViolation()) {
+            return isViolation() ? this : other;
         }
         return new PendingResult(
-                unit,
+                script,
                 statement,
                 start,
                 end,
@@ -63,10 +80,10 @@ public record PendingResult(
                         .toList(),
                 tables,
                 kind,
-                fault);
+                diagnostic);
     }
 
-    /** Two places are two, even if the same is to be said of both. */
+    /** Compares by identity, because two separate writes may have the same result. */
     @Override
     public boolean equals(Object other) {
         return this == other;
@@ -77,11 +94,11 @@ public record PendingResult(
         return System.identityHashCode(this);
     }
 
-    public boolean isWrong() {
-        return fault.isPresent();
+    public boolean isViolation() {
+        return diagnostic.isPresent();
     }
 
-    /** The table that the finding names: only if there is no doubt which it is. */
+    /** Returns the table that the finding names, if there is exactly one candidate. */
     public Optional<TableName> table() {
         return tables.size() == 1 ? Optional.of(tables.get(0)) : Optional.empty();
     }

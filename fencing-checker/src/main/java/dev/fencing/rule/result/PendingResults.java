@@ -1,7 +1,9 @@
 package dev.fencing.rule.result;
 
 import dev.fencing.rule.Rule;
-import dev.fencing.rule.context.ParsedScript;
+import dev.fencing.rule.message.Diagnostic;
+import dev.fencing.rule.parse.ParsedScript.Step;
+import dev.fencing.rule.parse.ParsedScript;
 import dev.fencing.table.TableName;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,16 +14,16 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Collects the results for the writes of a history, one for each write, in little memory. */
+/** Collects one result for each write, and bounds the memory that the inserts of a database dump need. */
 public final class PendingResults {
 
-    /** How many inserts of one text get a finding each, per rule and table. A dump can have millions. */
-    static final int MOST_INSERT_FINDINGS = 10_000;
+    /** How many inserts in one script get their own finding, per rule and table. A dump can have millions. */
+    static final int MAX_INSERT_FINDINGS = 10_000;
 
     private static final String SUMMARY = String.format(
             Locale.ROOT,
             "More than %,d inserts into this table break the rule. This finding covers all the remaining ones.",
-            MOST_INSERT_FINDINGS);
+            MAX_INSERT_FINDINGS);
 
     private static final Set<String> INSERTS = Set.of("INSERT", "UPSERT", "REPLACE", "INSERT OR REPLACE");
 
@@ -37,11 +39,11 @@ public final class PendingResults {
 
     private record Site(int start, List<TableName> tables) {}
 
-    private record Group(ParsedScript unit, Rule rule, List<TableName> tables) {}
+    private record Group(ParsedScript script, Rule rule, List<TableName> tables) {}
 
     /** Starts a statement, or the next chunk of its rows. */
     public void begin(ParsedScript.Step next) {
-        laterChunk = step != null && step.unit().equals(next.unit()) && step.index() == next.index();
+        laterChunk = step != null && step.script().equals(next.script()) && step.index() == next.index();
         if (!laterChunk && !current.isEmpty()) {
             current = new HashMap<>();
         }
@@ -53,12 +55,12 @@ public final class PendingResults {
      *
      * @param alternative whether an earlier result at the same position is for the same write
      */
-    public void add(PendingResult draft, boolean alternative) {
-        Integer same = current.putIfAbsent(new Site(draft.start(), draft.tables()), all.size());
-        if (same != null && (alternative || laterChunk)) {
-            all.set(same, all.get(same).or(draft));
+    public void add(PendingResult result, boolean alternative) {
+        Integer earlier = current.putIfAbsent(new Site(result.start(), result.tables()), all.size());
+        if (earlier != null && (alternative || laterChunk)) {
+            all.set(earlier, all.get(earlier).or(result));
         } else {
-            all.add(bounded(draft));
+            all.add(limited(result));
         }
     }
 
@@ -66,31 +68,28 @@ public final class PendingResults {
         return all;
     }
 
-    /**
-     * Past the limit, inserts share one fault, for which {@link dev.fencing.rule.allowance.Allowances} reports one
-     * finding.
-     */
-    private PendingResult bounded(PendingResult draft) {
-        if (!draft.isWrong() || draft.kind().filter(INSERTS::contains).isEmpty()) {
-            return draft;
+    /** Past the limit, inserts share one diagnostic, for which {@link ScriptFindings} reports one finding. */
+    private PendingResult limited(PendingResult result) {
+        if (!result.isViolation() || result.kind().filter(INSERTS::contains).isEmpty()) {
+            return result;
         }
-        Diagnostic fault = draft.fault().orElseThrow();
-        Group group = new Group(draft.unit(), fault.rule(), draft.tables());
-        if (inserts.merge(group, 1, Integer::sum) <= MOST_INSERT_FINDINGS) {
-            return draft;
+        Diagnostic diagnostic = result.diagnostic().orElseThrow();
+        Group group = new Group(result.script(), diagnostic.rule(), result.tables());
+        if (inserts.merge(group, 1, Integer::sum) <= MAX_INSERT_FINDINGS) {
+            return result;
         }
-        return draft.with(
-                draft.kind(),
+        return result.with(
+                result.kind(),
                 summaries.computeIfAbsent(
                         group,
-                        g -> Optional.of(
+                        key -> Optional.of(
                                 Diagnostic.of(
-                                        fault.rule(),
+                                        diagnostic.rule(),
                                         SUMMARY,
                                         "Correct the inserts, or allow the file: -- fencing:allow-file <table> because <reason>"))));
     }
 
-    public static boolean isSummary(Diagnostic fault) {
-        return fault.message().equals(SUMMARY);
+    public static boolean isSummary(Diagnostic diagnostic) {
+        return diagnostic.message().equals(SUMMARY);
     }
 }

@@ -2,140 +2,116 @@ package dev.fencing.rule.result;
 
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
+import dev.fencing.rule.Notation;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.WriteSite;
+import dev.fencing.rule.message.Messages;
 import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What is wrong with a statement that can come to several texts: said once, whichever of them it is wrong in. */
+/** Combines results. A problem in several variants of a dynamic statement is reported once. */
 public final class ResultMerger {
 
-    private static final String SOMETIMES =
-            " Only some variants of this dynamic SQL are affected: the fence must not depend on an <if>"
-                    + " or <choose>.";
+    /** The rules that can apply to the variants of one write, most important first. Other rules precede all of them. */
+    private static final List<Rule> PRECEDENCE = List.of(
+            Rule.UnverifiableWrite, Rule.UnfencedWrite, Rule.IndirectWrite, Rule.UnfencedClaim, Rule.UnfencedAcknowledgement,
+            Rule.MissingEpochPredicate, Rule.EpochNotFromClaim, Rule.EpochNotAdvanced, Rule.EpochReset, Rule.UnparsableSql, Rule.UnfencedInsert);
 
     private ResultMerger() {}
 
-    /**
-     * The results of all texts of one statement as one. The statement is an element of XML, so that no edit of a text
-     * is one of the file.
-     */
-    public static CheckResult merged(List<CheckResult> variants) {
-        CheckResult merged = inAll(variants, List.of(Rule.UnusedAllowance));
-        List<Finding> findings = first(merged.findings()).stream()
-                .map(finding -> isInEach(finding, variants) ? finding : sometimes(finding))
-                .map(ResultMerger::inXml)
+    /** Merges the results of all variants of a mapper statement. Edits are dropped, because an edit of one variant does not apply to the XML. */
+    public static CheckResult merged(List<CheckResult> variants, Notation notation) {
+        CheckResult merged = union(variants, List.of(Rule.UnusedAllowance));
+        List<Finding> findings = mostImportant(merged.findings()).stream()
+                .map(finding -> affectsEveryVariant(finding, variants) ? finding : forSomeVariants(finding, notation))
+                .map(ResultMerger::escapedForXml)
                 .toList();
-        return new CheckResult(findings, worst(merged.sites()));
+        return new CheckResult(findings, worstStatus(merged.sites()));
     }
 
-    /** Whether something is wrong with each of the texts in the same place, if not the same thing. */
-    private static boolean isInEach(Finding finding, List<CheckResult> variants) {
+    /** Whether every variant has a finding for the same position and table, under any rule. */
+    private static boolean affectsEveryVariant(Finding finding, List<CheckResult> variants) {
         return variants.stream()
-                .allMatch(v -> v.findings().stream()
-                        .anyMatch(f -> f.start() == finding.start() && f.table().equals(finding.table())));
+                .allMatch(variant -> variant.findings().stream()
+                        .anyMatch(each -> each.start() == finding.start() && each.table().equals(finding.table())));
     }
 
-    private static Finding sometimes(Finding finding) {
+    private static Finding forSomeVariants(Finding finding, Notation notation) {
         return new Finding(
                 finding.rule(),
                 finding.path(),
                 finding.start(),
                 finding.end(),
                 finding.table(),
-                finding.message() + SOMETIMES,
+                finding.message() + " " + Messages.onlySomeVariants(notation),
                 finding.remedy(),
                 List.of(),
                 finding.statement());
     }
 
-    /** The remedy is to be written into XML, where a bare {@code <} begins an element. */
-    private static Finding inXml(Finding finding) {
+    /** Users copy the fix into XML, where a bare {@code <} starts an element. */
+    private static Finding escapedForXml(Finding finding) {
         return finding.remedy()
-                .map(remedy -> finding.saying(finding.message(), escaped(remedy)))
+                .map(fix -> finding.saying(finding.message(), escaped(fix)))
                 .orElse(finding);
     }
 
-    private static String escaped(String remedy) {
-        return remedy.replace(" < ", " &lt; ").replace(" <= ", " &lt;= ");
+    private static String escaped(String fix) {
+        return fix.replace(" < ", " &lt; ").replace(" <= ", " &lt;= ");
     }
 
-    /** All results, with findings of some rules kept only where each result has them. */
-    public static CheckResult inAll(List<CheckResult> results, List<Rule> rules) {
+    /** Returns the distinct findings. A finding of one of the given rules is kept only if every result has it. */
+    private static CheckResult union(List<CheckResult> results, List<Rule> rules) {
         Map<Finding, Finding> distinct = new LinkedHashMap<>();
-        results.forEach(r -> r.findings().forEach(f -> distinct.merge(f, f, Finding::alsoCovering)));
+        results.forEach(result -> result.findings().forEach(each -> distinct.merge(each, each, Finding::alsoCovering)));
         List<Finding> findings = distinct.values().stream()
-                .filter(f -> !rules.contains(f.rule()) || isInAll(f, results))
+                .filter(each -> !rules.contains(each.rule()) || isInAll(each, results))
                 .toList();
         return new CheckResult(findings, all(results).sites());
     }
 
     private static boolean isInAll(Finding finding, List<CheckResult> results) {
         return results.stream()
-                .allMatch(r -> r.findings().stream()
-                        .anyMatch(f -> f.rule() == finding.rule() && f.start() == finding.start()));
+                .allMatch(result -> result.findings().stream()
+                        .anyMatch(each -> each.rule() == finding.rule() && each.start() == finding.start()));
     }
 
-    /**
-     * One finding a place and table: the gravest, as the rules are ordered for a single text. That one of the texts is
-     * no SQL, or assigns nothing but the epoch, says less than what is wrong with the others.
-     */
-    private static List<Finding> first(List<Finding> findings) {
-        Map<String, Finding> places = new LinkedHashMap<>();
+    /** Keeps the most important finding for each position and table. A variant that is invalid SQL, or that sets only the epoch, is less informative than a problem in the other variants. */
+    private static List<Finding> mostImportant(List<Finding> findings) {
+        Map<String, Finding> byPosition = new LinkedHashMap<>();
         for (Finding finding : findings) {
-            places.merge(
+            byPosition.merge(
                     finding.start() + finding.table().orElse(""),
                     finding,
                     (one, other) ->
                             rank(one.rule()) <= rank(other.rule()) ? one.alsoCovering(other) : other.alsoCovering(one));
         }
-        return List.copyOf(places.values());
+        return List.copyOf(byPosition.values());
     }
 
     private static int rank(Rule rule) {
-        return RANKS.getOrDefault(rule, 0);
-    }
+        return PRECEDENCE.indexOf(rule);
+}
 
-    private static final Map<Rule, Integer> RANKS = ranks();
-
-    private static Map<Rule, Integer> ranks() {
-        Map<Rule, Integer> ranks = new EnumMap<>(Rule.class);
-        List.of(
-                        Rule.UnverifiableWrite,
-                        Rule.UnfencedWrite,
-                        Rule.IndirectWrite,
-                        Rule.UnfencedClaim,
-                        Rule.UnfencedAcknowledgement,
-                        Rule.MissingEpochPredicate,
-                        Rule.EpochNotFromClaim,
-                        Rule.EpochNotAdvanced,
-                        Rule.EpochReset,
-                        Rule.UnparsableSql,
-                        Rule.UnfencedInsert)
-                .forEach(rule -> ranks.put(rule, ranks.size() + 1));
-        return ranks;
-    }
-
-    /** One site a write: violating if any text is, allowed if any needs to be. */
-    private static List<WriteSite> worst(List<WriteSite> sites) {
-        Map<String, WriteSite> places = new HashMap<>();
+    /** Keeps one site for each write: violating if any variant is, otherwise allowed if any variant is. */
+    private static List<WriteSite> worstStatus(List<WriteSite> sites) {
+        Map<String, WriteSite> byPosition = new HashMap<>();
         for (WriteSite site : sites) {
-            places.merge(
+            byPosition.merge(
                     site.start() + site.kind() + site.table(),
                     site,
                     (one, other) -> Comparator.comparing(WriteSite::status).compare(one, other) >= 0 ? one : other);
         }
-        return List.copyOf(places.values());
+        return List.copyOf(byPosition.values());
     }
 
-    /** All results, one after the other. */
+    /** Concatenates results. */
     public static CheckResult all(List<CheckResult> results) {
         return new CheckResult(
-                results.stream().flatMap(r -> r.findings().stream()).toList(),
-                results.stream().flatMap(r -> r.sites().stream()).toList());
+                results.stream().flatMap(result -> result.findings().stream()).toList(),
+                results.stream().flatMap(result -> result.sites().stream()).toList());
     }
 }

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Reports writes that look correct but are not proved, and withdraws their classification as fenced. */
+/** Reports writes that look correct but are not proved, and changes their status from fenced to violating. */
 public final class UnprovedWrites {
 
     private UnprovedWrites() {}

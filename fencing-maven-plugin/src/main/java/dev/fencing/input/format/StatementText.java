@@ -36,6 +36,6 @@ public final class StatementText {
     public static boolean isOne(SqlText text, DialectChoice dialects, String path) {
         return mayWrite(text.text())
                 && mayWrite(PLACEHOLDER.matcher(text.text()).replaceAll("?"))
-                && Sentences.writes(text, dialects.of(path, text));
+                && Sentences.containsWrite(text, dialects.of(path, text));
     }
 }

@@ -5,10 +5,9 @@ import dev.fencing.code.state.MethodState;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Parameter;
 import dev.fencing.code.value.Callee;
-import dev.fencing.code.value.Placeholders;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.code.value.Value;
-import dev.fencing.text.Alternative;
+import dev.fencing.rule.parse.Placeholders;
 import dev.fencing.text.Expansion;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -85,9 +84,9 @@ public final class WrapperArguments {
         }
     }
 
-    private static boolean takes(SqlUse use, int values) {
+    private boolean takes(SqlUse use, int values) {
         return Expansion.of(use.text()).stream()
-                .map(Alternative::atUse)
+                .map(each -> body.module().sql().parse(each.atUse()))
                 .allMatch(text -> Placeholders.in(text).count() == values);
     }
 }

@@ -1,16 +1,16 @@
 package dev.fencing.code.models.orm;
 
-import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.code.models.mapping.Entities.Entity;
+import dev.fencing.code.models.mapping.Entities;
 import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.FenceChecker;
 import dev.fencing.rule.Finding;
-import dev.fencing.rule.JavaPlace;
 import dev.fencing.rule.JavaPlace.Permission;
+import dev.fencing.rule.JavaPlace;
 import dev.fencing.rule.Notation;
 import dev.fencing.rule.WriteContext;
 import dev.fencing.rule.WriteSite;
-import dev.fencing.sql.SqlSource;
+import dev.fencing.rule.check.SqlChecker;
+import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.sql.SqlText;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
@@ -49,7 +49,7 @@ public final class EntityQueries {
             Map<TableName, ClaimEntity> claims,
             Map<TableName, String> epochs,
             Declarations declarations,
-            FenceChecker checker) {}
+            SqlChecker checker) {}
 
     private final Written changed;
     private final Written deleted;
@@ -106,7 +106,7 @@ public final class EntityQueries {
         }
         Declarations declarations = new Declarations(
                 asTables, claims.values().stream().map(ClaimEntity::asTable).toList());
-        return new Written(tables, claims, epochs, declarations, new FenceChecker(declarations, today));
+        return new Written(tables, claims, epochs, declarations, new SqlChecker(declarations, today));
     }
 
     /** Translates the tables in a context to the entities that are mapped to them. */
@@ -128,8 +128,8 @@ public final class EntityQueries {
     }
 
     /** Checks a query. The findings name the tables of its entities. */
-    public CheckResult check(SqlSource source, JavaPlace place) {
-        Written written = KEEPS_ROWS.matcher(source.text().text()).lookingAt() ? changed : deleted;
+    public CheckResult check(String path, ParsedSql query, JavaPlace place) {
+        Written written = KEEPS_ROWS.matcher(query.text().text()).lookingAt() ? changed : deleted;
         JavaPlace inEntities = new JavaPlace(
                 permission(place.permission(), written),
                 place.claims(),
@@ -138,8 +138,8 @@ public final class EntityQueries {
                 place.bindings(),
                 place.method(),
                 inEntities(place.context()));
-        SqlSource plain = new SqlSource(source.path(), plain(source.text(), written), source.dialect());
-        CheckResult found = written.checker().java(plain, inEntities, Notation.ENTITIES);
+        ParsedSql plain = query.rewrittenAs(plain(query.text(), written));
+        CheckResult found = written.checker().java(path, plain, inEntities, Notation.ENTITIES);
         return new CheckResult(
                 found.findings().stream().map(each -> inTables(each, written)).toList(),
                 found.sites().stream().map(each -> inTables(each, written)).toList());
@@ -150,12 +150,12 @@ public final class EntityQueries {
      *
      * @param asSql what was found in it as SQL
      */
-    public CheckResult inEither(SqlSource source, JavaPlace place, CheckResult asSql) {
+    public CheckResult inEither(String path, ParsedSql query, JavaPlace place, CheckResult asSql) {
         boolean right = asSql.isAccepted() && !asSql.sites().isEmpty();
         if (right || declarations().isEmpty()) {
             return asSql;
         }
-        CheckResult asQuery = check(source, place);
+        CheckResult asQuery = check(path, query, place);
         boolean isQuery = !asQuery.sites().isEmpty();
         boolean isSql = !asSql.findings().isEmpty();
         return isQuery && (!isSql || asQuery.findings().isEmpty()) ? asQuery : asSql;

@@ -1,13 +1,14 @@
 package dev.fencing.rule.check;
 
 import dev.fencing.rule.Rule;
-import dev.fencing.rule.allowance.AllowanceComment;
 import dev.fencing.rule.context.DeclaredTable;
 import dev.fencing.rule.context.DeclaredTables;
-import dev.fencing.rule.context.ParsedScript;
-import dev.fencing.rule.context.ProtectionTimeline;
+import dev.fencing.rule.context.TableResolver;
 import dev.fencing.rule.context.WriteMentions;
-import dev.fencing.rule.result.Diagnostic;
+import dev.fencing.rule.context.WrittenTable;
+import dev.fencing.rule.message.AllowanceSyntax;
+import dev.fencing.rule.message.Diagnostic;
+import dev.fencing.rule.parse.ParsedScript;
 import dev.fencing.rule.result.PendingResult;
 import dev.fencing.schema.Schema;
 import dev.fencing.sql.Limit;
@@ -25,71 +26,71 @@ import java.util.function.Predicate;
  * Reports SQL that exceeds a {@link Limit}: {@code UnparsableSql} if it names a protected table in one statement with a
  * write verb, otherwise {@code UnreadInput} if it may write. It looks only at words, including those in strings.
  */
-final class LimitCheck {
+final class LimitRules {
 
-    private static final String REMEDY = "Split or simplify the statement, or allow it: " + AllowanceComment.FORM;
+    private static final String ADVICE = "Split or simplify the statement, or allow it: " + AllowanceSyntax.FORM;
 
-    private final DeclaredTables guards;
-    private final ProtectionTimeline protection;
+    private final DeclaredTables declaredTables;
+    private final TableResolver resolver;
 
     /** Many statements can share the same unread assignments, which are scanned once. */
     private final IdentityHashMap<List<Tokens>, WriteMentions> scans = new IdentityHashMap<>();
 
-    LimitCheck(DeclaredTables guards, ProtectionTimeline protection) {
-        this.guards = guards;
-        this.protection = protection;
+    LimitRules(DeclaredTables declaredTables, TableResolver resolver) {
+        this.declaredTables = declaredTables;
+        this.resolver = resolver;
     }
 
     /**
-     * Returns the findings for unread SQL, one for each table.
+     * Returns the results for unread SQL, one for each table.
      *
-     * @param counts which declared tables are protected at this point
+     * @param isProtected which declared tables are protected at this point
      * @param isSql whether the text is known to be executed; if not, only errors are reported
      */
     List<PendingResult> check(
-            ParsedScript.Step step, Write.Unread unread, Schema now, Predicate<DeclaredTable> counts, boolean isSql) {
+            ParsedScript.Step step, Write.Unread unread, Schema schema, Predicate<DeclaredTable> isProtected, boolean isSql) {
         List<WriteMentions> found = unread.parts().stream()
-                .map(part -> scans.computeIfAbsent(part, p -> scan(p, now)))
+                .map(part -> scans.computeIfAbsent(part, key -> scan(key, schema)))
                 .toList();
-        List<PendingResult> errors = guards.all().stream()
-                .filter(counts)
-                .filter(guard -> found.stream().anyMatch(scan -> scan.tables().contains(guard)))
+        List<PendingResult> errors = declaredTables.all().stream()
+                .filter(isProtected)
+                .filter(table -> found.stream().anyMatch(scan -> scan.tables().contains(table)))
                 .map(DeclaredTable::name)
                 .distinct()
-                .map(table -> draft(step, unread, unread.limit(), List.of(table)))
+                .map(table -> result(step, unread, unread.limit(), List.of(table)))
                 .toList();
         boolean mayWrite = unread.executed() || found.stream().anyMatch(WriteMentions::mayWrite);
-        return errors.isEmpty() && mayWrite && isSql && guards.all().stream().anyMatch(counts)
-                ? List.of(draft(step, unread, unread.limit(), List.of()))
+        return errors.isEmpty() && mayWrite && isSql && declaredTables.all().stream().anyMatch(isProtected)
+                ? List.of(result(step, unread, unread.limit(), List.of()))
                 : errors;
     }
 
-    /** Returns the finding for a write whose target could not be followed to its tables. */
+    /** Reports a write through a chain of views or synonyms that is too long to follow. */
     Optional<PendingResult> checkTarget(
-            ParsedScript.Step step, Write write, Schema now, Predicate<DeclaredTable> counts) {
+            ParsedScript.Step step, Write write, Schema schema, Predicate<DeclaredTable> isProtected) {
         boolean exceeds = write instanceof Write.ToTable toTable
                 && toTable.target().name() instanceof Target.Name.Known known
-                && now.exceedsLimit(known.table());
-        return exceeds && guards.all().stream().anyMatch(counts)
-                ? Optional.of(draft(step, write, Limit.ALIAS_DEPTH, List.of()))
+                && schema.exceedsLimit(known.table());
+        return exceeds && declaredTables.all().stream().anyMatch(isProtected)
+                ? Optional.of(result(step, write, Limit.ALIAS_DEPTH, List.of()))
                 : Optional.empty();
     }
 
-    private WriteMentions scan(List<Tokens> parts, Schema now) {
+    private WriteMentions scan(List<Tokens> parts, Schema schema) {
         return WriteMentions.in(
                 parts.stream()
                         .map(part -> CharBuffer.wrap(part.text().chars(), part.start(), part.end()))
                         .toList(),
-                name -> protection.written(name, now).stream()
-                        .map(ProtectionTimeline.Hit::guard)
+                name -> resolver.written(name, schema).stream()
+                        .map(WrittenTable::declared)
                         .toList());
     }
 
-    private static PendingResult draft(ParsedScript.Step step, Write write, Limit limit, List<TableName> tables) {
+    private static PendingResult result(ParsedScript.Step step, Write write, Limit limit, List<TableName> tables) {
         String message = "This SQL may write "
                 + (tables.isEmpty() ? "a protected table" : tables.get(0).toString())
                 + " and was not analysed: it exceeds the limit of " + limit.description() + ".";
-        Diagnostic fault = Diagnostic.of(tables.isEmpty() ? Rule.UnreadInput : Rule.UnparsableSql, message, REMEDY);
+        Diagnostic diagnostic = Diagnostic.of(tables.isEmpty() ? Rule.UnreadInput : Rule.UnparsableSql, message, ADVICE);
         Tokens at = write.at();
         return new PendingResult(
                 step,
@@ -98,6 +99,6 @@ final class LimitCheck {
                 step.statement().extentOf(write),
                 tables,
                 tables.isEmpty() ? Optional.empty() : Optional.of("statement"),
-                Optional.of(fault));
+                Optional.of(diagnostic));
     }
 }

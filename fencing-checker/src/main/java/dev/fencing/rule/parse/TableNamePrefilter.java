@@ -1,4 +1,4 @@
-package dev.fencing.rule.context;
+package dev.fencing.rule.parse;
 
 import dev.fencing.sql.Chars;
 import dev.fencing.sql.SqlText;
@@ -12,15 +12,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Says quickly of most texts that nothing in them can concern a declared table: they name none, run no other text, and
- * allow nothing.
+ * Rules out most texts without parsing them. A text is irrelevant if it names no declared table, executes no dynamic SQL and has no allowance.
  *
- * <p>One pass over the characters; each word costs one look into a table, however many names there are.
+ * <p>It makes one pass over the characters, with one hash lookup per word, however many tables are declared.
  */
 public final class TableNamePrefilter {
 
-    /** Words that run text which cannot be seen. */
-    static final List<String> EXECUTING = List.of(
+    /** The words that execute dynamic SQL. */
+    public static final List<String> EXECUTING = List.of(
             "exec",
             "execute",
             "prepare",
@@ -36,10 +35,10 @@ public final class TableNamePrefilter {
             "dbms_parallel_execute",
             "gexec");
 
-    /** Words that begin an allowance. */
-    private static final List<String> ALLOWING = List.of("fencing", "fence", "fenced");
+    /** The words that can start an allowance comment. */
+    private static final List<String> ALLOWANCE_PREFIXES = List.of("fencing", "fence", "fenced");
 
-    /** Words that a table's name follows. What follows them without being a name is only known at run time. */
+    /** The keywords that precede a table name. A placeholder after one of them may be any table. */
     private static final List<String> BEFORE_TABLE = List.of(
             "update",
             "into",
@@ -54,35 +53,35 @@ public final class TableNamePrefilter {
             "copy",
             "join");
 
-    private final Map<Integer, List<String>> always = new HashMap<>();
+    private final Map<Integer, List<String>> relevantWords = new HashMap<>();
     private final Map<Integer, List<String>> beforeTable = new HashMap<>();
-    private final List<String> odd = new ArrayList<>();
+    private final List<String> unusualNames = new ArrayList<>();
 
     private TableNamePrefilter() {}
 
-    /** @param names names of tables without their schemas, in lower case */
-    public static TableNamePrefilter to(Set<String> names) {
-        TableNamePrefilter relevance = new TableNamePrefilter();
-        Stream.concat(EXECUTING.stream(), ALLOWING.stream()).forEach(word -> put(relevance.always, word));
-        BEFORE_TABLE.forEach(word -> put(relevance.beforeTable, word));
+    /** @param names the table names in lower case, without schemas */
+    public static TableNamePrefilter forNames(Set<String> names) {
+        TableNamePrefilter prefilter = new TableNamePrefilter();
+        Stream.concat(EXECUTING.stream(), ALLOWANCE_PREFIXES.stream()).forEach(word -> put(prefilter.relevantWords, word));
+        BEFORE_TABLE.forEach(word -> put(prefilter.beforeTable, word));
         for (String name : names) {
-            boolean word = !name.isEmpty() && name.chars().allMatch(c -> isWord((char) c));
+            boolean word = !name.isEmpty() && name.chars().allMatch(c -> isWordPart((char) c));
             if (word) {
-                put(relevance.always, name);
+                put(prefilter.relevantWords, name);
             } else {
-                relevance.odd.add(name);
+                prefilter.unusualNames.add(name);
             }
         }
-        return relevance;
+        return prefilter;
     }
 
-    public boolean mayMatter(Chars text) {
+    public boolean mayBeRelevant(Chars text) {
         int length = text.length();
         int i = 0;
         while (i < length) {
             char c = text.charAt(i);
-            if (!isWord(c)) {
-                // ${prefix}name, #{…}, {0}, %s: part of a name may be missing. U&"…": it may be written in escapes.
+            if (!isWordPart(c)) {
+                // With ${prefix}, #{…}, {0} or %s, part of a name may be missing. With U&"…", it may be escaped.
                 boolean hole = c == SqlText.HOLE
                         || (c == '{' && i > 0 && (text.charAt(i - 1) == '$' || text.charAt(i - 1) == '#'))
                         || (c == '%' && i + 1 < length && "sS123456789".indexOf(text.charAt(i + 1)) >= 0)
@@ -95,24 +94,24 @@ public final class TableNamePrefilter {
             }
             int start = i;
             int hash = 0;
-            while (i < length && isWord(text.charAt(i))) {
+            while (i < length && isWordPart(text.charAt(i))) {
                 hash = 31 * hash + lower(text.charAt(i));
                 i++;
             }
-            if (has(always, hash, text, start, i)) {
+            if (has(relevantWords, hash, text, start, i)) {
                 return true;
             }
-            if (has(beforeTable, hash, text, start, i) && isUnknown(text, i)) {
+            if (has(beforeTable, hash, text, start, i) && isFollowedByPlaceholder(text, i)) {
                 return true;
             }
         }
-        return odd.stream()
+        return unusualNames.stream()
                 .anyMatch(name -> IntStream.rangeClosed(0, length)
                         .anyMatch(at -> text.regionMatches(true, at, name, 0, name.length())));
     }
 
-    /** Whether the next thing in the text is a placeholder rather than a name. */
-    private static boolean isUnknown(Chars text, int from) {
+    /** Whether a placeholder follows instead of a name. */
+    private static boolean isFollowedByPlaceholder(Chars text, int from) {
         int i = from;
         while (i < text.length() && Character.isWhitespace(text.charAt(i))) {
             i++;
@@ -121,12 +120,12 @@ public final class TableNamePrefilter {
     }
 
     private static boolean has(Map<Integer, List<String>> words, int hash, Chars text, int start, int end) {
-        List<String> same = words.get(hash);
-        if (same == null) {
+        List<String> candidates = words.get(hash);
+        if (candidates == null) {
             return false;
         }
         String word = text.substring(start, end).toLowerCase(Locale.ROOT);
-        return same.contains(word);
+        return candidates.contains(word);
     }
 
     private static void put(Map<Integer, List<String>> words, String word) {
@@ -134,14 +133,14 @@ public final class TableNamePrefilter {
         for (int i = 0; i < word.length(); i++) {
             hash = 31 * hash + lower(word.charAt(i));
         }
-        words.computeIfAbsent(hash, h -> new ArrayList<>(1)).add(word);
+        words.computeIfAbsent(hash, key -> new ArrayList<>(1)).add(word);
     }
 
     private static int lower(char c) {
         return c < 128 ? (c >= 'A' && c <= 'Z' ? c + 32 : c) : Character.toLowerCase(c);
     }
 
-    private static boolean isWord(char c) {
+    private static boolean isWordPart(char c) {
         return (c >= 'a' && c <= 'z')
                 || (c >= 'A' && c <= 'Z')
                 || (c >= '0' && c <= '9')

@@ -1,10 +1,7 @@
-package dev.fencing.code.value;
+package dev.fencing.rule.parse;
 
-import dev.fencing.sql.SqlText;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
-import dev.fencing.sql.dialect.Dialects;
-import dev.fencing.sql.lex.Lexer;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -21,14 +18,14 @@ public record Placeholders(int count, int beforeGaps, int afterGaps) {
         this(count, count, count);
     }
 
-    public static Placeholders in(SqlText statement) {
+    public static Placeholders in(ParsedSql statement) {
         Set<String> names = new HashSet<>();
         int count = 0;
         int firstGap = Integer.MAX_VALUE;
         int lastGap = 0;
         boolean pastTable = false;
         boolean operand = false;
-        for (Token token : Lexer.tokens(statement, Dialects.detect(statement)).list()) {
+        for (Token token : statement.tokens().list()) {
             pastTable |= token.is("SET") || token.is("WHERE") || token.is("VALUES");
             if (token.kind() == TokenKind.PARAMETER && (token.value().isEmpty() || names.add(token.value()))) {
                 count++;

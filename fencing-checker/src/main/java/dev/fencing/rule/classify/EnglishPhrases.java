@@ -7,14 +7,11 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Tells what people say from the clauses of a statement. They put words side by side where every database wants an
- * operator or a comma between them: "where the shelf is empty", "SET quantity = 0 failed for 17".
- */
-final class Phrases {
+/** Detects English inside SQL clauses. English has adjacent words where SQL needs an operator or a comma between them, as in "where the shelf is empty" or "SET quantity = 0 failed for 17". */
+final class EnglishPhrases {
 
-    /** What stands beside a value, or between two, in the expressions of some database. */
-    private static final Set<String> IN_EXPRESSIONS = words("""
+    /** The keywords that can appear next to a value in an expression of some database. */
+    private static final Set<String> EXPRESSION_KEYWORDS = words("""
             and or xor not is isnull notnull null true false unknown in any all some exists between like ilike rlike
             regexp glob match similar to escape sounds overlaps member of contains operator div mod binary collate
             uescape distinct default prior unique case when then else end cast as array row current next value
@@ -22,36 +19,36 @@ final class Phrases {
             millisecond milliseconds microsecond microseconds date time timestamp zone at with without local
             precision varying over within filter ignore respect nulls keep json""");
 
-    /** What is behind IS in some database. */
-    private static final Set<String> BEHIND_IS = words("""
+    /** The keywords that can follow {@code IS} in some database. */
+    private static final Set<String> AFTER_IS = words("""
             not null true false unknown distinct json document of empty a normalized nfc nfd nfkc nfkd infinite nan
             present dangling member""");
 
-    /** What ends an expression, as the next clause or statement begins with it. */
-    private static final Set<String> BEHIND_EXPRESSIONS = words("""
+    /** The keywords that end an expression by starting the next clause or statement. */
+    private static final Set<String> CLAUSE_KEYWORDS = words("""
             from using on order group having limit offset fetch for window returning return output into log option
             plan union except intersect minus connect start inner left right full cross natural join
             select insert update delete merge replace truncate declare if while begin print exec execute call commit
             rollback create alter drop raiserror throw goto open close go set where values do nothing conflict duplicate
             key identity_insert off""");
 
-    private Phrases() {}
+    private EnglishPhrases() {}
 
     private static Set<String> words(String all) {
         return Set.of(all.split("\\s+"));
     }
 
-    /** Whether people's words stand in the clauses of a statement. */
-    static boolean isIn(Tokens clauses) {
-        return isIn(clauses, false);
+    /** Whether the clauses of a statement contain an English phrase. */
+    static boolean occurIn(Tokens clauses) {
+        return occurIn(clauses, false);
     }
 
-    /** Whether an expression, or a list of them, consists of people's words. */
-    static boolean isOne(Tokens expression) {
-        return isIn(expression, true);
+    /** Whether an expression, or a list of expressions, contains an English phrase. */
+    static boolean occurInExpression(Tokens expression) {
+        return occurIn(expression, true);
     }
 
-    private static boolean isIn(Tokens clauses, boolean expression) {
+    private static boolean occurIn(Tokens clauses, boolean expression) {
         int depth = 0;
         boolean inExpression = expression;
         Optional<Token> before = Optional.empty();
@@ -61,46 +58,46 @@ final class Phrases {
             } else if (token.is(")")) {
                 depth--;
             } else if (depth == 0) {
-                boolean begins = token.is("SET") || token.is("WHERE") || token.is("VALUES");
-                if (isColon(clauses, token) || (inExpression && !begins && isBeside(before, token))) {
+                boolean startsExpression = token.is("SET") || token.is("WHERE") || token.is("VALUES");
+                if (isPunctuationColon(clauses, token) || (inExpression && !startsExpression && isMisplacedWord(before, token))) {
                     return true;
                 }
-                inExpression = begins || (inExpression && !isOneOf(BEHIND_EXPRESSIONS, token));
+                inExpression = startsExpression || (inExpression && !isOneOf(CLAUSE_KEYWORDS, token));
             }
             before = Optional.of(token);
         }
         return false;
     }
 
-    /** Whether a word stands where an operator, a comma or the next clause has to. */
-    private static boolean isBeside(Optional<Token> before, Token word) {
+    /** Whether a word appears where SQL needs an operator, a comma or the next clause. */
+    private static boolean isMisplacedWord(Optional<Token> before, Token word) {
         if (before.filter(is -> is.is("IS")).isPresent()) {
-            return isSaid(word) && !isOneOf(BEHIND_IS, word);
+            return mayBeEnglish(word) && !isOneOf(AFTER_IS, word);
         }
-        return isWord(word) && before.filter(Phrases::endsValue).isPresent();
+        return isNonKeyword(word) && before.filter(EnglishPhrases::endsValue).isPresent();
     }
 
     private static boolean endsValue(Token token) {
         return switch (token.kind()) {
-            case WORD -> isWord(token);
+            case WORD -> isNonKeyword(token);
             case SYMBOL -> token.is(")");
             case QUOTED_NAME, STRING, NUMBER, PARAMETER -> true;
             case HOLE, UNTERMINATED -> false;
         };
     }
 
-    /** Whether a word means nothing in SQL, and so is a name if it is no word of people. */
-    private static boolean isWord(Token token) {
-        return isSaid(token) && !isOneOf(IN_EXPRESSIONS, token) && !isOneOf(BEHIND_EXPRESSIONS, token);
+    /** Whether a word is no SQL keyword, so that it is either a name or English. */
+    private static boolean isNonKeyword(Token token) {
+        return mayBeEnglish(token) && !isOneOf(EXPRESSION_KEYWORDS, token) && !isOneOf(CLAUSE_KEYWORDS, token);
     }
 
-    /** Whether a word may be people's: in capitals, it may stand for text that is filled in. */
-    static boolean isSaid(Token token) {
+    /** Whether a word may be English. An upper-case word is not, because it may be a placeholder for other SQL. */
+    static boolean mayBeEnglish(Token token) {
         return token.kind() == TokenKind.WORD && token.value().chars().anyMatch(Character::isLowerCase);
     }
 
-    /** {@code "SET quantity = 0: no such row"}: in SQL a name or a type follows a colon at once. */
-    private static boolean isColon(Tokens clauses, Token token) {
+    /** Matches the colon in {@code "SET quantity = 0: no such row"}. In SQL, a name or type follows a colon directly. */
+    private static boolean isPunctuationColon(Tokens clauses, Token token) {
         String text = clauses.text().text();
         return token.is(":")
                 && token.start() > 0

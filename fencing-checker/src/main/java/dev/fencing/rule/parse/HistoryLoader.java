@@ -1,4 +1,4 @@
-package dev.fencing.rule.context;
+package dev.fencing.rule.parse;
 
 import dev.fencing.rule.Migration;
 import dev.fencing.schema.Definition;
@@ -14,67 +14,66 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Reads those texts of a history that can concern a declared table.
+ * Parses the migrations that can affect a declared table, and skips the others.
  *
- * <p>A text that names none of them may still matter: it may drop the trigger that another text has made, or give a
- * view its name. So each text that is read adds the names by which others can matter, until no more are found.
+ * <p>A script can matter without naming a declared table: it may drop a trigger on one, or write through a view. So each parsed script adds the names that it links to declared tables, and the search repeats until it finds no new name.
  */
 public final class HistoryLoader {
 
-    /** After so many rounds every text is read; names that lead to names that often are no names that people write. */
-    private static final int ROUNDS = 12;
+    /** The last round parses every script. Real migrations do not have such long chains of names. */
+    private static final int MAX_ROUNDS = 12;
 
     private final Set<String> names;
-    private final List<List<Optional<ParsedScript>>> units = new ArrayList<>();
+    private final List<List<Optional<ParsedScript>>> scripts = new ArrayList<>();
     private final List<Migration> migrations;
 
     private HistoryLoader(List<Migration> migrations, Set<String> names) {
         this.migrations = migrations;
         this.names = new HashSet<>(names);
         for (Migration migration : migrations) {
-            List<Optional<ParsedScript>> none = new ArrayList<>();
-            migration.texts().forEach(text -> none.add(Optional.empty()));
-            units.add(none);
+            List<Optional<ParsedScript>> unloaded = new ArrayList<>();
+            migration.texts().forEach(text -> unloaded.add(Optional.empty()));
+            scripts.add(unloaded);
         }
     }
 
     /**
-     * The texts that matter, in order.
+     * Returns the relevant scripts in execution order.
      *
-     * @param names the names of declared tables, and the other names for them that are known
+     * @param names the names of the declared tables and of their known views and synonyms
      */
-    public static List<ParsedScript> read(List<Migration> migrations, Set<String> names) {
-        HistoryLoader reader = new HistoryLoader(migrations, names);
+    public static List<ParsedScript> load(List<Migration> migrations, Set<String> names) {
+        HistoryLoader loader = new HistoryLoader(migrations, names);
         boolean found = true;
-        for (int round = 0; found && round < ROUNDS; round++) {
-            found = reader.round(round == ROUNDS - 1);
+        for (int round = 0; found && round < MAX_ROUNDS; round++) {
+            found = loader.loadRound(round == MAX_ROUNDS - 1);
         }
-        return reader.units.stream()
+        return loader.scripts.stream()
                 .flatMap(List::stream)
                 .flatMap(Optional::stream)
                 .toList();
     }
 
-    /** Reads what matters by the names known so far; whether that has brought new names. */
-    private boolean round(boolean everything) {
+    /** Parses the scripts that mention a known name, and returns whether that added new names. */
+    private boolean loadRound(boolean everything) {
         int before = names.size();
-        TableNamePrefilter relevance = TableNamePrefilter.to(names);
-        for (int i = 0; i < units.size(); i++) {
-            List<Optional<ParsedScript>> texts = units.get(i);
+        TableNamePrefilter prefilter = TableNamePrefilter.forNames(names);
+        for (int i = 0; i < scripts.size(); i++) {
+            List<Optional<ParsedScript>> texts = scripts.get(i);
             for (int j = 0; j < texts.size(); j++) {
                 SqlSource source = migrations.get(i).texts().get(j);
                 if (texts.get(j).isEmpty()
-                        && (everything || relevance.mayMatter(source.text().chars()))) {
-                    ParsedScript unit = ParsedScript.of(source, i);
-                    texts.set(j, Optional.of(unit));
-                    unit.schemaSteps().forEach(this::learn);
+                        && (everything || prefilter.mayBeRelevant(source.text().chars()))) {
+                    ParsedScript script = ParsedScript.of(source, i);
+                    texts.set(j, Optional.of(script));
+                    script.schemaSteps().forEach(this::addNames);
                 }
             }
         }
         return names.size() > before;
     }
 
-    private void learn(ParsedScript.Step step) {
+    private void addNames(ParsedScript.Step step) {
         for (SchemaChange change : step.changes()) {
             if (change instanceof SchemaChange.RenameTable rename) {
                 link(rename.from(), rename.to());
@@ -94,20 +93,20 @@ public final class HistoryLoader {
                     link(create.table(), parent);
                 });
                 create.copied().forEach(source -> link(create.table(), source));
-                create.foreignKeys().forEach(this::learn);
+                create.foreignKeys().forEach(this::addNames);
             } else if (change instanceof SchemaChange.AddForeignKey add) {
-                learn(add.foreignKey());
+                addNames(add.foreignKey());
             } else if (change instanceof SchemaChange.Define define) {
-                learn(define.definition(), step);
+                addNames(define.definition(), step);
             }
         }
     }
 
-    private void learn(ForeignKey key) {
+    private void addNames(ForeignKey key) {
         link(key.child(), key.parent());
     }
 
-    private void learn(Definition definition, ParsedScript.Step step) {
+    private void addNames(Definition definition, ParsedScript.Step step) {
         boolean calls =
                 definition.calls().map(TableName::name).filter(names::contains).isPresent();
         if (calls || !step.writes().isEmpty()) {

@@ -1,7 +1,7 @@
 package dev.fencing.rule.allowance;
 
-import dev.fencing.rule.context.ParsedScript;
-import dev.fencing.rule.context.ParsedScript.Step;
+import dev.fencing.rule.parse.ParsedScript.Step;
+import dev.fencing.rule.parse.ParsedScript;
 import dev.fencing.sql.Chars;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
@@ -14,37 +14,37 @@ import java.util.Optional;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Says for which statements an allowance stands: by where its comment is, and by nothing else. */
-final class AllowancePlaces {
+/** Decides which statements an allowance comment applies to. Only its position matters. */
+final class AllowanceScopes {
 
-    private final ParsedScript unit;
+    private final ParsedScript script;
 
     /** The statement last parsed, and its writes by position. Comments are looked up in order. */
     private @Nullable Step parsed;
 
     private List<Write> writes = List.of();
 
-    AllowancePlaces(ParsedScript unit) {
-        this.unit = unit;
+    AllowanceScopes(ParsedScript script) {
+        this.script = script;
     }
 
     /**
-     * What an allowance is for.
+     * The part of a script that an allowance applies to.
      *
-     * @param from where that begins in the source
-     * @param to where it ends, exclusive
-     * @param step the index of the statement, if it must be that one and not only begin between the two
-     * @param fault why the place is wrong
-     * @param last whether no statement follows
+     * @param from the source offset at which the part starts
+     * @param to the source offset at which it ends, exclusive
+     * @param statement the index of the statement, if the scope is also limited to one
+     * @param problem why the comment is misplaced, if it is
+     * @param atEnd whether no statement follows the comment
      */
-    record Place(int from, int to, Optional<Integer> step, Optional<String> fault, boolean last) {
+    record Scope(int from, int to, Optional<Integer> statement, Optional<String> problem, boolean atEnd) {
 
-        static Place of(int step) {
-            return new Place(0, Integer.MAX_VALUE, Optional.of(step), Optional.empty(), false);
+        static Scope of(int step) {
+            return new Scope(0, Integer.MAX_VALUE, Optional.of(step), Optional.empty(), false);
         }
 
-        static Place behind(int step, boolean last) {
-            return new Place(
+        static Scope afterStatement(int step, boolean last) {
+            return new Scope(
                     0,
                     Integer.MAX_VALUE,
                     Optional.of(step),
@@ -53,12 +53,12 @@ final class AllowancePlaces {
         }
     }
 
-    /** What the comment is for; empty if it is no comment but text in a string. */
-    Optional<Place> of(AllowanceComment comment) {
-        List<Statement> steps = unit.statements();
-        int before = lastBeginningBefore(comment.start());
+    /** Returns the scope of a comment, or nothing if it is only the content of a string literal. */
+    Optional<Scope> of(AllowanceComment comment) {
+        List<Statement> steps = script.statements();
+        int before = lastStatementStartingBefore(comment.start());
         if (comment.wholeFile()) {
-            Place file = new Place(
+            Scope file = new Scope(
                     0,
                     Integer.MAX_VALUE,
                     Optional.empty(),
@@ -77,40 +77,40 @@ final class AllowancePlaces {
                     && !hasLineBreak(
                             comment.end(), steps.get(before + 1).tokens().start());
             if (!follows || (sameLine && !nextOnLine)) {
-                return Optional.of(Place.behind(before, !follows && !sameLine));
+                return Optional.of(Scope.afterStatement(before, !follows && !sameLine));
             }
         }
-        return Optional.of(follows ? Place.of(before + 1) : new Place(0, 0, Optional.empty(), Optional.empty(), true));
+        return Optional.of(follows ? Scope.of(before + 1) : new Scope(0, 0, Optional.empty(), Optional.empty(), true));
     }
 
-    /** A comment between the tokens of a statement: it is for the next statement of a body, or in the wrong place. */
-    private Optional<Place> inside(AllowanceComment comment, int step) {
+    /** A comment inside a statement applies to the next write of a routine body. Anywhere else it is misplaced. */
+    private Optional<Scope> inside(AllowanceComment comment, int step) {
         Step statement = parse(step);
         Tokens tokens = statement.statement().tokens();
-        int next = firstAt(tokens.list(), Token::end, comment.start() + 1);
+        int next = lowerBound(tokens.list(), Token::end, comment.start() + 1);
         Token token = tokens.get(next);
-        int from = token.start() <= comment.start() ? behindComments(comment.end()) : token.start();
-        int begin = unit.text().sourceOffset(from);
-        int semicolon = unit.text().chars().indexOf(';', from);
-        int end = unit.text().sourceOffset(semicolon < 0 ? unit.text().length() : semicolon);
+        int from = token.start() <= comment.start() ? skipComments(comment.end()) : token.start();
+        int begin = script.text().sourceOffset(from);
+        int semicolon = script.text().chars().indexOf(';', from);
+        int end = script.text().sourceOffset(semicolon < 0 ? script.text().length() : semicolon);
 
-        int first = firstAt(writes, w -> ParsedScript.start(w.at()), begin);
+        int first = lowerBound(writes, write -> ParsedScript.start(write.at()), begin);
         if (first < writes.size()) {
             int start = ParsedScript.start(writes.get(first).at());
             if (start == begin) {
                 int last = ParsedScript.end(writes.get(first).at());
-                return Optional.of(new Place(begin, last, Optional.of(step), Optional.empty(), false));
+                return Optional.of(new Scope(begin, last, Optional.of(step), Optional.empty(), false));
             }
             if (start < end) {
-                return Optional.of(new Place(begin, end, Optional.of(step), Optional.empty(), false));
+                return Optional.of(new Scope(begin, end, Optional.of(step), Optional.empty(), false));
             }
         }
-        boolean data = token.kind() == TokenKind.STRING && token.start() <= comment.start();
-        return data && statement.defines().isEmpty() ? Optional.empty() : Optional.of(Place.behind(step, false));
+        boolean inString = token.kind() == TokenKind.STRING && token.start() <= comment.start();
+        return inString && statement.defines().isEmpty() ? Optional.empty() : Optional.of(Scope.afterStatement(step, false));
     }
 
-    private int behindComments(int from) {
-        Chars text = unit.text().chars();
+    private int skipComments(int from) {
+        Chars text = script.text().chars();
         int i = from;
         while (i < text.length()) {
             if (Character.isWhitespace(text.charAt(i))) {
@@ -131,21 +131,21 @@ final class AllowancePlaces {
     private Step parse(int index) {
         Step step = parsed;
         if (step == null || step.index() != index) {
-            step = unit.step(index);
+            step = script.step(index);
             parsed = step;
             writes = step.writes().stream()
-                    .sorted(Comparator.comparingInt(w -> ParsedScript.start(w.at())))
+                    .sorted(Comparator.comparingInt(write -> ParsedScript.start(write.at())))
                     .toList();
         }
         return step;
     }
 
-    private int lastBeginningBefore(int offset) {
-        return firstAt(unit.statements(), s -> s.tokens().start(), offset + 1) - 1;
+    private int lastStatementStartingBefore(int offset) {
+        return lowerBound(script.statements(), each -> each.tokens().start(), offset + 1) - 1;
     }
 
     private boolean hasLineBreak(int from, int to) {
-        Chars text = unit.text().chars();
+        Chars text = script.text().chars();
         for (int i = from; i < to; i++) {
             if (text.charAt(i) == '\n' || text.charAt(i) == '\r') {
                 return true;
@@ -154,13 +154,13 @@ final class AllowancePlaces {
         return false;
     }
 
-    /** The index of the first element whose place is not before {@code place}, in a list in the order of places. */
-    static <T> int firstAt(List<T> ordered, ToIntFunction<T> placeOf, int place) {
+    /** Returns the index of the first element whose key is at least {@code key}. The list must be sorted by key. */
+    static <T> int lowerBound(List<T> ordered, ToIntFunction<T> keyOf, int key) {
         int low = 0;
         int high = ordered.size();
         while (low < high) {
             int middle = (low + high) >>> 1;
-            if (placeOf.applyAsInt(ordered.get(middle)) < place) {
+            if (keyOf.applyAsInt(ordered.get(middle)) < key) {
                 low = middle + 1;
             } else {
                 high = middle;

@@ -1,0 +1,52 @@
+package dev.fencing.rule.check;
+
+import dev.fencing.proof.ProofRules;
+import dev.fencing.rule.context.SqlOrigin;
+import dev.fencing.rule.context.WrittenTable;
+import dev.fencing.rule.fix.FixAdvisor;
+import dev.fencing.rule.message.WriteKindNames;
+import dev.fencing.rule.parse.ParsedScript.Step;
+import dev.fencing.schema.Schema;
+import dev.fencing.sql.Dialect;
+import dev.fencing.write.Write;
+import dev.fencing.write.WriteScope;
+
+/**
+ * A write to a declared table, as the rules receive it.
+ *
+ * @param schema the schema when the write runs
+ */
+record DeclaredWrite(Step step, Write.ToTable write, WrittenTable target, Schema schema, ProofRules proofRules) {
+
+    /** Returns the name of the statement kind in messages, such as {@code UPDATE}. */
+    String kind() {
+        return WriteKindNames.of(write);
+    }
+
+    Dialect dialect() {
+        return step.script().dialect();
+    }
+
+    /** Whether the write is outside any routine, trigger or rule. */
+    boolean isTopLevel() {
+        return write.surroundings().kind() == WriteScope.Kind.SCRIPT;
+    }
+
+    /** Whether a trigger or rule performs the write. */
+    boolean isIndirect() {
+        return write.surroundings().kind() == WriteScope.Kind.TRIGGER
+                || write.surroundings().kind() == WriteScope.Kind.RULE;
+    }
+
+    /** Whether the write is an UPDATE that assigns the epoch column and nothing else. */
+    boolean setsOnlyEpoch() {
+        String epochColumn = target.epochColumn().orElse("");
+        return write instanceof Write.Update update
+                && !update.assignments().isEmpty()
+                && update.assignments().stream().allMatch(each -> each.column().equals(epochColumn));
+    }
+
+    FixAdvisor advisor(SqlOrigin origin) {
+        return new FixAdvisor(step, write, origin);
+    }
+}

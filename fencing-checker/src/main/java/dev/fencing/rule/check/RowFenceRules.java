@@ -1,0 +1,132 @@
+package dev.fencing.rule.check;
+
+import dev.fencing.proof.fence.FenceProof;
+import dev.fencing.proof.fence.Verdict.TokenUse;
+import dev.fencing.proof.fence.Verdict;
+import dev.fencing.rule.context.EpochBindings;
+import dev.fencing.rule.context.InsertColumns;
+import dev.fencing.rule.context.SqlOrigin;
+import dev.fencing.rule.context.WrittenTable;
+import dev.fencing.rule.message.Diagnostic;
+import dev.fencing.rule.message.Messages;
+import dev.fencing.table.Declarations;
+import dev.fencing.table.FencedTable;
+import dev.fencing.write.Write;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The rules for tables with an epoch column: a write must compare the claim's epoch with the row's, and store it.
+ * Reports {@code MissingEpochPredicate}, {@code EpochNotFromClaim} and {@code EpochNotAdvanced}, or
+ * {@code IndirectWrite} in a trigger, or {@code UnfencedWrite} for a statement that cannot have a condition.
+ */
+final class RowFenceRules {
+
+    private final Declarations declarations;
+    private final SqlOrigin origin;
+    private final EpochBindings bindings;
+    private final ClaimCheckRules claimCheckRules;
+
+    RowFenceRules(Declarations declarations, SqlOrigin origin, EpochBindings bindings, ClaimCheckRules claimCheckRules) {
+        this.declarations = declarations;
+        this.origin = origin;
+        this.bindings = bindings;
+        this.claimCheckRules = claimCheckRules;
+    }
+
+    /** @param notPermitted the result of {@link PermissionRules}, which takes precedence */
+    WriteOutcome check(DeclaredWrite write, FencedTable table, Optional<Diagnostic> notPermitted) {
+        if (write.write() instanceof Write.NeverFenced never) {
+            return WriteOutcome.of(notPermitted.or(() -> checkBulkWrite(write, never, table)));
+        }
+        Verdict verdict = prove(write.write(), write, table);
+        boolean proved = verdict instanceof Verdict.Fenced;
+        Optional<Diagnostic> diagnostic = diagnose(write, table, verdict);
+        if (!proved && !write.isIndirect()) {
+            diagnostic = diagnostic.map(each -> write.advisor(origin)
+                    .forFencedTable(each, table, write.target(), verdict, corrected -> isFenced(corrected, write, table)));
+        }
+        if (notPermitted.isPresent()) {
+            // The user has to correct the SQL as well as move it, so both steps are shown.
+            return WriteOutcome.violation(
+                    proved || diagnostic.isEmpty()
+                            ? notPermitted.get()
+                            : notPermitted.get().withFurtherStep(diagnostic.get().advice().text()));
+        }
+        if (diagnostic.isEmpty()) {
+            return WriteOutcome.of(claimCheckRules.insert(write, table, verdict));
+        }
+        return new WriteOutcome(diagnostic, !write.isIndirect() && EpochResetRules.isReset(write, origin));
+    }
+
+    /** A bulk write is accepted only if it fills a replacement for the table and copies the epochs into it. */
+    private Optional<Diagnostic> checkBulkWrite(DeclaredWrite write, Write.NeverFenced bulk, FencedTable table) {
+        boolean copiesEpochs = write.target().hasOtherName()
+                && bulk.copy().filter(copy -> isFenced(copy, write, table)).isPresent();
+        return copiesEpochs
+                ? Optional.empty()
+                : Optional.of(write.advisor(origin).adapt(Messages.neverFenced(bulk.kind(), table), table.name()));
+    }
+
+    private boolean isFenced(Write.ToTable statement, DeclaredWrite context, FencedTable table) {
+        return prove(statement, context, table) instanceof Verdict.Fenced;
+    }
+
+    private Verdict prove(Write.ToTable statement, DeclaredWrite context, FencedTable table) {
+        return FenceProof.prove(
+                InsertColumns.resolve(statement, context.schema(), context.dialect()),
+                context.target().rename(table),
+                context.proofRules(),
+                declarations);
+    }
+
+    private Optional<Diagnostic> diagnose(DeclaredWrite write, FencedTable table, Verdict verdict) {
+        WrittenTable target = write.target();
+        boolean epochHidden = target.epochColumn().isEmpty();
+        String reason =
+                epochHidden ? "its target " + target.name() + " does not expose " + table.epochColumn() : reason(verdict);
+        Optional<Diagnostic> diagnostic = diagnose(write.kind(), table, verdict, reason);
+        if (write.isIndirect()) {
+            return diagnostic.map(any -> Messages.trigger(
+                    write.kind(), table, write.write().surroundings().firesOn(), reason, write.dialect().sessionEpoch()));
+        }
+        return epochHidden
+                ? diagnostic.map(each -> each.withAdvice(Messages.throughView(table, target.name())))
+                : diagnostic;
+    }
+
+    private Optional<Diagnostic> diagnose(String kind, FencedTable table, Verdict verdict, String reason) {
+        if (verdict instanceof Verdict.Fenced fenced) {
+            return boundToOther(kind, table, fenced.uses());
+        }
+        if (verdict instanceof Verdict.MissingPredicate) {
+            return Optional.of(Messages.missingPredicate(kind, table, reason));
+        }
+        if (verdict instanceof Verdict.NotFromClaim notFromClaim) {
+            return Optional.of(Messages.notFromClaim(kind, table, notFromClaim.why(), origin));
+        }
+        if (verdict instanceof Verdict.NotAdvanced notAdvanced) {
+            return boundToOther(kind, table, notAdvanced.uses())
+                    .or(() -> bindings.storesClaim(notAdvanced.uses())
+                            ? Optional.empty()
+                            : Optional.of(Messages.notAdvanced(kind, table, reason)));
+        }
+        throw new AssertionError("unknown verdict: " + verdict);
+    }
+
+    private Optional<Diagnostic> boundToOther(String kind, FencedTable table, List<TokenUse> uses) {
+        return bindings.other(uses).map(value -> Messages.boundToOther(kind, table.name(), value));
+    }
+
+    private static String reason(Verdict verdict) {
+        if (verdict instanceof Verdict.MissingPredicate missing) {
+            return missing.why();
+        }
+        if (verdict instanceof Verdict.NotFromClaim notFromClaim) {
+            return notFromClaim.why();
+        }
+        return verdict instanceof Verdict.NotAdvanced notAdvanced
+                ? notAdvanced.why()
+                : "the epoch does not come from the claim";
+    }
+}

@@ -1,0 +1,228 @@
+package dev.fencing.rule.check;
+
+import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.JavaPlace;
+import dev.fencing.rule.Migration;
+import dev.fencing.rule.Notation;
+import dev.fencing.rule.Rule;
+import dev.fencing.rule.allowance.Allowances;
+import dev.fencing.rule.allowance.SharedAllowances;
+import dev.fencing.rule.context.CommentStyle;
+import dev.fencing.rule.context.ConfiguredTables;
+import dev.fencing.rule.context.DeclaredTable;
+import dev.fencing.rule.context.DeclaredTables;
+import dev.fencing.rule.context.EpochBindings;
+import dev.fencing.rule.context.EpochRestarts;
+import dev.fencing.rule.context.ProtectionTimeline;
+import dev.fencing.rule.context.SqlOrigin;
+import dev.fencing.rule.context.TableResolver;
+import dev.fencing.rule.parse.HistoryLoader;
+import dev.fencing.rule.parse.ParsedScript;
+import dev.fencing.rule.parse.ParsedSql;
+import dev.fencing.rule.parse.TableNamePrefilter;
+import dev.fencing.rule.result.Exemptions;
+import dev.fencing.rule.result.PendingResult;
+import dev.fencing.rule.result.ResultMerger;
+import dev.fencing.rule.result.ScriptFindings;
+import dev.fencing.schema.Schema;
+import dev.fencing.schema.SchemaBuilder;
+import dev.fencing.sql.SqlSource;
+import dev.fencing.table.Declarations;
+import dev.fencing.table.TableName;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * The engine behind {@code FenceChecker}. For each text it finds the protected tables, runs the rules and applies the
+ * allowances. Immutable and thread-safe.
+ */
+public final class SqlChecker {
+
+    /** An undo script is expected to remove columns and tables, so these rules do not apply to it. */
+    private static final Set<Rule> SCHEMA_RULES =
+            Set.of(Rule.EpochColumnChanged, Rule.EpochColumnMissing, Rule.EpochColumnNullable);
+
+    private final DeclaredTables tables;
+    private final LocalDate today;
+    private final Schema schema;
+    private final Set<String> relevantNames;
+    private final TableNamePrefilter prefilter;
+
+    /** Present only for the duration of {@link #acrossStatements}. */
+    private final Optional<EpochRestarts> restarts;
+
+    /** @param today the date used to expire allowances */
+    public SqlChecker(Declarations declarations, LocalDate today) {
+        this(new DeclaredTables(declarations), today, Schema.unknown(), Optional.empty());
+    }
+
+    private SqlChecker(DeclaredTables tables, LocalDate today, Schema schema, Optional<EpochRestarts> restarts) {
+        this.tables = tables;
+        this.today = today;
+        this.schema = schema;
+        this.restarts = restarts;
+        this.relevantNames = TableResolver.relevantNames(tables, schema);
+        this.prefilter = TableNamePrefilter.forNames(relevantNames);
+    }
+
+    private SqlChecker(SqlChecker other, EpochRestarts restarts) {
+        this.tables = other.tables;
+        this.today = other.today;
+        this.schema = other.schema;
+        this.restarts = Optional.of(restarts);
+        this.relevantNames = other.relevantNames;
+        this.prefilter = other.prefilter;
+    }
+
+    /** Runs checks that share their {@link EpochRestarts}, and repeats them if a later claim makes a delete wrong. */
+    public <T> T acrossStatements(Function<SqlChecker, T> checks) {
+        if (restarts.isPresent()) {
+            return checks.apply(this);
+        }
+        EpochRestarts collected = new EpochRestarts();
+        SqlChecker collecting = new SqlChecker(this, collected);
+        T result = checks.apply(collecting);
+        return collected.needsSecondPass() ? checks.apply(collecting) : result;
+    }
+
+    public SqlChecker withSchema(Schema other) {
+        return new SqlChecker(tables, today, other, restarts);
+    }
+
+    /** Checks a script or a shell command, in which every declared table is protected. */
+    public CheckResult script(SqlSource source, SqlOrigin origin) {
+        return standalone(source.path(), ParsedSql.ofScript(source), origin, true);
+    }
+
+    /** Checks a Java string. Allowance comments in it are ignored, because Java uses an annotation. */
+    public CheckResult java(String path, ParsedSql sql, JavaPlace place, Notation notation) {
+        if (tables.all().isEmpty()) {
+            return CheckResult.empty();
+        }
+        CheckResult result = standalone(path, sql, new SqlOrigin.Code(place, notation), false);
+        return place.run() && result.isAccepted() ? result.and(UnknownTargetRules.unknownVerb(path, sql.text())) : result;
+    }
+
+    /** Checks a statement from a mapper file, with its Java method if that is available. */
+    public CheckResult mapper(String path, ParsedSql sql, Optional<JavaPlace> method, Notation notation) {
+        SqlOrigin origin = method.<SqlOrigin>map(java -> new SqlOrigin.Code(java, notation))
+                .orElseGet(() -> new SqlOrigin.Mapper(notation));
+        return standalone(path, sql, origin, true);
+    }
+
+    /** Checks migrations in execution order, and then their undo scripts. */
+    public CheckResult history(List<Migration> migrations) {
+        return acrossStatements(checker -> checker.checkHistory(migrations));
+    }
+
+    /** Returns, for each migration, the declared tables that can be protected when it runs. */
+    public List<Set<TableName>> protectedTables(List<Migration> migrations) {
+        ProtectionTimeline timeline =
+                ProtectionTimeline.forHistory(tables, migrations, HistoryLoader.load(migrations, relevantNames), schema);
+        return IntStream.range(0, migrations.size())
+                .mapToObj(migration -> tables.all().stream()
+                        .filter(table -> timeline.isProtectedDuring(table, migration))
+                        .map(DeclaredTable::name)
+                        .collect(Collectors.toSet()))
+                .toList();
+    }
+
+    public Schema schemaAfter(List<Migration> migrations) {
+        SchemaBuilder builder = SchemaBuilder.from(schema);
+        for (ParsedScript script : HistoryLoader.load(migrations, relevantNames)) {
+            script.schemaSteps().forEach(step -> step.changes().forEach(builder::apply));
+        }
+        return builder.schema();
+    }
+
+    private CheckResult checkHistory(List<Migration> migrations) {
+        List<ParsedScript> scripts = HistoryLoader.load(migrations, relevantNames);
+        ProtectionTimeline timeline = ProtectionTimeline.forHistory(tables, migrations, scripts, schema);
+        SqlOrigin origin = new SqlOrigin.Migration();
+        ScriptChecker checker = scriptChecker(timeline, origin, EpochBindings.unknown());
+        List<CheckResult> results = new ArrayList<>();
+        results.add(report(scripts, checker.check(scripts), origin, true));
+        SqlChecker afterwards = withSchema(checker.schema());
+        for (int i = 0; i < migrations.size(); i++) {
+            int migration = i;
+            for (SqlSource undo : migrations.get(i).undoing()) {
+                results.add(afterwards.undoScript(undo, table -> timeline.isProtectedAfter(table, migration)));
+            }
+        }
+        return ResultMerger.all(results);
+    }
+
+    private CheckResult undoScript(SqlSource source, Predicate<DeclaredTable> protectedAtStart) {
+        if (!prefilter.mayBeRelevant(source.text().chars())) {
+            return CheckResult.empty();
+        }
+        ParsedScript script = ParsedScript.of(source, 0);
+        ProtectionTimeline timeline = ProtectionTimeline.forUndoScript(tables, script, schema, protectedAtStart);
+        CheckResult result =
+                check(script, timeline, new SqlOrigin.Script(CommentStyle.SQL), EpochBindings.unknown(), true);
+        return new CheckResult(
+                result.findings().stream().filter(finding -> !SCHEMA_RULES.contains(finding.rule())).toList(),
+                result.sites());
+    }
+
+    private CheckResult standalone(String path, ParsedSql original, SqlOrigin origin, boolean commentsApply) {
+        ParsedSql sql = ConfiguredTables.resolve(original, origin.context().configuredTables(), tables.declarations());
+        if (!prefilter.mayBeRelevant(sql.text().chars())) {
+            return CheckResult.empty();
+        }
+        ParsedScript script = ParsedScript.of(path, sql, 0);
+        EpochBindings bindings = origin instanceof SqlOrigin.Code code
+                ? EpochBindings.of(sql, code.java().bindings())
+                : EpochBindings.unknown();
+        CheckResult result =
+                check(script, ProtectionTimeline.forScript(tables, script, schema), origin, bindings, commentsApply);
+        return NonJobRules.markAllowed(result, origin.context());
+    }
+
+    private CheckResult check(
+            ParsedScript script,
+            ProtectionTimeline timeline,
+            SqlOrigin origin,
+            EpochBindings bindings,
+            boolean commentsApply) {
+        List<ParsedScript> scripts = List.of(script);
+        return acrossStatements(checker ->
+                report(scripts, checker.scriptChecker(timeline, origin, bindings).check(scripts), origin, commentsApply));
+    }
+
+    private ScriptChecker scriptChecker(ProtectionTimeline timeline, SqlOrigin origin, EpochBindings bindings) {
+        WriteChecker writes = new WriteChecker(tables, timeline.resolver(), origin, bindings, restarts.orElseThrow());
+        return new ScriptChecker(tables, timeline, origin, writes, schema);
+    }
+
+    /** Turns pending results into findings, script by script. */
+    private CheckResult report(
+            List<ParsedScript> scripts, List<PendingResult> pending, SqlOrigin origin, boolean commentsApply) {
+        Map<ParsedScript, List<PendingResult>> byScript = new LinkedHashMap<>();
+        scripts.forEach(script -> byScript.put(script, new ArrayList<>()));
+        for (PendingResult result : pending) {
+            byScript.computeIfAbsent(result.script(), script -> new ArrayList<>()).add(result);
+        }
+        List<SqlSource> sources = new ArrayList<>();
+        List<CheckResult> results = new ArrayList<>();
+        byScript.forEach((script, own) -> {
+            own.sort(Comparator.comparingInt(PendingResult::start));
+            Exemptions exemptions = commentsApply
+                    ? Allowances.apply(script, own, tables.declarations(), today, origin.commentStyle())
+                    : Exemptions.NONE;
+            sources.add(script.source());
+            results.add(ScriptFindings.of(script, own, exemptions));
+        });
+        return SharedAllowances.of(sources, results);
+    }
+}

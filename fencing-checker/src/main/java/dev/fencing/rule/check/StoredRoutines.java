@@ -1,0 +1,100 @@
+package dev.fencing.rule.check;
+
+import dev.fencing.rule.context.ProtectionTimeline;
+import dev.fencing.rule.parse.ParsedScript.Step;
+import dev.fencing.schema.Definition;
+import dev.fencing.schema.Schema;
+import dev.fencing.schema.SchemaChange;
+import dev.fencing.sql.Tokens;
+import dev.fencing.table.TableName;
+import dev.fencing.write.WriteScope;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+
+/** Tracks the routines, triggers and rules that contain writes, to find out which of them can run. */
+final class StoredRoutines {
+
+    private final List<Routine> all = new ArrayList<>();
+
+    /** The routines by their unqualified names. */
+    private final Map<String, List<Routine>> byName = new HashMap<>();
+
+    /** The names of the functions that any trigger has referred to. */
+    private final Set<String> triggerFunctions = new HashSet<>();
+
+    /** A statement that defines routines, triggers or rules with writes. */
+    private static final class Routine {
+        final Step step;
+        final List<Definition> definitions;
+
+        /** Whether a statement called it while a table was protected. */
+        boolean called;
+
+        Routine(Step step, List<Definition> definitions) {
+            this.step = step;
+            this.definitions = definitions;
+        }
+    }
+
+    void define(Step step) {
+        List<Definition> definitions = step.defines().stream().map(SchemaChange.Define::definition).toList();
+        definitions.forEach(each -> each.calls().map(TableName::name).ifPresent(triggerFunctions::add));
+        if (!step.writes().isEmpty()) {
+            Routine routine = new Routine(step, definitions);
+            all.add(routine);
+            for (Definition definition : definitions) {
+                byName.computeIfAbsent(definition.name().name(), name -> new ArrayList<>()).add(routine);
+            }
+        }
+    }
+
+    /** Records the routines that a statement calls. Their writes must be checked even if they are dropped later. */
+    void recordCalls(Step step, ProtectionTimeline timeline) {
+        if (byName.isEmpty() || step.changes().stream().anyMatch(SchemaChange.Undefine.class::isInstance)) {
+            return;
+        }
+        Tokens tokens = step.statement().tokens();
+        for (int i = 0; i < tokens.size(); i++) {
+            if (mayBeCall(tokens, i)) {
+                for (Routine routine : byName.getOrDefault(tokens.get(i).value().toLowerCase(Locale.ROOT), List.of())) {
+                    routine.called = routine.called || timeline.isAnyProtected(step);
+                }
+            }
+        }
+    }
+
+    /** Returns the defining statements of the routines that were called, or that can run in the final schema. */
+    List<Step> reachable(Schema schema) {
+        return all.stream()
+                .filter(routine -> routine.called
+                        || routine.definitions.stream().anyMatch(each -> canRun(each, routine.step, schema)))
+                .map(routine -> routine.step)
+                .toList();
+    }
+
+    private static boolean mayBeCall(Tokens tokens, int index) {
+        return tokens.get(index).isName()
+                && (tokens.is(index + 1, "(")
+                        || tokens.is(index - 1, "CALL")
+                        || tokens.is(index - 1, "EXEC")
+                        || tokens.is(index - 1, "EXECUTE")
+                        || tokens.is(index - 1, "."));
+    }
+
+    /** A routine can run if it still exists. A trigger function also needs a trigger that still calls it. */
+    private boolean canRun(Definition definition, Step step, Schema schema) {
+        if (!schema.has(definition)) {
+            return false;
+        }
+        boolean orphaned = definition.kind() == Definition.Kind.ROUTINE
+                && step.writes().stream().allMatch(write -> write.surroundings().kind() == WriteScope.Kind.TRIGGER)
+                && triggerFunctions.contains(definition.name().name())
+                && !schema.isTriggered(definition.name());
+        return !orphaned;
+    }
+}

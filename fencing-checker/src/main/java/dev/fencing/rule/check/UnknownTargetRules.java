@@ -1,0 +1,62 @@
+package dev.fencing.rule.check;
+
+import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.context.DeclaredTable;
+import dev.fencing.rule.context.DeclaredTables;
+import dev.fencing.rule.context.SqlOrigin;
+import dev.fencing.rule.message.Diagnostic;
+import dev.fencing.rule.message.Messages;
+import dev.fencing.rule.message.WriteKindNames;
+import dev.fencing.rule.parse.ParsedScript.Step;
+import dev.fencing.rule.result.PendingResult;
+import dev.fencing.sql.SqlText;
+import dev.fencing.table.TableName;
+import dev.fencing.write.Target;
+import dev.fencing.write.Write;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * The rules for SQL that is partly computed at run time: {@code UnverifiableWrite} for an unknown table name, and
+ * {@code UnverifiableSql} for an unknown statement.
+ */
+final class UnknownTargetRules {
+
+    private final DeclaredTables tables;
+    private final SqlOrigin origin;
+
+    UnknownTargetRules(DeclaredTables tables, SqlOrigin origin) {
+        this.tables = tables;
+        this.origin = origin;
+    }
+
+    /** Reports a write without a constant table name if it may reach a protected table. */
+    Optional<PendingResult> check(Step step, Write write, Predicate<DeclaredTable> isProtected) {
+        if (write instanceof Write.ToTable toTable && toTable.target().name() instanceof Target.Name.Partial partial) {
+            List<TableName> candidates = tables.possible(partial).stream()
+                    .filter(isProtected)
+                    .map(DeclaredTable::name)
+                    .distinct()
+                    .toList();
+            if (candidates.isEmpty()) {
+                return Optional.empty();
+            }
+            Diagnostic diagnostic = Messages.unverifiable(WriteKindNames.of(toTable), candidates, origin);
+            return Optional.of(PendingResult.ofWrite(step, write, candidates, Optional.of(diagnostic)));
+        }
+        return origin.isKnownSql() && tables.all().stream().anyMatch(isProtected)
+                ? Optional.of(PendingResult.ofWrite(step, write, List.of(), Optional.of(Messages.unknownSql())))
+                : Optional.empty();
+    }
+
+    /** Reports an executed Java string whose first word is computed at run time. */
+    static CheckResult unknownVerb(String path, SqlText text) {
+        String stripped = text.text().strip();
+        if (stripped.isEmpty() || stripped.charAt(0) != SqlText.HOLE) {
+            return CheckResult.empty();
+        }
+        int start = text.sourceOffset(0);
+        return new CheckResult(List.of(Messages.unknownSql().at(path, start, start, Optional.empty())), List.of());
+    }
+}

@@ -1,0 +1,27 @@
+package dev.fencing.rule.check;
+
+import dev.fencing.rule.Rule;
+import dev.fencing.rule.message.Diagnostic;
+import java.util.Optional;
+
+/**
+ * What the rules decide about one write.
+ *
+ * @param diagnostic the violation; empty if the write is correct
+ * @param isReset whether the write only sets the epoch by hand, in which case {@link EpochResetRules} decides
+ */
+record WriteOutcome(Optional<Diagnostic> diagnostic, boolean isReset) {
+
+    static WriteOutcome of(Optional<Diagnostic> diagnostic) {
+        return new WriteOutcome(diagnostic, false);
+    }
+
+    static WriteOutcome violation(Diagnostic diagnostic) {
+        return of(Optional.of(diagnostic));
+    }
+
+    /** Whether the write has a violation other than the warning {@code UnfencedInsert}. */
+    boolean isRejected() {
+        return diagnostic.filter(each -> each.rule() != Rule.UnfencedInsert).isPresent();
+    }
+}

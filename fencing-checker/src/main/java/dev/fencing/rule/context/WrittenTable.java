@@ -1,0 +1,45 @@
+package dev.fencing.rule.context;
+
+import dev.fencing.table.ClaimTable;
+import dev.fencing.table.FencedTable;
+import dev.fencing.table.TableName;
+import java.util.Optional;
+
+/**
+ * A declared table as a statement sees it, which may be through a view, a synonym or a former name.
+ *
+ * @param name the name that the statement uses
+ * @param epochColumn the name under which the statement sees the epoch column; empty if a view hides the column
+ */
+public record WrittenTable(DeclaredTable declared, TableName name, Optional<String> epochColumn) {
+
+    /** Represents a hidden epoch column. No condition can refer to this name, so no proof succeeds. */
+    private static final String HIDDEN = " ";
+
+    static WrittenTable direct(DeclaredTable table) {
+        return new WrittenTable(table, table.name(), Optional.of(table.epochColumn()));
+    }
+
+    /** Whether the statement uses a name other than the declared one. */
+    public boolean hasOtherName() {
+        return !name.equals(declared.name());
+    }
+
+    /** Returns the declaration with the statement's names, which are the ones that the proof must look for. */
+    public FencedTable rename(FencedTable table) {
+        return new FencedTable(
+                name,
+                epochColumn.orElse(HIDDEN),
+                table.comparison(),
+                table.sequenceColumn(),
+                table.repository(),
+                table.fence());
+    }
+
+    /** Returns the declaration of a claim table with the statement's names. */
+    public ClaimTable rename(ClaimTable table) {
+        return hasOtherName()
+                ? table.renamed(name, epochColumn.orElse(HIDDEN))
+                : table;
+    }
+}

@@ -1,0 +1,103 @@
+package dev.fencing.rule.fix;
+
+import dev.fencing.proof.fence.Verdict;
+import dev.fencing.rule.Edit;
+import dev.fencing.rule.context.SqlOrigin;
+import dev.fencing.rule.context.WrittenTable;
+import dev.fencing.rule.message.Advice;
+import dev.fencing.rule.message.ClaimMessages;
+import dev.fencing.rule.message.Diagnostic;
+import dev.fencing.rule.message.Messages;
+import dev.fencing.rule.parse.ParsedScript.Step;
+import dev.fencing.sql.Dialect;
+import dev.fencing.table.ClaimTable;
+import dev.fencing.table.FencedTable;
+import dev.fencing.table.TableName;
+import dev.fencing.write.Write;
+import dev.fencing.write.WriteScope;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * Chooses the most useful fix for a write that a rule has rejected. That is the corrected statement if one can be
+ * verified, and otherwise instructions that suit the origin of the SQL.
+ */
+public record FixAdvisor(Step step, Write.ToTable write, SqlOrigin origin) {
+
+    /**
+     * Adds the fix for a write to a table with an epoch column.
+     *
+     * @param isFenced proves a corrected write
+     */
+    public Diagnostic forFencedTable(
+            Diagnostic diagnostic, FencedTable table, WrittenTable target, Verdict verdict, Predicate<Write.ToTable> isFenced) {
+        FencedTable renamed = target.rename(table);
+        if (!origin.canReplaceStatement()) {
+            return withAdditions(diagnostic, Additions.to(write, renamed, verdict, origin));
+        }
+        return withoutClaim(table.name())
+                .map(diagnostic::withAdvice)
+                .or(() -> withVerifiedFix(diagnostic, Fixes.of(write, renamed, verdict, origin, dialect()), isFenced))
+                .orElseGet(() -> inRoutine(diagnostic));
+    }
+
+    /**
+     * Adds the fix for a write to a claim table.
+     *
+     * @param isClaim whether the write claims a job, as opposed to changing a job that is already claimed
+     * @param isSound proves a corrected write
+     */
+    public Diagnostic forClaimTable(
+            Diagnostic diagnostic, ClaimTable table, boolean isClaim, Predicate<Write.ToTable> isSound) {
+        if (ClaimMessages.discardsRows(write)) {
+            return withoutClaim(table.name()).map(advice -> diagnostic.withFurtherStep(advice.text())).orElse(diagnostic);
+        }
+        if (!isClaim && step.hasParameters() && ClaimMessages.isFromOutside(table, write)) {
+            return diagnostic;
+        }
+        if (!origin.canReplaceStatement()) {
+            return withAdditions(diagnostic, Additions.to(write, table, isClaim, origin));
+        }
+        Supplier<Optional<Diagnostic>> corrected = () -> withVerifiedFix(
+                diagnostic, Fixes.of(write, step.statement().tokens(), table, isClaim, origin, dialect()), isSound);
+        // A claim produces the epoch, so it needs no epoch parameter.
+        return isClaim
+                ? corrected.get().orElse(diagnostic)
+                : withoutClaim(table.name()).map(diagnostic::withAdvice).or(corrected).orElseGet(() -> inRoutine(diagnostic));
+    }
+
+    /** Adapts the instructions of a diagnostic for which no corrected statement can be generated. */
+    public Diagnostic adapt(Diagnostic diagnostic, TableName table) {
+        return withoutClaim(table).map(diagnostic::withAdvice).orElseGet(() -> inRoutine(diagnostic));
+    }
+
+    /** Returns the advice for a script or migration that cannot receive an epoch, and so needs an allowance. */
+    private Optional<Advice> withoutClaim(TableName table) {
+        return write.surroundings().kind() == WriteScope.Kind.SCRIPT && !origin.canBindEpoch(step.hasParameters())
+                ? Optional.of(Messages.withoutClaim(origin, table, write))
+                : Optional.empty();
+    }
+
+    private Diagnostic inRoutine(Diagnostic diagnostic) {
+        return write.surroundings().kind() == WriteScope.Kind.ROUTINE
+                ? diagnostic.withAdvice(Messages.inRoutine(diagnostic.advice(), dialect().parameter("epoch")))
+                : diagnostic;
+    }
+
+    private Optional<Diagnostic> withVerifiedFix(
+            Diagnostic diagnostic, List<List<Edit>> candidates, Predicate<Write.ToTable> isCorrect) {
+        return VerifiedFix.of(write, step.statement().tokens(), candidates, dialect(), isCorrect)
+                .map(fix -> diagnostic.withStatement(fix.statement(), fix.edits()));
+    }
+
+    private Diagnostic withAdditions(Diagnostic diagnostic, Optional<String> additions) {
+        return diagnostic.withAdvice(
+                additions.map(Advice::of).orElseGet(() -> diagnostic.advice().withEpoch(origin.placeholder())));
+    }
+
+    private Dialect dialect() {
+        return step.script().dialect();
+    }
+}

@@ -1,0 +1,56 @@
+package dev.fencing.rule.message;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Instructions for fixing a finding, with gaps for the epoch parameter. A rule does not know how that parameter is
+ * spelled: it may be {@code ?}, {@code #{epoch}} or a parameter of a stored routine.
+ *
+ * @param parts the text before, between and after the gaps
+ * @param epoch the spelling that fills the gaps
+ * @param fullStop whether the text ends with a full stop, which SQL for copying does not
+ */
+public record Advice(List<String> parts, String epoch, boolean fullStop) {
+
+    /** The spelling of the epoch parameter when no other is known. */
+    public static final String DEFAULT_EPOCH = ":epoch";
+
+    public Advice {
+        parts = List.copyOf(parts);
+    }
+
+    public static Advice of(String text) {
+        return new Advice(List.of(text), DEFAULT_EPOCH, false);
+    }
+
+    /** Appends text, before the full stop if there is one. */
+    public Advice append(String text) {
+        List<String> longer = new ArrayList<>(parts);
+        longer.set(longer.size() - 1, longer.get(longer.size() - 1) + text);
+        return new Advice(longer, epoch, fullStop);
+    }
+
+    /** Appends a gap for the epoch parameter. */
+    public Advice appendEpoch() {
+        List<String> longer = new ArrayList<>(parts);
+        longer.add("");
+        return new Advice(longer, epoch, fullStop);
+    }
+
+    public Advice withFullStop(boolean present) {
+        return new Advice(parts, epoch, present);
+    }
+
+    public Advice withEpoch(String spelling) {
+        return new Advice(parts, spelling, fullStop);
+    }
+
+    public boolean mentionsEpoch() {
+        return parts.size() > 1;
+    }
+
+    public String text() {
+        return String.join(epoch, parts) + (fullStop ? "." : "");
+    }
+}

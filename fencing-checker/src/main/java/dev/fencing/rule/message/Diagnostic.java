@@ -1,0 +1,51 @@
+package dev.fencing.rule.message;
+
+import dev.fencing.rule.Edit;
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.Rule;
+import dev.fencing.table.TableName;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A rule violation without its position.
+ *
+ * @param message names the table, what is missing and why it matters
+ * @param advice the corrected statement, or instructions
+ * @param edits the source edits that fix it, if they are known
+ */
+public record Diagnostic(Rule rule, String message, Advice advice, List<Edit> edits) {
+
+    public Diagnostic {
+        edits = List.copyOf(edits);
+    }
+
+    public static Diagnostic of(Rule rule, String message, String advice) {
+        return of(rule, message, Advice.of(advice));
+    }
+
+    public static Diagnostic of(Rule rule, String message, Advice advice) {
+        return new Diagnostic(rule, message, advice, List.of());
+    }
+
+    /** Returns a copy with other advice and no edits. */
+    public Diagnostic withAdvice(Advice other) {
+        return of(rule, message, other);
+    }
+
+    /** Returns a copy whose advice has a further step on a new line. The edits would be incomplete, and are dropped. */
+    public Diagnostic withFurtherStep(String step) {
+        return withAdvice(Advice.of(advice.text() + "\n" + step));
+    }
+
+    /** Returns a copy that shows the corrected statement instead of instructions. */
+    public Diagnostic withStatement(String corrected, List<Edit> sourceEdits) {
+        return new Diagnostic(rule, message, Advice.of(corrected), sourceEdits);
+    }
+
+    /** Returns the finding for a range of a file. */
+    public Finding at(String path, int start, int end, Optional<TableName> table) {
+        return new Finding(
+                rule, path, start, end, table.map(TableName::toString), message, Optional.of(advice.text()), edits);
+    }
+}

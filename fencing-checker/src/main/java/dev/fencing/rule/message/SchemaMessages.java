@@ -1,0 +1,69 @@
+package dev.fencing.rule.message;
+
+import dev.fencing.rule.Rule;
+import dev.fencing.rule.context.DeclaredTable;
+import dev.fencing.table.FencedTable;
+import dev.fencing.table.TableName;
+
+/** The messages about schema changes that weaken a fence. */
+public final class SchemaMessages {
+
+    private SchemaMessages() {}
+
+    public static Diagnostic cascade(FencedTable table, TableName parent, String actions) {
+        return Diagnostic.of(
+                Rule.IndirectWrite,
+                "A foreign key to " + parent + " (" + actions + ") writes " + table.name() + " without a fence.",
+                "Remove the referential action, and write " + table.name()
+                        + (table.hasEpochColumn()
+                                ? " with the epoch predicate first."
+                                : " in a fenced transaction first."));
+    }
+
+    public static Diagnostic columnChanged(TableName table, String column, String change, String advice) {
+        return Diagnostic.of(
+                Rule.EpochColumnChanged, "The epoch column " + table + "." + column + " " + change + ".", advice);
+    }
+
+    public static Diagnostic tableDropped(DeclaredTable table) {
+        if (!table.hasEpochColumn()) {
+            return Diagnostic.of(
+                    Rule.EpochColumnChanged,
+                    "The fenced table " + table.name() + " is dropped.",
+                    "Create it again in the same script, or delete its declaration.");
+        }
+        return Diagnostic.of(
+                Rule.EpochColumnChanged,
+                "The fenced table " + table.name() + " is dropped, so its stored epochs are lost.",
+                "Create it again in the same script, with " + table.epochColumn()
+                        + " bigint NOT NULL DEFAULT 0, or delete its declaration.");
+    }
+
+    public static Diagnostic tableReplaced(FencedTable table) {
+        return Diagnostic.of(
+                Rule.EpochColumnChanged,
+                "The fenced table " + table.name() + " is replaced by a table without " + table.epochColumn() + ".",
+                "Give the new table " + table.epochColumn() + " bigint NOT NULL, and copy the epochs into it.");
+    }
+
+    public static Diagnostic columnMissing(DeclaredTable table) {
+        String kind = table instanceof DeclaredTable.Fenced ? "fenced" : "claim";
+        String consequence =
+                table instanceof DeclaredTable.Fenced ? "so no write to it can be fenced" : "so no claim has an epoch";
+        return Diagnostic.of(
+                Rule.EpochColumnMissing,
+                "The migrations create the " + kind + " table " + table.name() + " but never add " + table.epochColumn()
+                        + ", " + consequence + ".",
+                "In a new migration: ALTER TABLE " + table.name() + " ADD COLUMN " + table.epochColumn()
+                        + " bigint NOT NULL DEFAULT 0;");
+    }
+
+    public static Diagnostic columnNullable(FencedTable table) {
+        return Diagnostic.of(
+                Rule.EpochColumnNullable,
+                table.name() + "." + table.epochColumn()
+                        + " may be NULL, and a row with a NULL epoch rejects every fenced write.",
+                "Declare it as " + table.epochColumn() + " bigint NOT NULL DEFAULT 0");
+    }
+
+}

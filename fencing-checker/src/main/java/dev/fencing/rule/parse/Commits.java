@@ -1,0 +1,28 @@
+package dev.fencing.rule.parse;
+
+import dev.fencing.sql.Tokens;
+import dev.fencing.sql.script.Statement;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** Recognises the statements that may commit the current transaction. */
+public final class Commits {
+
+    private Commits() {}
+
+    public static boolean occurIn(ParsedSql sql) {
+        return sql.statements().stream().map(Statement::tokens).anyMatch(Commits::mayCommit);
+    }
+
+    /** MySQL also commits implicitly on BEGIN, START TRANSACTION and DDL, except for temporary tables. */
+    private static boolean mayCommit(Tokens statement) {
+        boolean control = Stream.of("COMMIT", "END", "START").anyMatch(verb -> statement.is(0, verb))
+                || (statement.is(0, "BEGIN") && statement.size() <= 2);
+        boolean ddl = Stream.of("CREATE", "ALTER", "DROP", "RENAME").anyMatch(verb -> statement.is(0, verb))
+                && !statement.is(1, "TEMPORARY")
+                && !statement.is(1, "TEMP");
+        boolean setsAutoCommit = statement.is(0, "SET")
+                && statement.asWritten().toLowerCase(Locale.ROOT).contains("autocommit");
+        return control || ddl || setsAutoCommit;
+    }
+}

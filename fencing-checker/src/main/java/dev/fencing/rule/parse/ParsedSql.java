@@ -1,0 +1,218 @@
+package dev.fencing.rule.parse;
+
+import dev.fencing.schema.SchemaChange;
+import dev.fencing.schema.SchemaChanges;
+import dev.fencing.sql.BoundValue;
+import dev.fencing.sql.Dialect;
+import dev.fencing.sql.Limit;
+import dev.fencing.sql.SqlSource;
+import dev.fencing.sql.SqlText;
+import dev.fencing.sql.TokenKind;
+import dev.fencing.sql.Tokens;
+import dev.fencing.sql.dialect.Dialects;
+import dev.fencing.sql.lex.Lexer;
+import dev.fencing.sql.psql.PsqlVariables;
+import dev.fencing.sql.script.RowChunks;
+import dev.fencing.sql.script.Statement;
+import dev.fencing.sql.script.Statements;
+import dev.fencing.write.ParsedStatement;
+import dev.fencing.write.Write;
+import dev.fencing.write.WriteScope;
+import dev.fencing.write.parse.WriteFinder;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One SQL text with its dialect, split into statements and parsed on demand. Not thread-safe.
+ *
+ * <p>A short text keeps its results, so each statement is parsed once. A long text keeps none and a script keeps none
+ * for its plain DML, so that memory does not grow with the amount of data.
+ */
+public final class ParsedSql {
+
+    /** The length of the longest text that keeps its results. */
+    private static final int SHORT_TEXT = 100_000;
+
+    private enum Kind {
+        SCRIPT,
+        STRING,
+        JAVA_STRING
+    }
+
+    /**
+     * What one statement does.
+     *
+     * @param hasParameters whether it writes and has bind parameters
+     */
+    record Effects(ParsedStatement statement, boolean hasParameters, List<SchemaChange> changes, List<Write> writes) {}
+
+    private final SqlText text;
+    private final Dialect dialect;
+    private final Kind kind;
+    private final Map<Integer, Effects> effects = new HashMap<>();
+    private final Map<String, ParsedSql> rewrites = new HashMap<>();
+    private final Map<String, List<Tokens>> skippedPsqlValues = new HashMap<>();
+    private PsqlVariables.@Nullable Filled substituted;
+    private @Nullable List<Statement> statements;
+    private @Nullable Tokens tokens;
+
+    private ParsedSql(SqlText text, Dialect dialect, Kind kind) {
+        this.text = text;
+        this.dialect = dialect;
+        this.kind = kind;
+    }
+
+    /** Wraps a script or migration, whose data is checked once and then dropped. */
+    public static ParsedSql ofScript(SqlSource source) {
+        return new ParsedSql(source.text(), source.dialect(), Kind.SCRIPT);
+    }
+
+    /** Wraps a string that a program executes, such as a mapper statement. Java strings come from {@link SqlParser}. */
+    public static ParsedSql ofString(SqlSource source) {
+        return new ParsedSql(source.text(), source.dialect(), Kind.STRING);
+    }
+
+    static ParsedSql ofJavaString(SqlText text, Dialect dialect) {
+        return new ParsedSql(text, dialect, Kind.JAVA_STRING);
+    }
+
+    public SqlText text() {
+        return text;
+    }
+
+    public Dialect dialect() {
+        return dialect;
+    }
+
+    /**
+     * Returns the dialect in which fingerprints are computed. For a Java string it is always the detected one, because
+     * javac and the plugin share a baseline even if only one of them has a dialect option.
+     */
+    public Dialect fingerprintDialect() {
+        return kind == Kind.JAVA_STRING ? Dialects.detect(text) : dialect;
+    }
+
+    /** Returns the parse of a text that was derived from this one by substitution, in the same dialect. */
+    public ParsedSql rewrittenAs(SqlText other) {
+        return other.equals(text)
+                ? this
+                : rewrites.computeIfAbsent(other.text(), key -> new ParsedSql(other, dialect, kind));
+    }
+
+    /** Returns the writes of all statements, in order. */
+    public List<Write> writes() {
+        return writes(statement -> true);
+    }
+
+    /** Returns the writes of the statements that do not start with this keyword. */
+    public List<Write> writesExcept(String keyword) {
+        return writes(statement -> !statement.tokens().is(0, keyword));
+    }
+
+    /** Returns the column of this query's result that has the given label or position. */
+    public BoundValue.Selected resultColumn(String column) {
+        return new BoundValue.Selected(tokens(), column, token -> Optional.empty());
+    }
+
+    /** Returns all tokens, including separators and client commands. Do not call it for a script, which may be huge. */
+    public Tokens tokens() {
+        if (tokens == null) {
+            tokens = isSingleStatement() ? statements().get(0).tokens().lexed() : Lexer.tokens(text, dialect);
+        }
+        return tokens;
+    }
+
+    /** Returns the text that the statements refer to, in which psql variables are substituted. */
+    SqlText substitutedText() {
+        return substituted().text();
+    }
+
+    List<Statement> statements() {
+        if (statements == null) {
+            statements = Statements.split(substitutedText(), dialect);
+        }
+        return statements;
+    }
+
+    /** Parses a statement, unless its result was kept. */
+    Effects effects(int index) {
+        Statement statement = statements().get(index);
+        boolean keep = text.length() <= SHORT_TEXT && (kind != Kind.SCRIPT || !statement.dataOnly());
+        return keep ? effects.computeIfAbsent(index, key -> parse(statement)) : parse(statement);
+    }
+
+    /** Parses a statement, or each chunk of its rows if it is a long INSERT. */
+    void forEachChunk(int index, Consumer<Effects> action) {
+        if (text.length() <= SHORT_TEXT) {
+            action.accept(effects(index));
+        } else {
+            RowChunks.forEach(statements().get(index), dialect, chunk -> action.accept(parse(chunk)));
+        }
+    }
+
+    /** Resets the limit on dynamic SQL, which applies to each pass over the statements. */
+    void startPass() {
+        statements().forEach(statement -> statement.batch().startPass());
+    }
+
+    private List<Write> writes(Predicate<Statement> selected) {
+        startPass();
+        List<Write> writes = new ArrayList<>();
+        for (int i = 0; i < statements().size(); i++) {
+            if (selected.test(statements().get(i))) {
+                writes.addAll(effects(i).writes());
+            }
+        }
+        return writes;
+    }
+
+    private boolean isSingleStatement() {
+        if (statements().size() != 1 || !substitutedText().equals(text)) {
+            return false;
+        }
+        Tokens statement = statements().get(0).tokens();
+        return text.chars().subSequence(0, statement.start()).isBlank()
+                && text.chars().subSequence(statement.end(), text.length()).isBlank();
+    }
+
+    private PsqlVariables.Filled substituted() {
+        if (substituted == null) {
+            substituted = PsqlVariables.fillIn(text, dialect);
+        }
+        return substituted;
+    }
+
+    private Effects parse(Statement statement) {
+        ParsedStatement parsed = WriteFinder.parse(statement, dialect);
+        List<Write> writes = new ArrayList<>(parsed.writes());
+        if (!substituted().unfilled().isEmpty()) {
+            skippedSubstitutions(parsed.tokens()).ifPresent(writes::add);
+        }
+        return new Effects(
+                parsed,
+                !writes.isEmpty() && parsed.tokens().has(TokenKind.PARAMETER),
+                statement.dataOnly() ? List.of() : SchemaChanges.in(parsed, dialect),
+                writes);
+    }
+
+    /** A statement counts as unread if a limit kept a psql variable from being substituted in it. */
+    private Optional<Write> skippedSubstitutions(Tokens statement) {
+        List<List<Tokens>> parts = new ArrayList<>();
+        for (String value :
+                substituted().unfilled().subMap(statement.start(), statement.end()).values()) {
+            parts.add(skippedPsqlValues.computeIfAbsent(
+                    value, key -> List.of(Tokens.opaque(SqlText.of(key), 0, key.length()))));
+        }
+        if (parts.isEmpty()) {
+            return Optional.empty();
+        }
+        parts.add(List.of(statement));
+        return Optional.of(new Write.Unread(statement, WriteScope.script(), Limit.PSQL_SUBSTITUTION, parts, false));
+    }
+}

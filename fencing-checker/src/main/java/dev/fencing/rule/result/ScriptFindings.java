@@ -1,0 +1,75 @@
+package dev.fencing.rule.result;
+
+import dev.fencing.rule.CheckResult;
+import dev.fencing.rule.Finding;
+import dev.fencing.rule.WriteSite;
+import dev.fencing.rule.message.Diagnostic;
+import dev.fencing.rule.parse.ParsedScript;
+import dev.fencing.sql.StatementDigest;
+import dev.fencing.table.TableName;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Optional;
+
+/** Turns the pending results of one script into findings and write sites. */
+public final class ScriptFindings {
+
+    /** A write that may reach more tables than this is listed once, with {@code *} as its table. */
+    private static final int MAX_LISTED_TABLES = 3;
+
+    private final ParsedScript script;
+    private final Digests digests;
+
+    private ScriptFindings(ParsedScript script) {
+        this.script = script;
+        this.digests = new Digests(script);
+    }
+
+    /** Returns the findings in source order, and a site for every write. */
+    public static CheckResult of(ParsedScript script, List<PendingResult> results, Exemptions exemptions) {
+        return new ScriptFindings(script).build(results, exemptions);
+    }
+
+    private CheckResult build(List<PendingResult> results, Exemptions exemptions) {
+        List<Finding> findings = new ArrayList<>(exemptions.findings());
+        List<WriteSite> sites = new ArrayList<>();
+        IdentityHashMap<Diagnostic, Integer> summaryIndexes = new IdentityHashMap<>();
+        for (PendingResult result : results) {
+            Optional<String> allowedBecause = Optional.ofNullable(exemptions.allowed().get(result));
+            if (result.isViolation() && allowedBecause.isEmpty() && !exemptions.replaced().contains(result)) {
+                Diagnostic diagnostic = result.diagnostic().orElseThrow();
+                Integer summary = PendingResults.isSummary(diagnostic)
+                        ? summaryIndexes.putIfAbsent(diagnostic, findings.size())
+                        : null;
+                if (summary == null) {
+                    findings.add(finding(result));
+                } else {
+                    findings.set(summary, findings.get(summary).alsoCovering(finding(result)));
+                }
+            }
+            result.kind().ifPresent(kind -> sites.addAll(sites(result, kind, allowedBecause)));
+        }
+        findings.sort(Comparator.comparingInt(Finding::start));
+        return new CheckResult(findings, sites);
+    }
+
+    private Finding finding(PendingResult result) {
+        Finding finding =
+                result.diagnostic().orElseThrow().at(script.path(), result.start(), result.end(), result.table());
+        return result.extents().stream().map(digests::of).reduce(StatementDigest::and).map(finding::about).orElse(finding);
+    }
+
+    /** Returns one site for each table that the write may reach. */
+    private List<WriteSite> sites(PendingResult result, String kind, Optional<String> allowedBecause) {
+        WriteSite.Status status = allowedBecause.isPresent()
+                ? WriteSite.Status.ALLOWED
+                : result.isViolation() ? WriteSite.Status.VIOLATING : WriteSite.Status.FENCED;
+        String note = allowedBecause.or(() -> result.diagnostic().map(each -> each.rule().id())).orElse("");
+        List<String> tables = result.tables().size() > MAX_LISTED_TABLES
+                ? List.of("*")
+                : result.tables().stream().map(TableName::toString).toList();
+        return tables.stream().map(table -> new WriteSite(table, kind, script.path(), result.start(), status, note)).toList();
+    }
+}
