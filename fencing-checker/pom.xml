@@ -155,6 +155,9 @@
                         <include>dev/fencing/sql/Dialect*.java</include>
                         <include>dev/fencing/code/JavaChecker.java</include>
                     </sourceFileIncludes>
+                    <sourceFileExcludes>
+                        <exclude>dev/fencing/rule/InternalAccess.java</exclude>
+                    </sourceFileExcludes>
                 </configuration>
             </plugin>
         </plugins>

@@ -81,7 +81,10 @@ public final class JavaChecker {
         this.queries = EntityQueries.of(Entities.of(module), declarations, today);
         this.summaries = new MethodSummaries(
                 module,
-                new WriteClassifier(module.sql(), new UpdateCountRules(declarations), new UpdateCountRules(queries.declarations())));
+                new WriteClassifier(
+                        module.sql(),
+                        new UpdateCountRules(declarations),
+                        new UpdateCountRules(queries.declarations())));
         this.demand = new Demand(module, summaries, answering, declarations);
         this.orm = new OrmAnalysis(module, declarations);
         this.jobCalls = new JobCalls(orm, summaries);

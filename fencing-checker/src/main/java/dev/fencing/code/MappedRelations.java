@@ -1,8 +1,8 @@
 package dev.fencing.code;
 
 import dev.fencing.code.checks.EntityCheck;
-import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
@@ -72,8 +72,7 @@ public final class MappedRelations {
                 .append(relation.comments())
                 .appendAt("TRUNCATE TABLE " + table.name(), relation.start())
                 .build();
-        CheckResult found = checker.mapper(
-                relation.path(), module.sql().parse(text), Optional.empty(), Notation.SQL);
+        CheckResult found = checker.mapper(relation.path(), module.sql().parse(text), Optional.empty(), Notation.SQL);
         return new CheckResult(
                 found.findings().stream().map(each -> inWords(each, table)).toList(),
                 found.sites().stream().map(MappedRelations::inWords).toList());

@@ -13,7 +13,8 @@ public final class Module {
     private final ProgramIndex index;
 
     Module(List<SourceFile> files, Outside outside, List<MappedClass> mapped, SqlParser sql) {
-        this.index = new ProgramIndex(files, outside, mapped, sql, (program, value, in) -> new FieldValues(program).strings(value, in));
+        this.index = new ProgramIndex(
+                files, outside, mapped, sql, (program, value, in) -> new FieldValues(program).strings(value, in));
     }
 
     public static Module of(List<SourceFile> files, Outside outside) {

@@ -20,7 +20,7 @@ final class Options {
     private static final String OURS = "fencing:";
     private static final String TABLES = "Fencing:Tables";
     private static final String CLAIM_TABLES = "Fencing:ClaimTables";
- private static final String DIALECT = "Fencing:Dialect";
+    private static final String DIALECT = "Fencing:Dialect";
 
     private Options() {}
 
@@ -44,7 +44,8 @@ final class Options {
         unknown.removeAll(Set.of(TABLES, CLAIM_TABLES, DIALECT, BASELINE, ROOT, CHECK_TESTS));
         if (!unknown.isEmpty()) {
             throw new DeclarationException("There is no option -XepOpt:" + String.join(", -XepOpt:", unknown) + ". Use "
-                    + TABLES + ", " + CLAIM_TABLES + ", " + DIALECT + ", " + BASELINE + ", " + ROOT + " or " + CHECK_TESTS + ".");
+                    + TABLES + ", " + CLAIM_TABLES + ", " + DIALECT + ", " + BASELINE + ", " + ROOT + " or "
+                    + CHECK_TESTS + ".");
         }
         return TableOptions.parse(
                 flags.get(TABLES).orElse(""), flags.get(CLAIM_TABLES).orElse(""));

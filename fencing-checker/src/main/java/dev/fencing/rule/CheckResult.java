@@ -15,12 +15,12 @@ public record CheckResult(List<Finding> findings, List<WriteSite> sites) {
         return new CheckResult(List.of(), List.of());
     }
 
-    /** Whether there is no finding other than {@link Rule#UnfencedInsert}, a warning that must not hide further checks. */
+    /**
+     * Whether there is no finding other than {@link Rule#UnfencedInsert}, a warning that must not hide further checks.
+     */
     public boolean isAccepted() {
         return findings.stream().allMatch(finding -> finding.rule() == Rule.UnfencedInsert);
     }
-
-    
 
     public CheckResult and(CheckResult other) {
         return new CheckResult(

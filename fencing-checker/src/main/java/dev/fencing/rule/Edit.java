@@ -12,13 +12,12 @@ import java.util.List;
  */
 public record Edit(int start, int end, String text) {
 
-    
-
     /** Applies edits, which must not overlap, and returns the result. */
     public static String apply(String text, List<Edit> edits) {
         StringBuilder edited = new StringBuilder();
         int at = 0;
-        for (Edit edit : edits.stream().sorted(Comparator.comparingInt(Edit::start)).toList()) {
+        for (Edit edit :
+                edits.stream().sorted(Comparator.comparingInt(Edit::start)).toList()) {
             edited.append(text, at, edit.start()).append(edit.text());
             at = edit.end();
         }

@@ -115,7 +115,10 @@ public record Finding(
         return new Finding(rule, path, start, end, table, message, remedy, edits, Optional.of(other));
     }
 
-    /** Returns a copy whose digest also covers the other finding's statement, so that a baseline notices a change to either. */
+    /**
+     * Returns a copy whose digest also covers the other finding's statement, so that a baseline notices a change to
+     * either.
+     */
     public Finding alsoCovering(Finding other) {
         return other.statement
                 .map(theirs -> about(statement.map(own -> own.and(theirs)).orElse(theirs)))

@@ -51,6 +51,4 @@ public record WriteContext(
                 .map(Map.Entry::getValue)
                 .min(Comparator.naturalOrder());
     }
-
-    
 }

@@ -71,7 +71,7 @@ final class CompilationTest {
         assertThat(errors(List.of("-XepOpt:" + option), List.of(), new Source("A", "class A {}")))
                 .containsExactly(
                         "Fencing: There is no option -XepOpt:" + option.replaceAll("=.*", "")
-                                + ". Use Fencing:Tables, Fencing:ClaimTables, Fencing:Baseline, Fencing:Root or Fencing:CheckTests.");
+                                + ". Use Fencing:Tables, Fencing:ClaimTables, Fencing:Dialect, Fencing:Baseline, Fencing:Root or Fencing:CheckTests.");
     }
 
     @Test

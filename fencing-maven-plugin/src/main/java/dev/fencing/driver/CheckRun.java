@@ -144,7 +144,8 @@ public final class CheckRun {
                         own.stream().filter(file -> excluded.contains(file.path())),
                         UpstreamSources.neededBy(own, javaFiles(others)).stream())
                 .toList();
-        return JavaSources.read(checked, known, mapped, config.release(), classPath, SqlParser.forDialect(config.dialect()));
+        return JavaSources.read(
+                checked, known, mapped, config.release(), classPath, SqlParser.forDialect(config.dialect()));
     }
 
     private static List<JavaFile> javaFiles(Inputs inputs) {

@@ -53,8 +53,8 @@ final class MapperCheck {
     Set<String> answering(List<MapperStatement> statements) {
         return statements.stream()
                 .filter(each -> methods.containsKey(each.method()))
-                .filter(each ->
-                        each.variants().stream().anyMatch(variant -> outcomes.matters(ParsedSql.ofString(variant), context(each))))
+                .filter(each -> each.variants().stream()
+                        .anyMatch(variant -> outcomes.matters(ParsedSql.ofString(variant), context(each))))
                 .filter(each -> UnprovedWrites.countMatters(of(each)))
                 .map(MapperStatement::method)
                 .collect(Collectors.toUnmodifiableSet());

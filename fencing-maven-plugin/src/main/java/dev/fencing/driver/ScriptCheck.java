@@ -16,8 +16,6 @@ import java.util.regex.Pattern;
 /** Checks scripts of SQL, and the statements that scripts of other languages pass to a client. */
 final class ScriptCheck {
 
-    
-
     /** Scripts in languages whose drivers bind values. */
     private static final Pattern BINDING = Pattern.compile("\\.(?:py|rb|pl)$");
 
@@ -41,7 +39,8 @@ final class ScriptCheck {
     }
 
     private static CheckResult of(SqlSource script, FenceChecker checker) {
-        boolean binds = SqlFiles.isOne(script.path()) || BINDING.matcher(script.path()).find();
+        boolean binds =
+                SqlFiles.isOne(script.path()) || BINDING.matcher(script.path()).find();
         CommentStyle style = isOneLineCommand(script) ? CommentStyle.SHELL : CommentStyle.SQL;
         return InternalAccess.engine(checker)
                 .script(script, binds ? new SqlOrigin.Script(style) : new SqlOrigin.Command(style));

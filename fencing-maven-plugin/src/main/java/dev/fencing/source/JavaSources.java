@@ -72,7 +72,8 @@ public final class JavaSources {
             List<JavaFile> others,
             List<MappedClass> mapped,
             OptionalInt release,
-            ProjectClassPath classPath, SqlParser sql) {
+            ProjectClassPath classPath,
+            SqlParser sql) {
         List<JavaFile> sources = Stream.concat(files.stream(), others.stream()).toList();
         // Loading the parser is a visible part of a run that checks only SQL.
         Optional<SourceParser> parser = sources.isEmpty() ? Optional.empty() : Optional.of(new SourceParser(release));
@@ -95,7 +96,10 @@ public final class JavaSources {
             }
         }
         return new JavaSources(
-                read, unreadable, ConfiguredModule.of(all, all.isEmpty() ? Outside.unknown() : classPath.open(), mapped, sql), parser);
+                read,
+                unreadable,
+                ConfiguredModule.of(all, all.isEmpty() ? Outside.unknown() : classPath.open(), mapped, sql),
+                parser);
     }
 
     /** Returns the number of files that {@link #check} visits. */

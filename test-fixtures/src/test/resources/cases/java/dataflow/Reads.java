@@ -20,6 +20,28 @@ class Reads {
         return store(id, left, epoch);
     }
 
+    // expect: UnlockedRead
+    int throughWith(long id, @FencingEpoch long epoch) {
+        int old = jdbc.queryForObject(
+                "WITH stock AS (SELECT quantity FROM inventory WHERE id = ?) SELECT quantity FROM stock", Integer.class, id);
+        return store(id, old - 1, epoch);
+    }
+
+    // expect: UnlockedRead
+    int throughCommaJoin(long id, @FencingEpoch long epoch) {
+        int old = jdbc.queryForObject(
+                "SELECT i.quantity FROM orders o, inventory i WHERE o.item = i.id AND o.id = ?", Integer.class, id);
+        return store(id, old - 1, epoch);
+    }
+
+    // expect: none
+    int lockedInWith(long id, @FencingEpoch long epoch) {
+        int old = jdbc.queryForObject(
+                "WITH stock AS (SELECT quantity FROM inventory WHERE id = ? FOR UPDATE) SELECT quantity FROM stock",
+                Integer.class, id);
+        return store(id, old - 1, epoch);
+    }
+
     // expect: none
     int onlyTheKey(@FencingEpoch long epoch) {
         long id = jdbc.queryForObject("SELECT min(id) FROM inventory", Long.class);

@@ -94,7 +94,7 @@ final class ClaimMethodCheck {
     }
 
     private boolean writesClaimTable(SqlText sql, SqlUse use) {
-        
+
         boolean anyTable = declarations.claims().isEmpty() || use.language() == Operation.Language.ENTITIES;
         return MapperSql.isScript(sql)
                 || module.sql().parse(sql).writesExcept("DELETE").stream()

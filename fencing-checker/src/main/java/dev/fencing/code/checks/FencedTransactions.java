@@ -20,12 +20,12 @@ import java.util.stream.Stream;
 final class FencedTransactions {
 
     private final SourceFile file;
- private final SqlParser parser;
+    private final SqlParser parser;
     private final Optional<TransactionFlow> flow;
 
     FencedTransactions(ProgramIndex module, SourceFile file) {
         this.file = file;
- this.parser = module.sql();
+        this.parser = module.sql();
 
         boolean relevant =
                 Stream.of("FencedTransaction", "nTransaction", ".connection(").anyMatch(file.text()::contains);
@@ -46,7 +46,8 @@ final class FencedTransactions {
         Stream<Span> statements = bodies.stream()
                 .flatMap(body -> body.uses().stream())
                 .filter(use -> use.isRun() && covers(use.at()))
-                .filter(use -> Expansion.of(use.text()).stream().anyMatch(each -> Commits.occurIn(parser.parse(each.atUse()))))
+                .filter(use ->
+                        Expansion.of(use.text()).stream().anyMatch(each -> Commits.occurIn(parser.parse(each.atUse()))))
                 .map(SqlUse::at);
         return Stream.concat(flow.stream().flatMap(known -> known.commits().stream()), statements)
                 .map(
@@ -61,6 +62,4 @@ final class FencedTransactions {
                                         "Move it out of inTransaction, which checks the claim and commits when the callback returns.")))
                 .toList();
     }
-
-    
 }

@@ -233,7 +233,8 @@ public final class MemberChecker {
         boolean isMessage = use.is(SqlUse.Trait.MESSAGE)
                 || (!use.isRun()
                         && texts.stream()
-                                .anyMatch(each -> Sentences.isSentence(module.sql().parse(each.atUse()))));
+                                .anyMatch(each ->
+                                        Sentences.isSentence(module.sql().parse(each.atUse()))));
         for (Alternative each : texts) {
             if (each.isUnknown()) {
                 if (!use.is(SqlUse.Trait.CHECKED_ELSEWHERE)) {

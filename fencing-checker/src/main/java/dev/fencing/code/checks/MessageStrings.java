@@ -71,7 +71,8 @@ final class MessageStrings {
         MethodState body = evaluator.body();
         evaluator.consume(
                 evaluator.read(initializer), initializer.span(), field.field().name());
-        MessageLists.markMessage(MessageLists.words(field.in().type(), body.module().sql()), body.uses());
+        MessageLists.markMessage(
+                MessageLists.words(field.in().type(), body.module().sql()), body.uses());
         return in(body.uses());
     }
 }

@@ -65,7 +65,7 @@ record SharedClaimCheck(MethodState body, MethodSummaries summaries) {
         Taint taint = new Taint(body.code().get(0), Set.of(), Set.of(read.span()));
         return body.uses().stream()
                         .filter(summaries.sql()::areFenced)
-                        .flatMap(SqlUse::allBound)
+                        .flatMap(use -> use.allBound(body.module().sql()))
                         .filter(bound -> bound.source() instanceof Bindings.Source.Claim)
                         .map(SqlUse.Bound::at)
                         .anyMatch(taint::reaches)

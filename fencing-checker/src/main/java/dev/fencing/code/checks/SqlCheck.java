@@ -12,8 +12,8 @@ import dev.fencing.code.state.Permissions;
 import dev.fencing.code.summary.ClaimContext;
 import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.value.SqlUse;
-import dev.fencing.rule.Bindings.Source;
 import dev.fencing.rule.Bindings;
+import dev.fencing.rule.Bindings.Source;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
 import dev.fencing.rule.JavaPlace;
@@ -64,7 +64,7 @@ record SqlCheck(
     CheckResult of(MethodState body, SqlUse use, Alternative text, Notation notation, boolean knownTableOnly) {
         List<SqlUse.Bound> others = new ArrayList<>();
         Set<Integer> unknown = new HashSet<>();
- ParsedSql atUse = module.sql().parse(text.atUse());
+        ParsedSql atUse = module.sql().parse(text.atUse());
         Bindings bindings = (name, ordinal) -> {
             Optional<SqlUse.Bound> bound = use.bound(name, ordinal, Placeholders.in(atUse));
             if (bound.isEmpty() || bound.get().source() instanceof Source.Unknown) {

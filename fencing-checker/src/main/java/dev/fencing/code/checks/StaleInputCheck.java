@@ -173,11 +173,12 @@ final class StaleInputCheck {
     }
 
     private boolean stores(SqlUse use, Predicate<Span> stale) {
-        return RowAccess.of(use, declarations).stream().anyMatch(access -> access.overwrites(access.table(), stale))
+        return RowAccess.of(use, module.sql(), declarations).stream()
+                        .anyMatch(access -> access.overwrites(access.table(), stale))
                 || (summaries.sql().areFenced(use)
                         && Expansion.strings(use.text())
                                 .anyMatch(sql -> INSERT.matcher(sql).lookingAt())
-                        && use.allBound().map(SqlUse.Bound::at).anyMatch(stale));
+                        && use.allBound(module.sql()).map(SqlUse.Bound::at).anyMatch(stale));
     }
 
     private boolean passesOn(MethodState body, Expression expression, Taint taint, boolean inside) {

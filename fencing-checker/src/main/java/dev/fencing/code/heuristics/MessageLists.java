@@ -85,7 +85,6 @@ public final class MessageLists {
     }
 
     private static boolean isSentence(Expression expression, SqlParser parser) {
-        return expression instanceof Expression.Text text
-                && Sentences.isSentence(parser.parse(text.text()));
+        return expression instanceof Expression.Text text && Sentences.isSentence(parser.parse(text.text()));
     }
 }

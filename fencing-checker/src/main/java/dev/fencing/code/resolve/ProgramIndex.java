@@ -62,7 +62,7 @@ public final class ProgramIndex {
     }
 
     private final Constants constants;
- private final SqlParser sql;
+    private final SqlParser sql;
     private final Map<Class<?>, Map<String, Object>> shared = new HashMap<>();
     private final List<SourceFile> files;
     private final ClasspathLookup outside;
@@ -81,8 +81,12 @@ public final class ProgramIndex {
     private final Methods methods = new Methods(this);
 
     public ProgramIndex(
-            List<SourceFile> files, ClasspathLookup outside, List<MappedClass> mapped, SqlParser sql, Constants constants) {
- this.sql = sql;
+            List<SourceFile> files,
+            ClasspathLookup outside,
+            List<MappedClass> mapped,
+            SqlParser sql,
+            Constants constants) {
+        this.sql = sql;
         this.constants = constants;
         this.files = List.copyOf(files);
         this.mentions = new NameIndex(this.files);

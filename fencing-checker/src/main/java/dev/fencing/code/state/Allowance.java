@@ -33,18 +33,20 @@ public record Allowance(Span at, String path, AllowanceTerms terms, Optional<Str
                 List<TableName> tables = module.strings(each, "tables", in).stream()
                         .map(Names::table)
                         .toList();
-                AllowanceTerms terms = new AllowanceTerms(tables, module.string(each, "reason", in),
- Optional.of(module.string(each, "until", in)).filter(date -> !date.isEmpty()));
- Optional<String> problem = terms.defect(declared, today).map(AllowanceMessages::forAnnotation);
- found.add(new Allowance(each.span(), in.file().path(), terms, problem));
+                AllowanceTerms terms = new AllowanceTerms(
+                        tables,
+                        module.string(each, "reason", in),
+                        Optional.of(module.string(each, "until", in)).filter(date -> !date.isEmpty()));
+                Optional<String> problem = terms.defect(declared, today).map(AllowanceMessages::forAnnotation);
+                found.add(new Allowance(each.span(), in.file().path(), terms, problem));
             }
         }
         return found;
     }
 
     public String reason() {
- return terms.reason();
- }
+        return terms.reason();
+    }
 
     public boolean covers(TableName table) {
         return terms.covers(table);

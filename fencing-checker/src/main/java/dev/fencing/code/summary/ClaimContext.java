@@ -7,9 +7,9 @@ import dev.fencing.code.state.MethodState;
 import dev.fencing.code.transaction.LockedValues;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
-import dev.fencing.rule.parse.Placeholders;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.WriteContext;
+import dev.fencing.rule.parse.Placeholders;
 import dev.fencing.sql.BoundValue;
 import dev.fencing.table.TableName;
 import dev.fencing.text.Expansion;
@@ -50,7 +50,8 @@ public final class ClaimContext {
 
     private static Optional<BoundValue> value(MethodState body, SqlUse use, String name, int ordinal) {
         List<Integer> counts = Expansion.of(use.text()).stream()
-                .map(each -> Placeholders.in(body.module().sql().parse(each.atUse())).count())
+                .map(each ->
+                        Placeholders.in(body.module().sql().parse(each.atUse())).count())
                 .distinct()
                 .toList();
         Optional<Method> method =
@@ -67,7 +68,11 @@ public final class ClaimContext {
                                 .count()
                         <= 1)
                 .flatMap(bound -> new LockedValues(
-                                body.file(), body.place().in().type(), method.get(), body.module().sql(), call -> executed(body, call))
+                                body.file(),
+                                body.place().in().type(),
+                                method.get(),
+                                body.module().sql(),
+                                call -> executed(body, call))
                         .at(bound.at(), use));
     }
 

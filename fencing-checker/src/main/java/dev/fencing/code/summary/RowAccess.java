@@ -3,21 +3,17 @@ package dev.fencing.code.summary;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.SqlUse;
 import dev.fencing.rule.Bindings.Source;
+import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.rule.parse.Placeholders;
 import dev.fencing.rule.parse.SqlParser;
-import dev.fencing.sql.TokenKind;
-import dev.fencing.sql.Tokens;
+import dev.fencing.rule.parse.TableReads;
+import dev.fencing.rule.parse.UpdateParameters;
 import dev.fencing.table.Declarations;
-import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
 import dev.fencing.text.Alternative;
 import dev.fencing.text.Expansion;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -29,61 +25,39 @@ import java.util.function.Predicate;
  */
 public record RowAccess(TableName table, boolean locks, List<Span> stored, List<Span> compared) {
 
-    private static final List<String> LOCKING = List.of("UPDATE", "SHARE", "UPDLOCK", "XLOCK", "HOLDLOCK");
-
     public static List<RowAccess> of(SqlUse use, SqlParser parser, Declarations declarations) {
         List<RowAccess> accesses = new ArrayList<>();
-        for (Alternative sql : Expansion.of(use.text())) {
-            Tokens tokens = parser.parse(sql.atUse()).tokens();
-            if (tokens.is(0, "UPDATE")) {
-                table(tokens, 1, declarations)
-                        .ifPresent(table -> accesses.add(update(table, tokens, use, Placeholders.in(parser.parse(sql.atUse())))));
-            } else if (tokens.is(0, "SELECT")) {
-                boolean locks = tokens.list().stream()
-                        .anyMatch(token -> LOCKING.stream().anyMatch(token::is));
-                for (int i = 0; i < tokens.size(); i++) {
-                    if (tokens.is(i, "FROM") || tokens.is(i, "JOIN")) {
-                        table(tokens, i + 1, declarations)
-                                .ifPresent(table -> accesses.add(new RowAccess(table, locks, List.of(), List.of())));
-                    }
-                }
+        for (Alternative text : Expansion.of(use.text())) {
+            ParsedSql sql = parser.parse(text.atUse());
+            UpdateParameters.of(sql)
+                    .flatMap(update -> declarations
+                            .fenced(update.table())
+                            .map(table -> update(table.name(), update, use, Placeholders.in(sql))))
+                    .ifPresent(accesses::add);
+            for (TableName read : TableReads.in(sql)) {
+                declarations
+                        .fenced(read)
+                        .ifPresent(table -> accesses.add(
+                                new RowAccess(table.name(), TableReads.locksRows(sql), List.of(), List.of())));
             }
         }
         return accesses;
     }
 
-    private static Optional<TableName> table(Tokens tokens, int first, Declarations declarations) {
-        int end = first + (tokens.is(first + 1, ".") ? 3 : 1);
-        return end > tokens.size()
-                ? Optional.empty()
-                : TableName.parse(tokens.part(first, end).asWritten())
-                        .flatMap(declarations::fenced)
-                        .map(FencedTable::name);
-    }
-
-    private static RowAccess update(TableName table, Tokens tokens, SqlUse use, Placeholders parameters) {
+    private static RowAccess update(TableName table, UpdateParameters update, SqlUse use, Placeholders placeholders) {
         List<Span> keys = new ArrayList<>();
         List<Span> stored = new ArrayList<>();
         List<Span> compared = new ArrayList<>();
-        Set<String> assigned = new HashSet<>();
-        boolean inCondition = false;
-        int ordinal = 0;
-        for (int i = 2; i < tokens.size(); i++) {
-            inCondition |= tokens.is(i, "WHERE");
-            String column = tokens.is(i - 1, "=") ? tokens.get(i - 2).value().toLowerCase(Locale.ROOT) : "";
-            if (!inCondition && !column.isEmpty()) {
-                assigned.add(column);
-            }
-            if (tokens.get(i).kind() == TokenKind.PARAMETER) {
-                Optional<Span> at = use.bound(tokens.get(i).value(), ordinal++, parameters)
-                        .filter(bound -> !(bound.source() instanceof Source.Claim))
-                        .map(SqlUse.Bound::at);
-                if (!inCondition) {
-                    at.ifPresent(stored::add);
-                } else {
-                    at.ifPresent(assigned.contains(column) ? compared::add : keys::add);
-                }
-            }
+        for (int i = 0; i < update.parameters().size(); i++) {
+            UpdateParameters.Parameter parameter = update.parameters().get(i);
+            List<Span> spans = switch (parameter.role()) {
+                case STORED -> stored;
+                case COMPARED -> compared;
+                case KEY -> keys;
+            };
+            use.bound(parameter.name(), i, placeholders)
+                    .filter(bound -> !(bound.source() instanceof Source.Claim))
+                    .ifPresent(bound -> spans.add(bound.at()));
         }
         // Values that are bound together, as one array, cannot be told from the key.
         stored.removeAll(keys);

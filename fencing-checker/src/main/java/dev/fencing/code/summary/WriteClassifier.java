@@ -18,11 +18,11 @@ import java.util.function.BiPredicate;
 public final class WriteClassifier {
 
     private final SqlParser parser;
- private final UpdateCountRules outcomes;
+    private final UpdateCountRules outcomes;
     private final UpdateCountRules outcomesOfQueries;
 
     public WriteClassifier(SqlParser parser, UpdateCountRules outcomes, UpdateCountRules outcomesOfQueries) {
- this.parser = parser;
+        this.parser = parser;
 
         this.outcomes = outcomes;
         this.outcomesOfQueries = outcomesOfQueries;
@@ -41,7 +41,8 @@ public final class WriteClassifier {
 
     private boolean isAny(SqlUse use, Alternative text, BiPredicate<UpdateCountRules, ParsedSql> wanted) {
         Budget.spend(10L * text.atUse().length());
-        return MapperScripts.of(text, use.language()).orElse(List.of()).stream().map(each -> parser.parse(each.atUse()))
+        return MapperScripts.of(text, use.language()).orElse(List.of()).stream()
+                .map(each -> parser.parse(each.atUse()))
                 .anyMatch(each -> (use.language() != Language.ENTITIES && wanted.test(outcomes, each))
                         || (takesEntities(use) && wanted.test(outcomesOfQueries, each)));
     }

@@ -30,14 +30,18 @@ public final class LockedValues {
     private final SourceFile file;
     private final TypeDeclaration type;
     private final Method method;
- private final SqlParser parser;
+    private final SqlParser parser;
     private final Function<Expression, List<SqlUse>> executed;
     private final MethodVariables variables;
 
     /** Analyses a method. {@code executed} returns the statements that a call executes. */
     public LockedValues(
-            SourceFile file, TypeDeclaration type, Method method, SqlParser parser, Function<Expression, List<SqlUse>> executed) {
- this.parser = parser;
+            SourceFile file,
+            TypeDeclaration type,
+            Method method,
+            SqlParser parser,
+            Function<Expression, List<SqlUse>> executed) {
+        this.parser = parser;
         this.file = file;
         this.type = type;
         this.method = method;
@@ -171,8 +175,8 @@ public final class LockedValues {
                         .allMatch(call ->
                                 new HeldLocks(variables, result.query(), call).holds(method, isTransactional()));
         return held
-                ? Optional.of(parser.parse(texts.get(0)).resultColumn(
-                        result.column().orElse("1")))
+                ? Optional.of(
+                        parser.parse(texts.get(0)).resultColumn(result.column().orElse("1")))
                 : Optional.empty();
     }
 

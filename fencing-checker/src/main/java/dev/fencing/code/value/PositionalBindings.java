@@ -1,10 +1,9 @@
 package dev.fencing.code.value;
 
-import dev.fencing.rule.parse.Placeholders;
-
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.SqlUse.Bound;
 import dev.fencing.rule.Bindings.Source;
+import dev.fencing.rule.parse.Placeholders;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;

@@ -1,11 +1,11 @@
 package dev.fencing.code.value;
 
-import dev.fencing.rule.parse.Placeholders;
-
 import dev.fencing.code.library.Library;
 import dev.fencing.code.library.Operation.Language;
 import dev.fencing.code.tree.Span;
 import dev.fencing.rule.Bindings;
+import dev.fencing.rule.parse.Placeholders;
+import dev.fencing.rule.parse.SqlParser;
 import dev.fencing.table.TableName;
 import dev.fencing.text.Expansion;
 import dev.fencing.text.TextExpression;
@@ -279,11 +279,11 @@ public final class SqlUse {
     }
 
     /** Returns every value that is known to be bound. */
-    public Stream<Bound> allBound() {
+    public Stream<Bound> allBound(SqlParser parser) {
         return Stream.concat(
                 named.all().values().stream(),
                 Expansion.of(text).stream()
-                        .map(sql -> Placeholders.in(sql.atUse()))
+                        .map(sql -> Placeholders.in(parser.parse(sql.atUse())))
                         .distinct()
                         .flatMap(parameters -> IntStream.rangeClosed(1, parameters.count())
                                 .boxed()

@@ -12,16 +12,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An allowance in a comment: {@code -- fencing:allow inventory until 2027-03-31 because …}, or {@code allow-file} at the top of a file.
+ * An allowance in a comment: {@code -- fencing:allow inventory until 2027-03-31 because …}, or {@code allow-file} at
+ * the top of a file.
  *
  * @param start the offset of the comment, including its delimiter
  * @param end the offset after the comment
  * @param wholeFile whether it applies to the whole file
  * @param misspelling the keyword as written, if it only resembles {@code fencing:allow}
  */
-public record AllowanceComment(int start, int end, boolean wholeFile, AllowanceTerms terms, Optional<String> misspelling) {
-
-    
+public record AllowanceComment(
+        int start, int end, boolean wholeFile, AllowanceTerms terms, Optional<String> misspelling) {
 
     private static final Pattern KEYWORD = Pattern.compile(
             "(fenc[a-z]*)([ \\t]*[:=-][ \\t]*)(al[a-z]*(?:-[a-z]+)?)(?![a-z-])", Pattern.CASE_INSENSITIVE);
@@ -73,7 +73,8 @@ public record AllowanceComment(int start, int end, boolean wholeFile, AllowanceT
         return false;
     }
 
-    private static AllowanceComment parse(int start, int end, String prefix, String separator, String verb, String rest) {
+    private static AllowanceComment parse(
+            int start, int end, String prefix, String separator, String verb, String rest) {
         boolean file = verb.equalsIgnoreCase("allow-file");
         Matcher because = BECAUSE.matcher(rest);
         boolean hasReason = because.find();
@@ -89,8 +90,12 @@ public record AllowanceComment(int start, int end, boolean wholeFile, AllowanceT
         boolean speltCorrectly = prefix.equalsIgnoreCase("fencing")
                 && separator.strip().equals(":")
                 && (file || verb.equalsIgnoreCase("allow"));
-        return new AllowanceComment(start, end, file, new AllowanceTerms(tableNames(tables), reason, date),
- speltCorrectly ? Optional.empty() : Optional.of(prefix + separator + verb));
+        return new AllowanceComment(
+                start,
+                end,
+                file,
+                new AllowanceTerms(tableNames(tables), reason, date),
+                speltCorrectly ? Optional.empty() : Optional.of(prefix + separator + verb));
     }
 
     /** Parses the table list. If {@code because} is missing, words after a table name are ignored. */

@@ -20,11 +20,12 @@ public final class AllowanceMessages {
                         + ", which is not a fenced or claim table. Correct the name or declare the table.";
             case NO_REASON -> "The allowance has no reason. State why the write is safe.";
             case EXPIRED ->
-                "The allowance expired on " + defect.value() + ". Fence the write, or review the allowance and extend it.";
+                "The allowance expired on " + defect.value()
+                        + ". Fence the write, or review the allowance and extend it.";
         };
     }
 
-    /** @param problem a sentence without its full stop */
+    /** Reports an invalid comment. {@code problem} is a sentence without its full stop. */
     public static Diagnostic invalidComment(String problem, String advice) {
         return Diagnostic.of(Rule.InvalidAllowance, problem + ", so it has no effect.", advice);
     }

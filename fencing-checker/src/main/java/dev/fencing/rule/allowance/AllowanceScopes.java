@@ -1,7 +1,7 @@
 package dev.fencing.rule.allowance;
 
-import dev.fencing.rule.parse.ParsedScript.Step;
 import dev.fencing.rule.parse.ParsedScript;
+import dev.fencing.rule.parse.ParsedScript.Step;
 import dev.fencing.sql.Chars;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
@@ -106,7 +106,9 @@ final class AllowanceScopes {
             }
         }
         boolean inString = token.kind() == TokenKind.STRING && token.start() <= comment.start();
-        return inString && statement.defines().isEmpty() ? Optional.empty() : Optional.of(Scope.afterStatement(step, false));
+        return inString && statement.defines().isEmpty()
+                ? Optional.empty()
+                : Optional.of(Scope.afterStatement(step, false));
     }
 
     private int skipComments(int from) {

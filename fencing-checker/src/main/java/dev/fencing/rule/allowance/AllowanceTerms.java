@@ -53,7 +53,9 @@ public record AllowanceTerms(List<TableName> tables, String reason, Optional<Str
         if (reason.isBlank()) {
             return Optional.of(new Defect(Defect.Kind.NO_REASON, ""));
         }
-        return until.flatMap(AllowanceTerms::parseDate).filter(day -> day.isBefore(today)).map(day -> new Defect(Defect.Kind.EXPIRED, day.toString()));
+        return until.flatMap(AllowanceTerms::parseDate)
+                .filter(day -> day.isBefore(today))
+                .map(day -> new Defect(Defect.Kind.EXPIRED, day.toString()));
     }
 
     public boolean covers(TableName table) {
@@ -74,7 +76,8 @@ public record AllowanceTerms(List<TableName> tables, String reason, Optional<Str
     }
 
     private static boolean isDeclared(TableName table, Declarations declarations) {
-        return declarations.fenced(table).isPresent() || declarations.claim(table).isPresent();
+        return declarations.fenced(table).isPresent()
+                || declarations.claim(table).isPresent();
     }
 
     private static Optional<LocalDate> parseDate(String date) {

@@ -42,7 +42,7 @@ public final class Allowances {
         this.style = style;
     }
 
-    /** @param results the results for the script, in source order */
+    /** Applies the comments of a script to its results, which must be in source order. */
     public static Exemptions apply(
             ParsedScript script,
             List<PendingResult> results,
@@ -57,8 +57,9 @@ public final class Allowances {
 
     private Exemptions applyAll(List<AllowanceComment> comments, List<PendingResult> results) {
         AllowanceScopes scopes = new AllowanceScopes(script);
-        List<PendingResult> byStatement =
-                results.stream().sorted(Comparator.comparingInt(PendingResult::statement)).toList();
+        List<PendingResult> byStatement = results.stream()
+                .sorted(Comparator.comparingInt(PendingResult::statement))
+                .toList();
         Set<Integer> seen = new HashSet<>();
         for (AllowanceComment comment : comments) {
             // A comment at the top of a file may have been prepended to the text twice.
@@ -87,7 +88,9 @@ public final class Allowances {
             report(comment, AllowanceMessages.unusedComment());
         } else if (problem.isPresent()) {
             replaced.addAll(covered);
-            report(comment, AllowanceMessages.invalidComment(problem.get(), "Write it " + AllowanceSyntax.withPosition(style)));
+            report(
+                    comment,
+                    AllowanceMessages.invalidComment(problem.get(), "Write it " + AllowanceSyntax.withPosition(style)));
         } else {
             covered.forEach(result -> allowed.put(result, terms.reason()));
         }
@@ -96,12 +99,14 @@ public final class Allowances {
     private void report(AllowanceComment comment, Diagnostic diagnostic) {
         int start = script.text().sourceOffset(comment.start());
         int end = Math.max(start, script.text().sourceOffset(Math.max(comment.end() - 1, comment.start())) + 1);
-        findings.add(diagnostic.at(script.path(), start, end, comment.terms().tables().stream().findFirst()));
+        findings.add(diagnostic.at(
+                script.path(), start, end, comment.terms().tables().stream().findFirst()));
     }
 
     /** Returns the results whose key is at least {@code from} and less than {@code to}. They must be sorted by it. */
     private static List<PendingResult> range(
             List<PendingResult> sorted, ToIntFunction<PendingResult> key, int from, int to) {
-        return sorted.subList(AllowanceScopes.lowerBound(sorted, key, from), AllowanceScopes.lowerBound(sorted, key, to));
+        return sorted.subList(
+                AllowanceScopes.lowerBound(sorted, key, from), AllowanceScopes.lowerBound(sorted, key, to));
     }
 }

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Combines the results of texts that share an allowance comment. The file allowance of a changelog or mapper is prepended to each of its statements. It is reported as unused once, and only if no statement needs it. */
+/**
+ * Combines the results of texts that share an allowance comment. The file allowance of a changelog or mapper is
+ * prepended to each of its statements. It is reported as unused once, and only if no statement needs it.
+ */
 public final class SharedAllowances {
 
     private SharedAllowances() {}
@@ -35,7 +38,8 @@ public final class SharedAllowances {
         for (SqlSource text : texts) {
             Set<String> positions = new HashSet<>();
             AllowanceComment.in(text.text().chars())
-                    .forEach(comment -> positions.add(position(text.path(), text.text().sourceOffset(comment.start()))));
+                    .forEach(comment ->
+                            positions.add(position(text.path(), text.text().sourceOffset(comment.start()))));
             positions.forEach(position -> occurrences.merge(position, 1, Integer::sum));
         }
         Set<String> reported = new HashSet<>();

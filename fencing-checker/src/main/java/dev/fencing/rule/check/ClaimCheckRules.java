@@ -33,7 +33,8 @@ final class ClaimCheckRules {
 
     /** Checks a write to a table that is fenced by the transaction. */
     Optional<Diagnostic> transaction(DeclaredWrite write, FencedTable table) {
-        return diagnoseTransaction(write, table).map(each -> write.advisor(origin).adapt(each, table.name()));
+        return diagnoseTransaction(write, table)
+                .map(each -> write.advisor(origin).adapt(each, table.name()));
     }
 
     private Optional<Diagnostic> diagnoseTransaction(DeclaredWrite declared, FencedTable table) {
@@ -56,14 +57,12 @@ final class ClaimCheckRules {
                 ? ", and its claim check " + flawed.why() + "."
                 : " without checking the claim, and is not known to run in a fenced transaction.";
         return Optional.of(Diagnostic.of(
-                declared.isIndirect() ? Rule.IndirectWrite : Rule.UnfencedWrite,
-                subject + problem,
-                advice(write)));
+                declared.isIndirect() ? Rule.IndirectWrite : Rule.UnfencedWrite, subject + problem, advice(write)));
     }
 
     /** Checks the rows that a proved write inserts. A new row has no epoch to compare, so the claim must be checked. */
     Optional<Diagnostic> insert(DeclaredWrite declared, FencedTable table, Verdict verdict) {
- Write.ToTable write = declared.write();
+        Write.ToTable write = declared.write();
         boolean inserts = write instanceof Write.Insert
                 || (write instanceof Write.Merge merge
                         && merge.branches().stream().anyMatch(Write.Branch.Inserts.class::isInstance));
@@ -97,14 +96,17 @@ final class ClaimCheckRules {
     private Advice advice(Write.ToTable write) {
         String useTransaction = "Execute it on tx.connection() of a FencedTransaction";
         if (write instanceof Write.NeverFenced) {
-            return Advice.of(WriteKindNames.isDdl(write) ? "Use DELETE or INSERT in a fenced transaction." : useTransaction + ".");
+            return Advice.of(
+                    WriteKindNames.isDdl(write)
+                            ? "Use DELETE or INSERT in a fenced transaction."
+                            : useTransaction + ".");
         }
         boolean hasCode =
                 origin instanceof SqlOrigin.Code code && code.java().method().isEmpty();
         String start = (hasCode ? useTransaction + ", or check" : "Check") + " the claim in the statement"
                 + (declarations.claims().isEmpty() ? " and declare the claim table: " : ": ");
         Optional<ClaimTable> claims = declarations.claims().stream().findFirst();
-        
+
         List<String> key = claims.map(ClaimTable::keyColumns).orElse(List.of("id"));
         String job = key.stream()
                 .map(column -> column + " = " + origin.parameter(key.size() == 1 ? "job" : column))

@@ -54,8 +54,9 @@ final class ClaimRules {
         Write.ToTable write = declared.write();
         ClaimTable exposed = declared.target().rename(declaration);
         ClaimSetting setting = setting(declared.step(), write, tables);
- ClaimTable table = declaration.withLease(leaseKind(write, declaration, exposed, declared.proofRules(), setting));
- ClaimTable target = exposed.withLease(table.leaseKind());
+        ClaimTable table =
+                declaration.withLease(leaseKind(write, declaration, exposed, declared.proofRules(), setting));
+        ClaimTable target = exposed.withLease(table.leaseKind());
         ClaimVerdict verdict = ClaimProof.judge(write, target, declared.proofRules(), setting);
         if (verdict instanceof ClaimVerdict.Sound sound) {
             return WriteOutcome.of(check(write, table, sound));
@@ -69,7 +70,8 @@ final class ClaimRules {
             diagnostic = advisor.forClaimTable(ClaimMessages.claim(table, write, claim.why()), target, true, isSound);
         } else if (verdict instanceof ClaimVerdict.UnfencedAcknowledgement acknowledgement) {
             Diagnostic plain = ClaimMessages.acknowledgement(table, write, acknowledgement.why());
-            diagnostic = ClaimMessages.orCancellation(table, write, advisor.forClaimTable(plain, target, false, isSound));
+            diagnostic =
+                    ClaimMessages.orCancellation(table, write, advisor.forClaimTable(plain, target, false, isSound));
         } else {
             throw new AssertionError("unknown verdict: " + verdict);
         }

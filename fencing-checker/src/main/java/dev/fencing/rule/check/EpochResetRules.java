@@ -66,7 +66,8 @@ final class EpochResetRules {
         for (Reset reset : resets) {
             boolean bothSet = reset.table() instanceof DeclaredTable.Claims ? epochsSet : counterSet;
             PendingResult pending = reset.pending();
-            results.add(pending.with(pending.kind(), bothSet ? Optional.empty() : Optional.of(diagnostic(reset.table()))));
+            results.add(
+                    pending.with(pending.kind(), bothSet ? Optional.empty() : Optional.of(diagnostic(reset.table()))));
         }
         resets.clear();
         counterSet = false;
@@ -90,6 +91,8 @@ final class EpochResetRules {
             return value.size() == 1 && value.get(0).value().equals("1");
         }
         int size = value.size();
-        return size >= 3 && value.is(size - 2, "+") && value.get(size - 1).value().equals("1");
+        return size >= 3
+                && value.is(size - 2, "+")
+                && value.get(size - 1).value().equals("1");
     }
 }

@@ -48,7 +48,11 @@ final class LimitRules {
      * @param isSql whether the text is known to be executed; if not, only errors are reported
      */
     List<PendingResult> check(
-            ParsedScript.Step step, Write.Unread unread, Schema schema, Predicate<DeclaredTable> isProtected, boolean isSql) {
+            ParsedScript.Step step,
+            Write.Unread unread,
+            Schema schema,
+            Predicate<DeclaredTable> isProtected,
+            boolean isSql) {
         List<WriteMentions> found = unread.parts().stream()
                 .map(part -> scans.computeIfAbsent(part, key -> scan(key, schema)))
                 .toList();
@@ -60,7 +64,10 @@ final class LimitRules {
                 .map(table -> result(step, unread, unread.limit(), List.of(table)))
                 .toList();
         boolean mayWrite = unread.executed() || found.stream().anyMatch(WriteMentions::mayWrite);
-        return errors.isEmpty() && mayWrite && isSql && declaredTables.all().stream().anyMatch(isProtected)
+        return errors.isEmpty()
+                        && mayWrite
+                        && isSql
+                        && declaredTables.all().stream().anyMatch(isProtected)
                 ? List.of(result(step, unread, unread.limit(), List.of()))
                 : errors;
     }
@@ -90,7 +97,8 @@ final class LimitRules {
         String message = "This SQL may write "
                 + (tables.isEmpty() ? "a protected table" : tables.get(0).toString())
                 + " and was not analysed: it exceeds the limit of " + limit.description() + ".";
-        Diagnostic diagnostic = Diagnostic.of(tables.isEmpty() ? Rule.UnreadInput : Rule.UnparsableSql, message, ADVICE);
+        Diagnostic diagnostic =
+                Diagnostic.of(tables.isEmpty() ? Rule.UnreadInput : Rule.UnparsableSql, message, ADVICE);
         Tokens at = write.at();
         return new PendingResult(
                 step,

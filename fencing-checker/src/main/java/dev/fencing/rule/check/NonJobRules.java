@@ -19,7 +19,7 @@ final class NonJobRules {
     private NonJobRules() {}
 
     static Optional<Diagnostic> check(DeclaredWrite declared, FencedTable table, WriteContext context) {
- Write.ToTable write = InsertColumns.resolve(declared.write(), declared.schema(), declared.dialect());
+        Write.ToTable write = InsertColumns.resolve(declared.write(), declared.schema(), declared.dialect());
         String subject = "This " + WriteKindNames.of(write) + " of a @NonJobWriter ";
         if (WriteKindNames.isDdl(write) && !context.generated()) {
             return Optional.of(Diagnostic.of(
@@ -45,7 +45,9 @@ final class NonJobRules {
                 ? result
                 : new CheckResult(
                         result.findings(),
-                        result.sites().stream().map(site -> markAllowed(site, context)).toList());
+                        result.sites().stream()
+                                .map(site -> markAllowed(site, context))
+                                .toList());
     }
 
     private static WriteSite markAllowed(WriteSite site, WriteContext context) {

@@ -2,8 +2,8 @@ package dev.fencing.rule.check;
 
 import dev.fencing.rule.JavaPlace.Permission;
 import dev.fencing.rule.context.SqlOrigin;
-import dev.fencing.rule.message.Messages;
 import dev.fencing.rule.message.Diagnostic;
+import dev.fencing.rule.message.Messages;
 import dev.fencing.table.FencedTable;
 import java.util.Optional;
 

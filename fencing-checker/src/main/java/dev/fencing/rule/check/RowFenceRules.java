@@ -1,8 +1,8 @@
 package dev.fencing.rule.check;
 
 import dev.fencing.proof.fence.FenceProof;
-import dev.fencing.proof.fence.Verdict.TokenUse;
 import dev.fencing.proof.fence.Verdict;
+import dev.fencing.proof.fence.Verdict.TokenUse;
 import dev.fencing.rule.context.EpochBindings;
 import dev.fencing.rule.context.InsertColumns;
 import dev.fencing.rule.context.SqlOrigin;
@@ -27,7 +27,8 @@ final class RowFenceRules {
     private final EpochBindings bindings;
     private final ClaimCheckRules claimCheckRules;
 
-    RowFenceRules(Declarations declarations, SqlOrigin origin, EpochBindings bindings, ClaimCheckRules claimCheckRules) {
+    RowFenceRules(
+            Declarations declarations, SqlOrigin origin, EpochBindings bindings, ClaimCheckRules claimCheckRules) {
         this.declarations = declarations;
         this.origin = origin;
         this.bindings = bindings;
@@ -44,14 +45,17 @@ final class RowFenceRules {
         Optional<Diagnostic> diagnostic = diagnose(write, table, verdict);
         if (!proved && !write.isIndirect()) {
             diagnostic = diagnostic.map(each -> write.advisor(origin)
-                    .forFencedTable(each, table, write.target(), verdict, corrected -> isFenced(corrected, write, table)));
+                    .forFencedTable(
+                            each, table, write.target(), verdict, corrected -> isFenced(corrected, write, table)));
         }
         if (notPermitted.isPresent()) {
             // The user has to correct the SQL as well as move it, so both steps are shown.
             return WriteOutcome.violation(
                     proved || diagnostic.isEmpty()
                             ? notPermitted.get()
-                            : notPermitted.get().withFurtherStep(diagnostic.get().advice().text()));
+                            : notPermitted
+                                    .get()
+                                    .withFurtherStep(diagnostic.get().advice().text()));
         }
         if (diagnostic.isEmpty()) {
             return WriteOutcome.of(claimCheckRules.insert(write, table, verdict));
@@ -83,12 +87,17 @@ final class RowFenceRules {
     private Optional<Diagnostic> diagnose(DeclaredWrite write, FencedTable table, Verdict verdict) {
         WrittenTable target = write.target();
         boolean epochHidden = target.epochColumn().isEmpty();
-        String reason =
-                epochHidden ? "its target " + target.name() + " does not expose " + table.epochColumn() : reason(verdict);
+        String reason = epochHidden
+                ? "its target " + target.name() + " does not expose " + table.epochColumn()
+                : reason(verdict);
         Optional<Diagnostic> diagnostic = diagnose(write.kind(), table, verdict, reason);
         if (write.isIndirect()) {
             return diagnostic.map(any -> Messages.trigger(
-                    write.kind(), table, write.write().surroundings().firesOn(), reason, write.dialect().sessionEpoch()));
+                    write.kind(),
+                    table,
+                    write.write().surroundings().firesOn(),
+                    reason,
+                    write.dialect().sessionEpoch()));
         }
         return epochHidden
                 ? diagnostic.map(each -> each.withAdvice(Messages.throughView(table, target.name())))

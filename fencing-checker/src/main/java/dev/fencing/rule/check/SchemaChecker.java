@@ -6,8 +6,8 @@ import dev.fencing.rule.context.ProtectionTimeline;
 import dev.fencing.rule.context.TableResolver;
 import dev.fencing.rule.message.Diagnostic;
 import dev.fencing.rule.message.SchemaMessages;
-import dev.fencing.rule.parse.ParsedScript.Step;
 import dev.fencing.rule.parse.ParsedScript;
+import dev.fencing.rule.parse.ParsedScript.Step;
 import dev.fencing.rule.result.PendingResult;
 import dev.fencing.schema.Column;
 import dev.fencing.schema.DataType;
@@ -24,12 +24,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The rules for schema changes. {@code EpochColumnChanged} is reported at the change. {@code EpochColumnNullable}, {@code EpochColumnMissing} and {@code IndirectWrite} through a cascade depend on the final schema. */
+/**
+ * The rules for schema changes. {@code EpochColumnChanged} is reported at the change. {@code EpochColumnNullable},
+ * {@code EpochColumnMissing} and {@code IndirectWrite} through a cascade depend on the final schema.
+ */
 final class SchemaChecker {
 
     private final DeclaredTables tables;
     private final ProtectionTimeline timeline;
- private final TableResolver resolver;
+    private final TableResolver resolver;
     private final List<PendingResult> results = new ArrayList<>();
     /** The tables dropped in the current migration, which may still create them again. */
     private final Map<DeclaredTable, PendingResult> dropped = new LinkedHashMap<>();
@@ -50,7 +53,7 @@ final class SchemaChecker {
     SchemaChecker(DeclaredTables tables, ProtectionTimeline timeline) {
         this.tables = tables;
         this.timeline = timeline;
- this.resolver = timeline.resolver();
+        this.resolver = timeline.resolver();
     }
 
     /** Checks a change before it is applied. */
@@ -80,7 +83,8 @@ final class SchemaChecker {
         } else if (change instanceof SchemaChange.DropTable drop) {
             for (DeclaredTable declared : declarationsOf(drop.table(), schema)) {
                 if (declared instanceof DeclaredTable.Fenced && timeline.isProtected(declared, step)) {
-                    dropped.putIfAbsent(declared, result(step, drop.at(), declared, SchemaMessages.tableDropped(declared)));
+                    dropped.putIfAbsent(
+                            declared, result(step, drop.at(), declared, SchemaMessages.tableDropped(declared)));
                 }
             }
             schema.tables(drop.table()).forEach(each -> nullable.remove(each.id()));
@@ -90,12 +94,14 @@ final class SchemaChecker {
     }
 
     private void recordRename(SchemaChange.RenameTable rename, Step step, Schema schema) {
-        Optional<Integer> table = schema.tables(rename.from()).stream().findFirst().map(Table::id);
+        Optional<Integer> table =
+                schema.tables(rename.from()).stream().findFirst().map(Table::id);
         for (DeclaredTable declared : declarationsOf(rename.from(), schema)) {
             if (declared instanceof DeclaredTable.Fenced fenced
                     && timeline.isProtected(declared, step)
                     && declared.hasEpochColumn()) {
-                PendingResult pending = result(step, rename.at(), declared, SchemaMessages.tableReplaced(fenced.table()));
+                PendingResult pending =
+                        result(step, rename.at(), declared, SchemaMessages.tableReplaced(fenced.table()));
                 renamed.putIfAbsent(declared, new Renamed(table, pending));
             }
         }
@@ -142,8 +148,8 @@ final class SchemaChecker {
         renamed.forEach((declared, rename) -> {
             boolean replaced = schema.tables(declared.name()).stream()
                     .filter(each -> !rename.table().equals(Optional.of(each.id())))
-                    .anyMatch(each ->
-                            each.columnsKnown() && each.column(declared.epochColumn()).isEmpty());
+                    .anyMatch(each -> each.columnsKnown()
+                            && each.column(declared.epochColumn()).isEmpty());
             if (replaced) {
                 results.add(rename.pending());
             }
@@ -155,7 +161,8 @@ final class SchemaChecker {
     List<PendingResult> endHistory(Schema schema) {
         nullable.forEach((id, pending) -> {
             boolean stillFenced = schema.table(id)
-                    .filter(each -> resolver.declared(each, schema).stream().anyMatch(owner -> owner instanceof DeclaredTable.Fenced))
+                    .filter(each -> resolver.declared(each, schema).stream()
+                            .anyMatch(owner -> owner instanceof DeclaredTable.Fenced))
                     .isPresent();
             if (stillFenced) {
                 results.add(pending);
@@ -168,10 +175,9 @@ final class SchemaChecker {
                 }
             }
         }
-        timeline
-                .missingEpochColumns()
-                .forEach((declared, creation) ->
-                        results.add(result(creation.step(), creation.change().at(), declared, SchemaMessages.columnMissing(declared))));
+        timeline.missingEpochColumns()
+                .forEach((declared, creation) -> results.add(result(
+                        creation.step(), creation.change().at(), declared, SchemaMessages.columnMissing(declared))));
         return results;
     }
 
@@ -195,10 +201,12 @@ final class SchemaChecker {
         results.add(pending.with(Optional.of(String.join(", ", actions)), pending.diagnostic()));
     }
 
-    private void checkRedefinition(SchemaChange.RedefineColumn redefine, DeclaredTable declared, Optional<Column> old, Step step) {
+    private void checkRedefinition(
+            SchemaChange.RedefineColumn redefine, DeclaredTable declared, Optional<Column> old, Step step) {
         // If the old type is unknown, assume BIGINT.
-        DataType before =
-                old.map(Column::type).filter(each -> !each.equals(DataType.UNKNOWN)).orElse(DataType.BIGINT);
+        DataType before = old.map(Column::type)
+                .filter(each -> !each.equals(DataType.UNKNOWN))
+                .orElse(DataType.BIGINT);
         boolean narrowed = redefine.type().filter(each -> !each.holds(before)).isPresent();
         boolean madeNullable =
                 redefine.nullable().orElse(false) && !old.map(Column::nullable).orElse(false);
@@ -225,7 +233,6 @@ final class SchemaChecker {
      *
      * @param column the changed column; empty if any column may have changed
      */
-    
     private void recordNullability(TableName name, Optional<String> column, Tokens at, Step step, Schema schema) {
         for (Table table : schema.tables(name)) {
             for (DeclaredTable declared : resolver.declaredNowOrLater(table, schema)) {
@@ -240,7 +247,8 @@ final class SchemaChecker {
                         .noneMatch(reported -> reported.start() == ParsedScript.start(at)
                                 && reported.script().equals(step.script())
                                 && reported.statement() == step.index())) {
-                    nullable.putIfAbsent(table.id(), result(step, at, declared, SchemaMessages.columnNullable(fenced.table())));
+                    nullable.putIfAbsent(
+                            table.id(), result(step, at, declared, SchemaMessages.columnNullable(fenced.table())));
                 }
             }
         }
@@ -256,7 +264,9 @@ final class SchemaChecker {
 
     private List<DeclaredTable> declarationsOf(TableName name, Schema schema) {
         List<Table> known = schema.tables(name);
- return known.isEmpty() ? tables.named(name) : known.stream()
+        return known.isEmpty()
+                ? tables.named(name)
+                : known.stream()
                         .flatMap(each -> resolver.declared(each, schema).stream())
                         .distinct()
                         .toList();
@@ -277,8 +287,13 @@ final class SchemaChecker {
                         .isPresent();
     }
 
-    private static PendingResult columnChanged(Step step, Tokens at, DeclaredTable declared, String change, String advice) {
-        return result(step, at, declared, SchemaMessages.columnChanged(declared.name(), declared.epochColumn(), change, advice));
+    private static PendingResult columnChanged(
+            Step step, Tokens at, DeclaredTable declared, String change, String advice) {
+        return result(
+                step,
+                at,
+                declared,
+                SchemaMessages.columnChanged(declared.name(), declared.epochColumn(), change, advice));
     }
 
     private static PendingResult result(Step step, Tokens at, DeclaredTable declared, Diagnostic diagnostic) {

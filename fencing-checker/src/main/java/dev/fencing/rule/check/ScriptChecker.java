@@ -4,8 +4,8 @@ import dev.fencing.rule.context.DeclaredTable;
 import dev.fencing.rule.context.DeclaredTables;
 import dev.fencing.rule.context.ProtectionTimeline;
 import dev.fencing.rule.context.SqlOrigin;
-import dev.fencing.rule.parse.ParsedScript.Step;
 import dev.fencing.rule.parse.ParsedScript;
+import dev.fencing.rule.parse.ParsedScript.Step;
 import dev.fencing.rule.result.PendingResult;
 import dev.fencing.rule.result.PendingResults;
 import dev.fencing.schema.Schema;
@@ -83,7 +83,9 @@ final class ScriptChecker {
         for (SchemaChange change : step.changes()) {
             schemaChecker.before(change, step, schema());
             if (change instanceof SchemaChange.ReplaceValues values) {
-                schemaChecker.resetEpochs(values, step, schema()).forEach((table, pending) -> resetRules.add(pending, table));
+                schemaChecker
+                        .resetEpochs(values, step, schema())
+                        .forEach((table, pending) -> resetRules.add(pending, table));
             }
             builder.apply(change);
             schemaChecker.after(change, step, schema());
@@ -99,10 +101,14 @@ final class ScriptChecker {
         }
     }
 
-    /** An anonymous block that defines a routine may have writes of its own, which run even if the routine never does. */
+    /**
+     * An anonymous block that defines a routine may have writes of its own, which run even if the routine never does.
+     */
     private static boolean runsImmediately(Step step, Write write) {
         Tokens tokens = step.statement().tokens();
-        return write.surroundings().kind() == WriteScope.Kind.SCRIPT && !tokens.is(0, "CREATE") && !tokens.is(0, "ALTER");
+        return write.surroundings().kind() == WriteScope.Kind.SCRIPT
+                && !tokens.is(0, "CREATE")
+                && !tokens.is(0, "ALTER");
     }
 
     private void checkWrites(Step step, Predicate<Write> selected, Predicate<DeclaredTable> isProtected) {
@@ -125,7 +131,9 @@ final class ScriptChecker {
     private void checkWrite(Step step, Write write, Predicate<DeclaredTable> isProtected) {
         List<WriteChecker.Result> results = writeChecker.check(step, write, schema(), isProtected);
         if (results.isEmpty()) {
-            limitRules.checkTarget(step, write, schema(), isProtected).ifPresent(pending -> writeResults.add(pending, true));
+            limitRules
+                    .checkTarget(step, write, schema(), isProtected)
+                    .ifPresent(pending -> writeResults.add(pending, true));
         }
         for (WriteChecker.Result result : results) {
             if (result.reset().isPresent()) {

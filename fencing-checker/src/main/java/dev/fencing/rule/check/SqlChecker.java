@@ -61,7 +61,7 @@ public final class SqlChecker {
     /** Present only for the duration of {@link #acrossStatements}. */
     private final Optional<EpochRestarts> restarts;
 
-    /** @param today the date used to expire allowances */
+    /** Creates a checker that uses {@code today} to expire allowances. */
     public SqlChecker(Declarations declarations, LocalDate today) {
         this(new DeclaredTables(declarations), today, Schema.unknown(), Optional.empty());
     }
@@ -110,7 +110,9 @@ public final class SqlChecker {
             return CheckResult.empty();
         }
         CheckResult result = standalone(path, sql, new SqlOrigin.Code(place, notation), false);
-        return place.run() && result.isAccepted() ? result.and(UnknownTargetRules.unknownVerb(path, sql.text())) : result;
+        return place.run() && result.isAccepted()
+                ? result.and(UnknownTargetRules.unknownVerb(path, sql.text()))
+                : result;
     }
 
     /** Checks a statement from a mapper file, with its Java method if that is available. */
@@ -127,8 +129,8 @@ public final class SqlChecker {
 
     /** Returns, for each migration, the declared tables that can be protected when it runs. */
     public List<Set<TableName>> protectedTables(List<Migration> migrations) {
-        ProtectionTimeline timeline =
-                ProtectionTimeline.forHistory(tables, migrations, HistoryLoader.load(migrations, relevantNames), schema);
+        ProtectionTimeline timeline = ProtectionTimeline.forHistory(
+                tables, migrations, HistoryLoader.load(migrations, relevantNames), schema);
         return IntStream.range(0, migrations.size())
                 .mapToObj(migration -> tables.all().stream()
                         .filter(table -> timeline.isProtectedDuring(table, migration))
@@ -171,7 +173,9 @@ public final class SqlChecker {
         CheckResult result =
                 check(script, timeline, new SqlOrigin.Script(CommentStyle.SQL), EpochBindings.unknown(), true);
         return new CheckResult(
-                result.findings().stream().filter(finding -> !SCHEMA_RULES.contains(finding.rule())).toList(),
+                result.findings().stream()
+                        .filter(finding -> !SCHEMA_RULES.contains(finding.rule()))
+                        .toList(),
                 result.sites());
     }
 
@@ -196,8 +200,8 @@ public final class SqlChecker {
             EpochBindings bindings,
             boolean commentsApply) {
         List<ParsedScript> scripts = List.of(script);
-        return acrossStatements(checker ->
-                report(scripts, checker.scriptChecker(timeline, origin, bindings).check(scripts), origin, commentsApply));
+        return acrossStatements(checker -> report(
+                scripts, checker.scriptChecker(timeline, origin, bindings).check(scripts), origin, commentsApply));
     }
 
     private ScriptChecker scriptChecker(ProtectionTimeline timeline, SqlOrigin origin, EpochBindings bindings) {
@@ -211,7 +215,8 @@ public final class SqlChecker {
         Map<ParsedScript, List<PendingResult>> byScript = new LinkedHashMap<>();
         scripts.forEach(script -> byScript.put(script, new ArrayList<>()));
         for (PendingResult result : pending) {
-            byScript.computeIfAbsent(result.script(), script -> new ArrayList<>()).add(result);
+            byScript.computeIfAbsent(result.script(), script -> new ArrayList<>())
+                    .add(result);
         }
         List<SqlSource> sources = new ArrayList<>();
         List<CheckResult> results = new ArrayList<>();

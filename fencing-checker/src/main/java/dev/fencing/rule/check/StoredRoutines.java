@@ -42,13 +42,15 @@ final class StoredRoutines {
     }
 
     void define(Step step) {
-        List<Definition> definitions = step.defines().stream().map(SchemaChange.Define::definition).toList();
+        List<Definition> definitions =
+                step.defines().stream().map(SchemaChange.Define::definition).toList();
         definitions.forEach(each -> each.calls().map(TableName::name).ifPresent(triggerFunctions::add));
         if (!step.writes().isEmpty()) {
             Routine routine = new Routine(step, definitions);
             all.add(routine);
             for (Definition definition : definitions) {
-                byName.computeIfAbsent(definition.name().name(), name -> new ArrayList<>()).add(routine);
+                byName.computeIfAbsent(definition.name().name(), name -> new ArrayList<>())
+                        .add(routine);
             }
         }
     }

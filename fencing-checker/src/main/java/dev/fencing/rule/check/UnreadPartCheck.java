@@ -118,7 +118,10 @@ public final class UnreadPartCheck {
                 .anyMatch(name -> tables.names().contains(name.group().toLowerCase(Locale.ROOT)));
     }
 
-    /** The syntax of the file is unknown, so a statement is assumed to end at its closing quote or at the end of its line. */
+    /**
+     * The syntax of the file is unknown, so a statement is assumed to end at its closing quote or at the end of its
+     * line.
+     */
     private static boolean isSql(CharSequence content, Matcher write) {
         String sample = content.subSequence(write.start(), Math.min(content.length(), write.start() + SAMPLE))
                 .toString();
@@ -144,7 +147,11 @@ public final class UnreadPartCheck {
             appliedComments.add(start + " " + part.path());
             if (problem.isPresent()) {
                 findings.add(AllowanceMessages.invalidComment(problem.get(), "Write it as: " + AllowanceSyntax.FORM)
-                        .at(part.path(), start, part.comments().sourceOffset(comment.end() - 1) + 1, allowance.tables().stream().findFirst()));
+                        .at(
+                                part.path(),
+                                start,
+                                part.comments().sourceOffset(comment.end() - 1) + 1,
+                                allowance.tables().stream().findFirst()));
             } else {
                 allowance
                         .tables()

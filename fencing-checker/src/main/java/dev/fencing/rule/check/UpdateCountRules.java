@@ -15,7 +15,9 @@ import dev.fencing.write.Write;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 
-/** Decides whether an update count can reveal a rejected write. That of a plain insert cannot: it succeeds or throws. */
+/**
+ * Decides whether an update count can reveal a rejected write. That of a plain insert cannot: it succeeds or throws.
+ */
 public final class UpdateCountRules {
 
     private final Declarations declarations;
@@ -23,8 +25,6 @@ public final class UpdateCountRules {
     public UpdateCountRules(Declarations declarations) {
         this.declarations = declarations;
     }
-
-    
 
     /** Whether the caller must test the update count. A non-job writer need not, because it is never fenced out. */
     public boolean matters(ParsedSql sql, WriteContext context) {

@@ -80,7 +80,9 @@ final class WriteChecker {
                 return checkNamed(step, toTable, known.table(), schema, isProtected);
             }
         }
-        return unknownTargetRules.check(step, write, isProtected).stream().map(Result::of).toList();
+        return unknownTargetRules.check(step, write, isProtected).stream()
+                .map(Result::of)
+                .toList();
     }
 
     private List<Result> checkNamed(
@@ -131,7 +133,9 @@ final class WriteChecker {
         }
         for (Table child : schema.referringTo(truncated)) {
             for (DeclaredTable table : resolver.declared(child, schema)) {
-                if (table instanceof DeclaredTable.Fenced fenced && isProtected.test(table) && !writesDirectly(step, table)) {
+                if (table instanceof DeclaredTable.Fenced fenced
+                        && isProtected.test(table)
+                        && !writesDirectly(step, table)) {
                     Diagnostic diagnostic = new FixAdvisor(step, write, origin)
                             .adapt(Messages.truncateCascade(truncated, fenced.table()), table.name());
                     return List.of(Result.of(

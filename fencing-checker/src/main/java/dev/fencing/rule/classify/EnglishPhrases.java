@@ -7,7 +7,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** Detects English inside SQL clauses. English has adjacent words where SQL needs an operator or a comma between them, as in "where the shelf is empty" or "SET quantity = 0 failed for 17". */
+/**
+ * Detects English inside SQL clauses. English has adjacent words where SQL needs an operator or a comma between them,
+ * as in "where the shelf is empty" or "SET quantity = 0 failed for 17".
+ */
 final class EnglishPhrases {
 
     /** The keywords that can appear next to a value in an expression of some database. */
@@ -59,7 +62,8 @@ final class EnglishPhrases {
                 depth--;
             } else if (depth == 0) {
                 boolean startsExpression = token.is("SET") || token.is("WHERE") || token.is("VALUES");
-                if (isPunctuationColon(clauses, token) || (inExpression && !startsExpression && isMisplacedWord(before, token))) {
+                if (isPunctuationColon(clauses, token)
+                        || (inExpression && !startsExpression && isMisplacedWord(before, token))) {
                     return true;
                 }
                 inExpression = startsExpression || (inExpression && !isOneOf(CLAUSE_KEYWORDS, token));
@@ -96,7 +100,9 @@ final class EnglishPhrases {
         return token.kind() == TokenKind.WORD && token.value().chars().anyMatch(Character::isLowerCase);
     }
 
-    /** Matches the colon in {@code "SET quantity = 0: no such row"}. In SQL, a name or type follows a colon directly. */
+    /**
+     * Matches the colon in {@code "SET quantity = 0: no such row"}. In SQL, a name or type follows a colon directly.
+     */
     private static boolean isPunctuationColon(Tokens clauses, Token token) {
         String text = clauses.text().text();
         return token.is(":")

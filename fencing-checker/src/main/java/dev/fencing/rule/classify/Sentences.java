@@ -29,7 +29,7 @@ public final class Sentences {
 
     /** Whether a string is an English sentence, or the start of one. */
     public static boolean isSentence(ParsedSql string) {
- Matcher words = WORDS.matcher(string.text().text());
+        Matcher words = WORDS.matcher(string.text().text());
         if (!words.matches() || words.group(1).equals(words.group(1).toUpperCase(Locale.ROOT))) {
             return false;
         }
@@ -37,10 +37,13 @@ public final class Sentences {
         return WRITE_VERBS.contains(first) ? !containsWrite(withoutHoles(string)) : !FIRST_KEYWORDS.contains(first);
     }
 
-    /** An unknown part of a possible sentence is more likely a word than a table name, so it is not parsed as a hole. */
+    /**
+     * An unknown part of a possible sentence is more likely a word than a table name, so it is not parsed as a hole.
+     */
     private static ParsedSql withoutHoles(ParsedSql string) {
         return string.text().hasHoles()
-                ? string.rewrittenAs(SqlText.builder().appendAt(string.text().text(), 0).build())
+                ? string.rewrittenAs(
+                        SqlText.builder().appendAt(string.text().text(), 0).build())
                 : string;
     }
 
@@ -52,6 +55,7 @@ public final class Sentences {
     private static boolean containsWrite(ParsedSql string) {
         return !SqlStringClassifier.startsLikeSentence(string.text().text())
                 && string.writes().stream()
-                        .anyMatch(write -> !(write instanceof Write.ToTable toTable) || SqlStringClassifier.hasSqlForm(toTable));
+                        .anyMatch(write ->
+                                !(write instanceof Write.ToTable toTable) || SqlStringClassifier.hasSqlForm(toTable));
     }
 }

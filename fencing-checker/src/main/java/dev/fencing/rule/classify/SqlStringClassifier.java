@@ -9,17 +9,25 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Distinguishes SQL from English. A string that is not known to be executed may be a label or a message: "Update inventory before closing" starts like a statement but is a sentence. */
+/**
+ * Distinguishes SQL from English. A string that is not known to be executed may be a label or a message: "Update
+ * inventory before closing" starts like a statement but is a sentence.
+ */
 public final class SqlStringClassifier {
 
     /** Matches the first word of a text, unless the text starts with a SQL comment. */
     private static final Pattern FIRST_WORD =
             Pattern.compile("(?!\\s{0,200}+(?:--|/\\*|#))[^A-Za-z]{0,200}+([A-Za-z]{1,200}+)");
 
-    /** Matches an apostrophe inside a word. A SQL string prefix such as {@code N'…'} has only one letter. Only the start of the text is searched, because this runs for each unparsable statement in it. */
+    /**
+     * Matches an apostrophe inside a word. A SQL string prefix such as {@code N'…'} has only one letter. Only the start
+     * of the text is searched, because this runs for each unparsable statement in it.
+     */
     private static final Pattern APOSTROPHE = Pattern.compile("[^']{0,200}+(?<=\\p{L}{2})'\\p{L}");
 
-    /** The longest introduction before a colon. The bound keeps a text with many writes from being searched for each. */
+    /**
+     * The longest introduction before a colon. The bound keeps a text with many writes from being searched for each.
+     */
     private static final int MAX_INTRODUCTION = 200;
 
     private static final Set<String> STATEMENT_KEYWORDS = Set.of(
@@ -50,10 +58,15 @@ public final class SqlStringClassifier {
 
     /** Whether something that was parsed as a write is more likely an English sentence. */
     public static boolean isEnglish(Write.ToTable write) {
-        return (write instanceof Write.Unreadable && startsLikeSentence(write.at().text().text())) || !hasSqlForm(write);
+        return (write instanceof Write.Unreadable
+                        && startsLikeSentence(write.at().text().text()))
+                || !hasSqlForm(write);
     }
 
-    /** Whether the first word is no SQL keyword, or the first quote is an apostrophe, as in "Can't delete from inventory". */
+    /**
+     * Whether the first word is no SQL keyword, or the first quote is an apostrophe, as in "Can't delete from
+     * inventory".
+     */
     static boolean startsLikeSentence(String text) {
         if (APOSTROPHE.matcher(text).lookingAt()) {
             return true;
@@ -62,7 +75,10 @@ public final class SqlStringClassifier {
         return first.lookingAt() && !STATEMENT_KEYWORDS.contains(first.group(1).toUpperCase(Locale.ROOT));
     }
 
-    /** In {@code "Then run: DELETE FROM inventory"}, the colon introduces an instruction for a person. In SQL, a colon precedes a statement only as the label of a {@code GOTO}. */
+    /**
+     * In {@code "Then run: DELETE FROM inventory"}, the colon introduces an instruction for a person. In SQL, a colon
+     * precedes a statement only as the label of a {@code GOTO}.
+     */
     private static boolean followsIntroduction(Tokens write) {
         String text = write.text().text();
         int before = write.get(0).start() - 1;
@@ -82,7 +98,9 @@ public final class SqlStringClassifier {
                 || (!followsIntroduction(at) && !isQuestion(write.target().written()) && StatementForms.matches(write));
     }
 
-    /** In {@code "Truncate inventory?"} the question mark is punctuation, because a parameter cannot end a table name. */
+    /**
+     * In {@code "Truncate inventory?"} the question mark is punctuation, because a parameter cannot end a table name.
+     */
     private static boolean isQuestion(Tokens name) {
         return name.size() > 1 && isQuestionMark(name.get(name.size() - 1));
     }

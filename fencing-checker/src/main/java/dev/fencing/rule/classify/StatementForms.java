@@ -71,7 +71,8 @@ final class StatementForms {
                     || has(rest, "STORAGE");
         }
         if (at.is(0, "COPY")) {
-            return rest.list().stream().anyMatch(token -> token.kind() == TokenKind.STRING || token.is("STDIN") || token.is("PROGRAM"));
+            return rest.list().stream()
+                    .anyMatch(token -> token.kind() == TokenKind.STRING || token.is("STDIN") || token.is("PROGRAM"));
         }
         return true;
     }
@@ -98,7 +99,10 @@ final class StatementForms {
         return at.part(i, at.size());
     }
 
-    /** Rejects a label such as {@code "Update inventory set-up"}. An empty SET list can still be SQL, because the program may insert or append the assignments. */
+    /**
+     * Rejects a label such as {@code "Update inventory set-up"}. An empty SET list can still be SQL, because the
+     * program may insert or append the assignments.
+     */
     private static boolean hasAssignments(Tokens rest, boolean capitalised) {
         int set = 0;
         while (set < rest.size() && !rest.is(set, "SET")) {
@@ -116,7 +120,8 @@ final class StatementForms {
     }
 
     private static boolean isWordOrPunctuation(Token token) {
-        return EnglishPhrases.mayBeEnglish(token) || (token.kind() == TokenKind.SYMBOL && "-.,;:!".contains(token.value()));
+        return EnglishPhrases.mayBeEnglish(token)
+                || (token.kind() == TokenKind.SYMBOL && "-.,;:!".contains(token.value()));
     }
 
     /** In {@code "Delete from user group"}, the last word is English: as an alias it would be unused. */
@@ -124,9 +129,13 @@ final class StatementForms {
         return at.get(0).isCapitalised() && rest.size() == 1 && EnglishPhrases.mayBeEnglish(rest.get(0));
     }
 
-    /** A DELETE without FROM resembles a label such as {@code "delete user group"}. It counts as SQL if it ends after the table, has a SQL clause, or has an upper-case verb before a lower-case name. */
+    /**
+     * A DELETE without FROM resembles a label such as {@code "delete user group"}. It counts as SQL if it ends after
+     * the table, has a SQL clause, or has an upper-case verb before a lower-case name.
+     */
     private static boolean isDeleteWithoutFrom(Tokens at, Tokens rest) {
-        boolean onlyVerbInCapitals = at.size() > 1 && !EnglishPhrases.mayBeEnglish(at.get(0)) && EnglishPhrases.mayBeEnglish(at.get(1));
+        boolean onlyVerbInCapitals =
+                at.size() > 1 && !EnglishPhrases.mayBeEnglish(at.get(0)) && EnglishPhrases.mayBeEnglish(at.get(1));
         return rest.isEmpty()
                 || onlyVerbInCapitals
                 || has(rest, "WHERE")
@@ -140,7 +149,9 @@ final class StatementForms {
 
     private static boolean isDelete(Tokens rest) {
         // An alias may follow the table name.
-        return isEndOrClause(rest, 0) || (!isPunctuation(rest.get(0)) && isEndOrClause(rest, 1)) || isListOfTables(rest);
+        return isEndOrClause(rest, 0)
+                || (!isPunctuation(rest.get(0)) && isEndOrClause(rest, 1))
+                || isListOfTables(rest);
     }
 
     private static boolean isEndOrClause(Tokens rest, int index) {

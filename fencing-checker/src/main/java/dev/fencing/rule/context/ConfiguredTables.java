@@ -23,7 +23,10 @@ public final class ConfiguredTables {
 
     private ConfiguredTables() {}
 
-    /** Substitutes each unknown target that matches exactly one configured table. Other targets stay unknown and are reported. */
+    /**
+     * Substitutes each unknown target that matches exactly one configured table. Other targets stay unknown and are
+     * reported.
+     */
     public static ParsedSql resolve(ParsedSql sql, List<TableName> configured, Declarations declarations) {
         if (configured.isEmpty()) {
             return sql;
@@ -32,8 +35,9 @@ public final class ConfiguredTables {
     }
 
     /** Resolves the table of the query that returned a value, if only one of its tables is unknown. */
-    public static BoundValue resolve(BoundValue value, List<TableName> configured, DeclaredTables tables, Dialect dialect) {
- if (configured.isEmpty() || value.selected().isEmpty()) {
+    public static BoundValue resolve(
+            BoundValue value, List<TableName> configured, DeclaredTables tables, Dialect dialect) {
+        if (configured.isEmpty() || value.selected().isEmpty()) {
             return value;
         }
         BoundValue.Selected selected = value.selected().get();
@@ -50,16 +54,19 @@ public final class ConfiguredTables {
         SqlText write = SqlText.builder()
                 .appendWithHoles("DELETE FROM " + unknown.get(0), 0)
                 .build();
-        SqlText resolved = substitute(query, ParsedSql.ofString(new SqlSource("", write, dialect)).writes(), configured, tables);
-        return value.with(new BoundValue.Selected(
-                Lexer.tokens(resolved, dialect), selected.column(), token -> Optional.empty()));
+        SqlText resolved = substitute(
+                query, ParsedSql.ofString(new SqlSource("", write, dialect)).writes(), configured, tables);
+        return value.with(
+                new BoundValue.Selected(Lexer.tokens(resolved, dialect), selected.column(), token -> Optional.empty()));
     }
 
     /** Replaces in {@code text} the unknown targets of {@code writes}. */
-    private static SqlText substitute(SqlText text, List<Write> writes, List<TableName> configured, DeclaredTables tables) {
+    private static SqlText substitute(
+            SqlText text, List<Write> writes, List<TableName> configured, DeclaredTables tables) {
         SqlText resolved = text;
         for (Write write : writes) {
-            if (write instanceof Write.ToTable toTable && toTable.target().name() instanceof Target.Name.Partial partial) {
+            if (write instanceof Write.ToTable toTable
+                    && toTable.target().name() instanceof Target.Name.Partial partial) {
                 List<TableName> candidates = tables.possible(partial).stream()
                         .map(DeclaredTable::name)
                         .filter(name -> configured.stream().anyMatch(name::matches))

@@ -26,8 +26,8 @@ public final class DeclaredTables {
                 .collect(Collectors.toUnmodifiableSet());
         declarations.fenced().forEach(table -> all.add(new DeclaredTable.Fenced(table)));
         declarations.claims().forEach(table -> all.add(new DeclaredTable.Claims(table)));
-        all.forEach(table ->
-                byName.computeIfAbsent(table.name().name(), name -> new ArrayList<>(1)).add(table));
+        all.forEach(table -> byName.computeIfAbsent(table.name().name(), name -> new ArrayList<>(1))
+                .add(table));
     }
 
     public Declarations declarations() {
@@ -58,7 +58,9 @@ public final class DeclaredTables {
 
     /** Returns the declared tables that match a name which is partly computed at run time. */
     public List<DeclaredTable> possible(Target.Name.Partial partial) {
-        return all.stream().filter(table -> isPossible(table.name().name(), partial)).toList();
+        return all.stream()
+                .filter(table -> isPossible(table.name().name(), partial))
+                .toList();
     }
 
     private static boolean isPossible(String name, Target.Name.Partial partial) {

@@ -47,8 +47,8 @@ public final class InsertColumns {
         }
         return expandStar(query, schema, dialect)
                 .filter(expanded -> expanded.items().size() <= columns.get().size())
-                .<Write.ToTable>map(expanded ->
-                        withColumns(insert, columns.get().subList(0, expanded.items().size()), expanded))
+                .<Write.ToTable>map(expanded -> withColumns(
+                        insert, columns.get().subList(0, expanded.items().size()), expanded))
                 .orElse(write);
     }
 

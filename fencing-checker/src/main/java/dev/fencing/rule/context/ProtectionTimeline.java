@@ -82,7 +82,7 @@ public final class ProtectionTimeline {
         ProtectionTimeline timeline = new ProtectionTimeline(tables, scripts, initial, Optional.empty());
         timeline.findStarts(scripts, initial);
         migrations.forEach(migration -> timeline.timings.add(migration.timing()));
- timeline.postponeUntilGuarded(scripts);
+        timeline.postponeUntilGuarded(scripts);
         return timeline;
     }
 
@@ -113,7 +113,8 @@ public final class ProtectionTimeline {
                 // The epoch column cannot be added before its table has been created.
                 Creation creation = created.get(table);
                 yield !isProtectedAfter(table, migration)
-                        && (creation == null || migration != creation.step().script().migration());
+                        && (creation == null
+                                || migration != creation.step().script().migration());
             }
         };
     }
@@ -178,7 +179,9 @@ public final class ProtectionTimeline {
         endMigration(unprotected, builder.schema(), migration);
     }
 
-    /** If a statement changes an epoch column that no migration added, the column existed before the first migration. */
+    /**
+     * If a statement changes an epoch column that no migration added, the column existed before the first migration.
+     */
     private List<DeclaredTable> protectedBeforeHistory(SchemaChange change, Schema schema) {
         if (change instanceof SchemaChange.CreateTable create && isSelectInto(create)) {
             return schema.tables(create.table()).isEmpty() ? tables.named(create.table()) : List.of();

@@ -27,7 +27,7 @@ public final class TableResolver {
     /** By table id, the state of the table after the last statement. */
     private final Map<Integer, Table> finalState = new HashMap<>();
 
-    /** @param initial the schema before the first script */
+    /** Creates a resolver for scripts that start from the schema {@code initial}. */
     public TableResolver(DeclaredTables tables, List<ParsedScript> scripts, Schema initial) {
         this.tables = tables;
         SchemaBuilder builder = SchemaBuilder.from(initial);
@@ -38,7 +38,9 @@ public final class TableResolver {
             finalState.put(table.id(), table);
             for (TableName name : table.names()) {
                 for (DeclaredTable declared : tables.named(name)) {
-                    everNamed.computeIfAbsent(table.id(), id -> new LinkedHashSet<>()).add(declared);
+                    everNamed
+                            .computeIfAbsent(table.id(), id -> new LinkedHashSet<>())
+                            .add(declared);
                 }
             }
         }
@@ -56,8 +58,8 @@ public final class TableResolver {
     }
 
     /**
-     * Returns the declarations that apply to a table now or later. If a table later replaces a declared table or becomes
-     * its partition, the rows written to it now end up in the declared table.
+     * Returns the declarations that apply to a table now or later. If a table later replaces a declared table or
+     * becomes its partition, the rows written to it now end up in the declared table.
      */
     public List<DeclaredTable> declaredNowOrLater(Table table, Schema schema) {
         List<DeclaredTable> now = declared(table, schema);

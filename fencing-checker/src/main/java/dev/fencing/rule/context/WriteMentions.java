@@ -1,7 +1,6 @@
 package dev.fencing.rule.context;
 
 import dev.fencing.rule.parse.TableNamePrefilter;
-
 import dev.fencing.sql.SqlText;
 import dev.fencing.table.TableName;
 import java.util.LinkedHashSet;
@@ -73,7 +72,10 @@ public record WriteMentions(Set<DeclaredTable> tables, boolean mayWrite) {
         return new WriteMentions(written, mayWrite);
     }
 
-    /** Returns the word and its parts. A {@code $} may belong to a name or a dollar quote, and leading digits to a name or a number. */
+    /**
+     * Returns the word and its parts. A {@code $} may belong to a name or a dollar quote, and leading digits to a name
+     * or a number.
+     */
     private static List<String> interpretations(String word) {
         if (word.indexOf('$') < 0 && !Character.isDigit(word.charAt(0))) {
             return List.of(word);

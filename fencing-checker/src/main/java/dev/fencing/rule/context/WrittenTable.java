@@ -38,8 +38,6 @@ public record WrittenTable(DeclaredTable declared, TableName name, Optional<Stri
 
     /** Returns the declaration of a claim table with the statement's names. */
     public ClaimTable rename(ClaimTable table) {
-        return hasOtherName()
-                ? table.renamed(name, epochColumn.orElse(HIDDEN))
-                : table;
+        return hasOtherName() ? table.renamed(name, epochColumn.orElse(HIDDEN)) : table;
     }
 }

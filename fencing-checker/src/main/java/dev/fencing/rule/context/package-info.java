@@ -1,4 +1,7 @@
-/** The facts that rules need besides the statement: the declared tables, when they are protected, and where the SQL comes from. */
+/**
+ * The facts that rules need besides the statement: the declared tables, when they are protected, and where the SQL
+ * comes from.
+ */
 @NullMarked
 package dev.fencing.rule.context;
 

@@ -13,10 +13,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Describes which clauses to add to a dynamic mapper statement. No corrected statement can be shown for it, because each variant lacks the parts of the others. */
+/**
+ * Describes which clauses to add to a dynamic mapper statement. No corrected statement can be shown for it, because
+ * each variant lacks the parts of the others.
+ */
 final class Additions {
-
-    
 
     private Additions() {}
 
@@ -86,6 +87,9 @@ final class Additions {
     }
 
     private static Optional<String> instructions(SqlOrigin origin, List<String> additions) {
-        return additions.isEmpty() ? Optional.empty() : Optional.of("Outside any " + Messages.dynamicElement(origin.notation()) + ", add " + String.join(", and ", additions) + ".");
+        return additions.isEmpty()
+                ? Optional.empty()
+                : Optional.of("Outside any " + Messages.dynamicElement(origin.notation()) + ", add "
+                        + String.join(", and ", additions) + ".");
     }
 }

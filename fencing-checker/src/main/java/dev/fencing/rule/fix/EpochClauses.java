@@ -10,7 +10,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * Builds the edits that add the epoch to the clauses of one statement. Methods return a list of candidates, each of which is a list of edits.
+ * Builds the edits that add the epoch to the clauses of one statement. Methods return a list of candidates, each of
+ * which is a list of edits.
  *
  * @param operator how the row's epoch must compare with the claim's: {@code <}, {@code <=} or {@code =}
  * @param wrongEpoch the expression that the statement uses instead of the claim's epoch, if any
@@ -52,7 +53,9 @@ record EpochClauses(StatementLayout layout, String epochColumn, String operator,
         if (where.isPresent()) {
             return restrict(where.get(), predicate, epoch);
         }
-        return whereOffset.isPresent() ? List.of(List.of(Edits.insert(whereOffset.getAsInt(), " WHERE " + predicate))) : List.of();
+        return whereOffset.isPresent()
+                ? List.of(List.of(Edits.insert(whereOffset.getAsInt(), " WHERE " + predicate)))
+                : List.of();
     }
 
     /** Returns the candidates that make an existing condition compare the epoch. */

@@ -32,7 +32,11 @@ public record FixAdvisor(Step step, Write.ToTable write, SqlOrigin origin) {
      * @param isFenced proves a corrected write
      */
     public Diagnostic forFencedTable(
-            Diagnostic diagnostic, FencedTable table, WrittenTable target, Verdict verdict, Predicate<Write.ToTable> isFenced) {
+            Diagnostic diagnostic,
+            FencedTable table,
+            WrittenTable target,
+            Verdict verdict,
+            Predicate<Write.ToTable> isFenced) {
         FencedTable renamed = target.rename(table);
         if (!origin.canReplaceStatement()) {
             return withAdditions(diagnostic, Additions.to(write, renamed, verdict, origin));
@@ -52,7 +56,9 @@ public record FixAdvisor(Step step, Write.ToTable write, SqlOrigin origin) {
     public Diagnostic forClaimTable(
             Diagnostic diagnostic, ClaimTable table, boolean isClaim, Predicate<Write.ToTable> isSound) {
         if (ClaimMessages.discardsRows(write)) {
-            return withoutClaim(table.name()).map(advice -> diagnostic.withFurtherStep(advice.text())).orElse(diagnostic);
+            return withoutClaim(table.name())
+                    .map(advice -> diagnostic.withFurtherStep(advice.text()))
+                    .orElse(diagnostic);
         }
         if (!isClaim && step.hasParameters() && ClaimMessages.isFromOutside(table, write)) {
             return diagnostic;
@@ -65,7 +71,10 @@ public record FixAdvisor(Step step, Write.ToTable write, SqlOrigin origin) {
         // A claim produces the epoch, so it needs no epoch parameter.
         return isClaim
                 ? corrected.get().orElse(diagnostic)
-                : withoutClaim(table.name()).map(diagnostic::withAdvice).or(corrected).orElseGet(() -> inRoutine(diagnostic));
+                : withoutClaim(table.name())
+                        .map(diagnostic::withAdvice)
+                        .or(corrected)
+                        .orElseGet(() -> inRoutine(diagnostic));
     }
 
     /** Adapts the instructions of a diagnostic for which no corrected statement can be generated. */
@@ -82,7 +91,8 @@ public record FixAdvisor(Step step, Write.ToTable write, SqlOrigin origin) {
 
     private Diagnostic inRoutine(Diagnostic diagnostic) {
         return write.surroundings().kind() == WriteScope.Kind.ROUTINE
-                ? diagnostic.withAdvice(Messages.inRoutine(diagnostic.advice(), dialect().parameter("epoch")))
+                ? diagnostic.withAdvice(
+                        Messages.inRoutine(diagnostic.advice(), dialect().parameter("epoch")))
                 : diagnostic;
     }
 

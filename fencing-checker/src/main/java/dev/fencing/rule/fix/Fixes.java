@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** Generates candidate fixes, which add the epoch predicate to a write and make it store the epoch. Each candidate is a guess at the author's intention; {@link VerifiedFix} keeps the first that the proof accepts. */
+/**
+ * Generates candidate fixes, which add the epoch predicate to a write and make it store the epoch. Each candidate is a
+ * guess at the author's intention; {@link VerifiedFix} keeps the first that the proof accepts.
+ */
 final class Fixes {
 
     private final EpochClauses clauses;
@@ -43,8 +46,10 @@ final class Fixes {
         String operator = table.comparison() == Comparison.STRICT ? "<" : "<=";
         Optional<Tokens> wrongEpoch =
                 verdict instanceof Verdict.NotFromClaim other ? Optional.of(other.value()) : Optional.empty();
-        Fixes fixes =
-                new Fixes(new EpochClauses(layout, table.epochColumn(), operator, wrongEpoch), dialect, origin.qualifiesColumns());
+        Fixes fixes = new Fixes(
+                new EpochClauses(layout, table.epochColumn(), operator, wrongEpoch),
+                dialect,
+                origin.qualifiesColumns());
         boolean conditionIsFenced = verdict instanceof Verdict.NotAdvanced;
         List<List<Edit>> candidates = new ArrayList<>();
         for (String epoch : EpochSpelling.in(write, layout, table.epochColumn(), origin)) {
@@ -59,7 +64,12 @@ final class Fixes {
      * @param statement the whole statement that contains the write
      */
     static List<List<Edit>> of(
-            Write.ToTable write, Tokens statement, ClaimTable table, boolean isClaim, SqlOrigin origin, Dialect dialect) {
+            Write.ToTable write,
+            Tokens statement,
+            ClaimTable table,
+            boolean isClaim,
+            SqlOrigin origin,
+            Dialect dialect) {
         if (!VerifiedFix.mayBeShown(write)) {
             return List.of();
         }
@@ -93,17 +103,21 @@ final class Fixes {
         if (write instanceof Write.Insert insert) {
             return new InsertFixes(clauses, insert).candidates(epoch, conditionIsFenced);
         }
-        return write instanceof Write.Merge merge ? new MergeFixes(clauses, merge, dialect).candidates(epoch) : List.of();
+        return write instanceof Write.Merge merge
+                ? new MergeFixes(clauses, merge, dialect).candidates(epoch)
+                : List.of();
     }
 
     /** Returns the candidates that make the condition of an UPDATE or DELETE compare the epoch. */
     private List<List<Edit>> withPredicate(Write.ToTable write, String epoch) {
         if (write instanceof Write.Update update) {
-            OptionalInt whereOffset = isPlain(update.others()) ? clauses.whereOffsetAfter(update.assignments()) : OptionalInt.empty();
+            OptionalInt whereOffset =
+                    isPlain(update.others()) ? clauses.whereOffsetAfter(update.assignments()) : OptionalInt.empty();
             return clauses.withEpochPredicate(update.condition(), whereOffset, column(update, update.others()), epoch);
         }
         if (write instanceof Write.Delete delete) {
-            OptionalInt whereOffset = isPlain(delete.others()) ? whereOffsetAfter(delete.target()) : OptionalInt.empty();
+            OptionalInt whereOffset =
+                    isPlain(delete.others()) ? whereOffsetAfter(delete.target()) : OptionalInt.empty();
             return clauses.withEpochPredicate(delete.condition(), whereOffset, column(delete, delete.others()), epoch);
         }
         return List.of();

@@ -86,17 +86,22 @@ final class InsertFixes {
 
     private List<List<Edit>> updates(Write.OnExisting.Updates updates, boolean conditionIsFenced) {
         String incoming = updates.incoming().toUpperCase(Locale.ROOT) + "." + clauses.epochColumn();
-        OptionalInt whereOffset =
-                updates.condition().parts().isEmpty() ? clauses.whereOffsetAfter(updates.assignments()) : OptionalInt.empty();
+        OptionalInt whereOffset = updates.condition().parts().isEmpty()
+                ? clauses.whereOffsetAfter(updates.assignments())
+                : OptionalInt.empty();
         List<List<Edit>> conditions = conditionIsFenced
                 ? EpochClauses.AS_IT_IS
-                : clauses.withEpochPredicate(updates.condition(), whereOffset, clauses.column(Fixes.nameOf(insert.target())), incoming);
+                : clauses.withEpochPredicate(
+                        updates.condition(), whereOffset, clauses.column(Fixes.nameOf(insert.target())), incoming);
         List<List<Edit>> stored = new ArrayList<>(EpochClauses.AS_IT_IS);
         stored.addAll(clauses.stores(updates.assignments(), incoming));
         return EpochClauses.both(stored, conditions);
     }
 
-    /** {@code ON DUPLICATE KEY UPDATE} has no WHERE clause, so each assignment gets its own condition. The epoch is assigned last, because later assignments would see its new value. */
+    /**
+     * {@code ON DUPLICATE KEY UPDATE} has no WHERE clause, so each assignment gets its own condition. The epoch is
+     * assigned last, because later assignments would see its new value.
+     */
     private List<List<Edit>> assigns(Write.OnExisting.Assigns assigns) {
         String column = clauses.epochColumn();
         String incoming = assigns.incoming()

@@ -8,7 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Generates the candidate fix for a MERGE: the predicate in each UPDATE and DELETE branch, and the epoch in each UPDATE and INSERT branch. */
+/**
+ * Generates the candidate fix for a MERGE: the predicate in each UPDATE and DELETE branch, and the epoch in each UPDATE
+ * and INSERT branch.
+ */
 final class MergeFixes {
 
     private final EpochClauses clauses;

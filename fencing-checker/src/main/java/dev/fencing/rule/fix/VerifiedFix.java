@@ -62,13 +62,15 @@ record VerifiedFix(String statement, List<Edit> edits) {
             Tokens corrected = Lexer.tokens(applyEdits(whole, Edits.sorted(candidate)), dialect);
             if (areCorrect(WriteFinder.writesIn(corrected, write.surroundings(), dialect), write, isCorrect)) {
                 return Optional.of(new VerifiedFix(
-                        format(corrected, indentation(whole)), toSourceEdits(write.at().text(), candidate)));
+                        format(corrected, indentation(whole)),
+                        toSourceEdits(write.at().text(), candidate)));
             }
         }
         return Optional.empty();
     }
 
-    private static boolean areCorrect(List<Write> corrected, Write.ToTable original, Predicate<Write.ToTable> isCorrect) {
+    private static boolean areCorrect(
+            List<Write> corrected, Write.ToTable original, Predicate<Write.ToTable> isCorrect) {
         boolean found = false;
         for (Write write : corrected) {
             if (write instanceof Write.ToTable same
@@ -100,7 +102,8 @@ record VerifiedFix(String statement, List<Edit> edits) {
         int at = 0;
         for (Token token : tokens.list()) {
             String gap = text.substring(at, token.start());
-            formatted.append(gap.isBlank() ? space(gap, indentation) : gap.replaceAll("\n[ \t]{0," + indentation + "}", "\n"));
+            formatted.append(
+                    gap.isBlank() ? space(gap, indentation) : gap.replaceAll("\n[ \t]{0," + indentation + "}", "\n"));
             formatted.append(token.kind() == TokenKind.HOLE ? "…" : text.substring(token.start(), token.end()));
             at = token.end();
         }

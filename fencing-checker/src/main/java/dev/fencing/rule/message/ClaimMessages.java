@@ -42,8 +42,9 @@ public final class ClaimMessages {
                 "This claim of " + table.name() + " is not fenced because " + why + "."
                         + noOrder(table, List.of(write.at())),
                 mayEndClaim(table, write)
- ? Advice.of(fix + ". If the holder runs it, add AND " + epoch + " = ").appendEpoch()
- : Advice.of(fix));
+                        ? Advice.of(fix + ". If the holder runs it, add AND " + epoch + " = ")
+                                .appendEpoch()
+                        : Advice.of(fix));
     }
 
     private static boolean increments(ClaimTable table, Write write) {
@@ -171,9 +172,11 @@ public final class ClaimMessages {
         return Diagnostic.of(
                 Rule.UnfencedAcknowledgement,
                 problem + (noOrder.isEmpty() ? " A caller without a claim can add " + onlyFree + "." : noOrder),
-                Advice.of(reachesAll(write)
- ? "Select the job by key and epoch: WHERE <its key> AND " + comparison
- : "Add to its condition: AND " + comparison).appendEpoch());
+                Advice.of(
+                                reachesAll(write)
+                                        ? "Select the job by key and epoch: WHERE <its key> AND " + comparison
+                                        : "Add to its condition: AND " + comparison)
+                        .appendEpoch());
     }
 
     public static boolean discardsRows(Write write) {

@@ -14,8 +14,6 @@ import java.util.Optional;
 /** The messages about writes to fenced tables: the problem in one sentence, then the fix. */
 public final class Messages {
 
-    
-
     /** The two ways in which a Java method receives the claim's epoch. */
     private static final String EPOCH_PARAMETER = "a FencingToken or @FencingEpoch long parameter";
 
@@ -71,7 +69,9 @@ public final class Messages {
                     + (kind.equals("INSERT") ? "." : " and returns the update count.");
         }
         return Diagnostic.of(
-                Rule.UnfencedWrite, "This " + kind + " writes " + table.name() + " outside a @FencedWrite method.", advice);
+                Rule.UnfencedWrite,
+                "This " + kind + " writes " + table.name() + " outside a @FencedWrite method.",
+                advice);
     }
 
     /** A mapper or repository method has no body to move, so the advice is to annotate it. */
@@ -112,16 +112,20 @@ public final class Messages {
         };
         return Diagnostic.of(
                 Rule.UnfencedWrite,
-                kind + " cannot have an epoch predicate, so a stale worker can overwrite " + table.name() + ".", instead.withFullStop(true));
+                kind + " cannot have an epoch predicate, so a stale worker can overwrite " + table.name() + ".",
+                instead.withFullStop(true));
     }
 
-    /** @param epoch the expression with which a trigger reads the session's epoch, if the dialect has one */
+    /**
+     * Reports a write by a trigger. {@code epoch} is the expression that reads the session's epoch, if the dialect has
+     * one.
+     */
     public static Diagnostic trigger(
             String kind, FencedTable table, Optional<TableName> firesOn, String reason, Optional<String> epoch) {
         return Diagnostic.of(
                 Rule.IndirectWrite,
-                "A trigger or rule" + firesOn.map(name -> " on " + name).orElse("") + " writes " + table.name() + ", and its "
-                        + kind + " is not fenced because " + reason + ".",
+                "A trigger or rule" + firesOn.map(name -> " on " + name).orElse("") + " writes " + table.name()
+                        + ", and its " + kind + " is not fenced because " + reason + ".",
                 epoch.map(session -> "Compare and store the session's epoch: " + table.epochColumn() + " < " + session
                                         + ", or write ")
                                 .orElse("Write ")
@@ -136,8 +140,9 @@ public final class Messages {
         return Diagnostic.of(
                 Rule.EpochReset,
                 "This UPDATE sets only " + table.name() + "." + table.epochColumn() + " and is not fenced.",
-                "To stamp the row, store " + origin.placeholder() + " and require " + predicate(table, origin.placeholder())
- + " outside any " + dynamicElement(origin.notation()) + ". To reset epochs, set the claim counter too.");
+                "To stamp the row, store " + origin.placeholder() + " and require "
+                        + predicate(table, origin.placeholder()) + " outside any " + dynamicElement(origin.notation())
+                        + ". To reset epochs, set the claim counter too.");
     }
 
     public static Diagnostic reset(DeclaredTable table) {
@@ -160,15 +165,19 @@ public final class Messages {
 
     /** Returns the advice for a write through a view that hides the epoch column. */
     public static Advice throughView(FencedTable table, TableName view) {
- return Advice.of("Write to " + table.name() + " directly, or make " + view + " expose " + table.epochColumn() + ".");
+        return Advice.of(
+                "Write to " + table.name() + " directly, or make " + view + " expose " + table.epochColumn() + ".");
     }
 
     public static Diagnostic notFromClaim(String kind, FencedTable table, String reason, SqlOrigin origin) {
         return Diagnostic.of(
                 Rule.EpochNotFromClaim,
-                "The epoch in this " + kind + preposition(kind) + table.name() + " does not come from the claim: " + reason
-                        + ".",
-                withPredicate("Bind the claim's token" + (origin instanceof SqlOrigin.Code ? " (" + EPOCH_PARAMETER + ")" : "") + ": ", table));
+                "The epoch in this " + kind + preposition(kind) + table.name() + " does not come from the claim: "
+                        + reason + ".",
+                withPredicate(
+                        "Bind the claim's token"
+                                + (origin instanceof SqlOrigin.Code ? " (" + EPOCH_PARAMETER + ")" : "") + ": ",
+                        table));
     }
 
     public static Diagnostic boundToOther(String kind, TableName table, String value) {
@@ -182,18 +191,25 @@ public final class Messages {
     public static Diagnostic notAdvanced(String kind, FencedTable table, String reason) {
         return Diagnostic.of(
                 Rule.EpochNotAdvanced,
-                "This " + kind + preposition(kind) + table.name() + " does not store the claim's epoch: " + reason + ".",
+                "This " + kind + preposition(kind) + table.name() + " does not store the claim's epoch: " + reason
+                        + ".",
                 kind.equals("UPDATE")
-                        ? Advice.of("Add to its SET list: " + table.epochColumn() + " = ").appendEpoch()
- : Advice.of("Add " + table.epochColumn() + " to its columns and ").appendEpoch().append(" to its values"));
+                        ? Advice.of("Add to its SET list: " + table.epochColumn() + " = ")
+                                .appendEpoch()
+                        : Advice.of("Add " + table.epochColumn() + " to its columns and ")
+                                .appendEpoch()
+                                .append(" to its values"));
     }
 
     public static Diagnostic truncateCascade(TableName truncated, FencedTable table) {
- String delete = "Truncate without CASCADE, after DELETE FROM " + table.name();
- Advice advice = table.hasEpochColumn() ? withPredicate(delete + " WHERE ", table) : Advice.of(delete + " in a fenced transaction");
+        String delete = "Truncate without CASCADE, after DELETE FROM " + table.name();
+        Advice advice = table.hasEpochColumn()
+                ? withPredicate(delete + " WHERE ", table)
+                : Advice.of(delete + " in a fenced transaction");
         return Diagnostic.of(
                 Rule.IndirectWrite,
-                "TRUNCATE " + truncated + " CASCADE also empties " + table.name() + " without a fence.", advice.withFullStop(true));
+                "TRUNCATE " + truncated + " CASCADE also empties " + table.name() + " without a fence.",
+                advice.withFullStop(true));
     }
 
     /** Returns the advice for a write in a script or migration, whose caller has no claim. */
@@ -201,12 +217,17 @@ public final class Messages {
         boolean migration = origin instanceof SqlOrigin.Migration;
         boolean copiesRows = write instanceof Write.Insert insert && insert.source() instanceof Write.Source.Query;
         return Advice.of("A " + (migration ? "migration" : "script") + " has no fencing token. "
-                + (copiesRows ? "Copy the source rows' epochs too, or stop" : "Stop") + " the workers that write " + table
+                + (copiesRows ? "Copy the source rows' epochs too, or stop" : "Stop") + " the workers that write "
+                + table
                 + " while it runs, and add this comment " + AllowanceSyntax.withPosition(origin.commentStyle(), table)
-                + (migration ? " (if the migration is already applied, leave it unchanged and add the finding to the baseline)" : ""));
+                + (migration
+                        ? " (if the migration is already applied, leave it unchanged and add the finding to the baseline)"
+                        : ""));
     }
 
-    /** Adapts advice to a stored routine that has no epoch parameter yet, and suggests {@code parameter} as its name. */
+    /**
+     * Adapts advice to a stored routine that has no epoch parameter yet, and suggests {@code parameter} as its name.
+     */
     public static Advice inRoutine(Advice advice, String parameter) {
         return advice.mentionsEpoch()
                 ? advice.withEpoch(parameter)

@@ -65,5 +65,4 @@ public final class SchemaMessages {
                         + " may be NULL, and a row with a NULL epoch rejects every fenced write.",
                 "Declare it as " + table.epochColumn() + " bigint NOT NULL DEFAULT 0");
     }
-
 }

@@ -16,7 +16,9 @@ import java.util.Set;
 /**
  * Parses the migrations that can affect a declared table, and skips the others.
  *
- * <p>A script can matter without naming a declared table: it may drop a trigger on one, or write through a view. So each parsed script adds the names that it links to declared tables, and the search repeats until it finds no new name.
+ * <p>A script can matter without naming a declared table: it may drop a trigger on one, or write through a view. So
+ * each parsed script adds the names that it links to declared tables, and the search repeats until it finds no new
+ * name.
  */
 public final class HistoryLoader {
 

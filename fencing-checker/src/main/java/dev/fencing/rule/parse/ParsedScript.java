@@ -37,7 +37,7 @@ public final class ParsedScript {
         this.migration = migration;
     }
 
-    /** @param migration the zero-based index of the migration that contains the text */
+    /** Parses a script that belongs to the migration with this zero-based index. */
     public static ParsedScript of(SqlSource source, int migration) {
         return of(source.path(), ParsedSql.ofScript(source), migration);
     }
@@ -49,7 +49,8 @@ public final class ParsedScript {
             if (!sql.statements().get(i).dataOnly()) {
                 Step step = script.step(i);
                 // A limit reached in this pass may hide a schema change, so it must be reported in the next.
-                if (!step.changes().isEmpty() || step.writes().stream().anyMatch(ParsedScript::exceedsDynamicSqlLimit)) {
+                if (!step.changes().isEmpty()
+                        || step.writes().stream().anyMatch(ParsedScript::exceedsDynamicSqlLimit)) {
                     script.schemaSteps.put(i, step);
                 } else if (step.writes().isEmpty()) {
                     script.readOnly.set(i);
@@ -106,7 +107,8 @@ public final class ParsedScript {
             Step known = schemaSteps.get(i);
             if (readOnly.get(i)) {
                 // It may still call a routine or set a counter, which its tokens show.
-                ParsedStatement tokens = new ParsedStatement(statements().get(i).tokens(), List.of(), List.of(), Map.of());
+                ParsedStatement tokens =
+                        new ParsedStatement(statements().get(i).tokens(), List.of(), List.of(), Map.of());
                 action.accept(new Step(this, i, tokens, false, List.of(), List.of()));
             } else if (known == null) {
                 sql.forEachChunk(i, chunk -> action.accept(step(index, chunk)));

@@ -15,6 +15,7 @@ import dev.fencing.sql.psql.PsqlVariables;
 import dev.fencing.sql.script.RowChunks;
 import dev.fencing.sql.script.Statement;
 import dev.fencing.sql.script.Statements;
+import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.write.ParsedStatement;
 import dev.fencing.write.Write;
 import dev.fencing.write.WriteScope;
@@ -123,7 +124,8 @@ public final class ParsedSql {
     /** Returns all tokens, including separators and client commands. Do not call it for a script, which may be huge. */
     public Tokens tokens() {
         if (tokens == null) {
-            tokens = isSingleStatement() ? statements().get(0).tokens().lexed() : Lexer.tokens(text, dialect);
+            Tokens all = isSingleStatement() ? statements().get(0).tokens().lexed() : Lexer.tokens(text, dialect);
+            tokens = TokenCursor.of(all, dialect).tokens();
         }
         return tokens;
     }
@@ -204,8 +206,10 @@ public final class ParsedSql {
     /** A statement counts as unread if a limit kept a psql variable from being substituted in it. */
     private Optional<Write> skippedSubstitutions(Tokens statement) {
         List<List<Tokens>> parts = new ArrayList<>();
-        for (String value :
-                substituted().unfilled().subMap(statement.start(), statement.end()).values()) {
+        for (String value : substituted()
+                .unfilled()
+                .subMap(statement.start(), statement.end())
+                .values()) {
             parts.add(skippedPsqlValues.computeIfAbsent(
                     value, key -> List.of(Tokens.opaque(SqlText.of(key), 0, key.length()))));
         }

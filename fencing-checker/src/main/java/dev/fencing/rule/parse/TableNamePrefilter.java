@@ -12,7 +12,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Rules out most texts without parsing them. A text is irrelevant if it names no declared table, executes no dynamic SQL and has no allowance.
+ * Rules out most texts without parsing them. A text is irrelevant if it names no declared table, executes no dynamic
+ * SQL and has no allowance.
  *
  * <p>It makes one pass over the characters, with one hash lookup per word, however many tables are declared.
  */
@@ -59,10 +60,11 @@ public final class TableNamePrefilter {
 
     private TableNamePrefilter() {}
 
-    /** @param names the table names in lower case, without schemas */
+    /** Creates a filter for these table names, which are in lower case and have no schemas. */
     public static TableNamePrefilter forNames(Set<String> names) {
         TableNamePrefilter prefilter = new TableNamePrefilter();
-        Stream.concat(EXECUTING.stream(), ALLOWANCE_PREFIXES.stream()).forEach(word -> put(prefilter.relevantWords, word));
+        Stream.concat(EXECUTING.stream(), ALLOWANCE_PREFIXES.stream())
+                .forEach(word -> put(prefilter.relevantWords, word));
         BEFORE_TABLE.forEach(word -> put(prefilter.beforeTable, word));
         for (String name : names) {
             boolean word = !name.isEmpty() && name.chars().allMatch(c -> isWordPart((char) c));

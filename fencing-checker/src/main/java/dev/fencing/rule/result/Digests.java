@@ -13,11 +13,13 @@ final class Digests {
     private static final int MAX_PASSES = 32;
 
     private final ParsedScript script;
- private @Nullable Dialect dialect;
+    private @Nullable Dialect dialect;
     private final IdentityHashMap<SqlText, Long> hashedLength = new IdentityHashMap<>();
     private final IdentityHashMap<SqlText, StatementDigest> wholeTextDigests = new IdentityHashMap<>();
 
-    Digests(ParsedScript script) { this.script = script; }
+    Digests(ParsedScript script) {
+        this.script = script;
+    }
 
     StatementDigest of(Extent extent) {
         SqlText text = extent.text();

@@ -54,7 +54,9 @@ public record PendingResult(
         Optional<String> kind = Optional.empty();
         if (write instanceof Write.ToTable toTable) {
             kind = Optional.of(WriteKindNames.of(toTable));
-            last = toTable.target().written().isEmpty() ? last : toTable.target().written();
+            last = toTable.target().written().isEmpty()
+                    ? last
+                    : toTable.target().written();
         }
         int start = ParsedScript.start(write.at());
         int end = Math.max(start, ParsedScript.end(last));

@@ -2,7 +2,6 @@ package dev.fencing.rule.result;
 
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.message.Diagnostic;
-import dev.fencing.rule.parse.ParsedScript.Step;
 import dev.fencing.rule.parse.ParsedScript;
 import dev.fencing.table.TableName;
 import java.util.ArrayList;

@@ -17,12 +17,24 @@ public final class ResultMerger {
 
     /** The rules that can apply to the variants of one write, most important first. Other rules precede all of them. */
     private static final List<Rule> PRECEDENCE = List.of(
-            Rule.UnverifiableWrite, Rule.UnfencedWrite, Rule.IndirectWrite, Rule.UnfencedClaim, Rule.UnfencedAcknowledgement,
-            Rule.MissingEpochPredicate, Rule.EpochNotFromClaim, Rule.EpochNotAdvanced, Rule.EpochReset, Rule.UnparsableSql, Rule.UnfencedInsert);
+            Rule.UnverifiableWrite,
+            Rule.UnfencedWrite,
+            Rule.IndirectWrite,
+            Rule.UnfencedClaim,
+            Rule.UnfencedAcknowledgement,
+            Rule.MissingEpochPredicate,
+            Rule.EpochNotFromClaim,
+            Rule.EpochNotAdvanced,
+            Rule.EpochReset,
+            Rule.UnparsableSql,
+            Rule.UnfencedInsert);
 
     private ResultMerger() {}
 
-    /** Merges the results of all variants of a mapper statement. Edits are dropped, because an edit of one variant does not apply to the XML. */
+    /**
+     * Merges the results of all variants of a mapper statement. Edits are dropped, because an edit of one variant does
+     * not apply to the XML.
+     */
     public static CheckResult merged(List<CheckResult> variants, Notation notation) {
         CheckResult merged = union(variants, List.of(Rule.UnusedAllowance));
         List<Finding> findings = mostImportant(merged.findings()).stream()
@@ -36,7 +48,8 @@ public final class ResultMerger {
     private static boolean affectsEveryVariant(Finding finding, List<CheckResult> variants) {
         return variants.stream()
                 .allMatch(variant -> variant.findings().stream()
-                        .anyMatch(each -> each.start() == finding.start() && each.table().equals(finding.table())));
+                        .anyMatch(each ->
+                                each.start() == finding.start() && each.table().equals(finding.table())));
     }
 
     private static Finding forSomeVariants(Finding finding, Notation notation) {
@@ -79,7 +92,10 @@ public final class ResultMerger {
                         .anyMatch(each -> each.rule() == finding.rule() && each.start() == finding.start()));
     }
 
-    /** Keeps the most important finding for each position and table. A variant that is invalid SQL, or that sets only the epoch, is less informative than a problem in the other variants. */
+    /**
+     * Keeps the most important finding for each position and table. A variant that is invalid SQL, or that sets only
+     * the epoch, is less informative than a problem in the other variants.
+     */
     private static List<Finding> mostImportant(List<Finding> findings) {
         Map<String, Finding> byPosition = new LinkedHashMap<>();
         for (Finding finding : findings) {
@@ -94,7 +110,7 @@ public final class ResultMerger {
 
     private static int rank(Rule rule) {
         return PRECEDENCE.indexOf(rule);
-}
+    }
 
     /** Keeps one site for each write: violating if any variant is, otherwise allowed if any variant is. */
     private static List<WriteSite> worstStatus(List<WriteSite> sites) {

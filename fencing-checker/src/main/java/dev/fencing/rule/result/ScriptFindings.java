@@ -37,8 +37,11 @@ public final class ScriptFindings {
         List<WriteSite> sites = new ArrayList<>();
         IdentityHashMap<Diagnostic, Integer> summaryIndexes = new IdentityHashMap<>();
         for (PendingResult result : results) {
-            Optional<String> allowedBecause = Optional.ofNullable(exemptions.allowed().get(result));
-            if (result.isViolation() && allowedBecause.isEmpty() && !exemptions.replaced().contains(result)) {
+            Optional<String> allowedBecause =
+                    Optional.ofNullable(exemptions.allowed().get(result));
+            if (result.isViolation()
+                    && allowedBecause.isEmpty()
+                    && !exemptions.replaced().contains(result)) {
                 Diagnostic diagnostic = result.diagnostic().orElseThrow();
                 Integer summary = PendingResults.isSummary(diagnostic)
                         ? summaryIndexes.putIfAbsent(diagnostic, findings.size())
@@ -58,7 +61,11 @@ public final class ScriptFindings {
     private Finding finding(PendingResult result) {
         Finding finding =
                 result.diagnostic().orElseThrow().at(script.path(), result.start(), result.end(), result.table());
-        return result.extents().stream().map(digests::of).reduce(StatementDigest::and).map(finding::about).orElse(finding);
+        return result.extents().stream()
+                .map(digests::of)
+                .reduce(StatementDigest::and)
+                .map(finding::about)
+                .orElse(finding);
     }
 
     /** Returns one site for each table that the write may reach. */
@@ -66,10 +73,14 @@ public final class ScriptFindings {
         WriteSite.Status status = allowedBecause.isPresent()
                 ? WriteSite.Status.ALLOWED
                 : result.isViolation() ? WriteSite.Status.VIOLATING : WriteSite.Status.FENCED;
-        String note = allowedBecause.or(() -> result.diagnostic().map(each -> each.rule().id())).orElse("");
+        String note = allowedBecause
+                .or(() -> result.diagnostic().map(each -> each.rule().id()))
+                .orElse("");
         List<String> tables = result.tables().size() > MAX_LISTED_TABLES
                 ? List.of("*")
                 : result.tables().stream().map(TableName::toString).toList();
-        return tables.stream().map(table -> new WriteSite(table, kind, script.path(), result.start(), status, note)).toList();
+        return tables.stream()
+                .map(table -> new WriteSite(table, kind, script.path(), result.start(), status, note))
+                .toList();
     }
 }

@@ -53,6 +53,8 @@ public final class MapperScripts {
 
     /** Merges the findings of the variants. */
     public static CheckResult merged(Alternative text, List<CheckResult> variants) {
-        return MapperSql.isScript(text.atUse()) ? ResultMerger.merged(variants, Notation.DYNAMIC_MAPPER) : variants.get(0);
+        return MapperSql.isScript(text.atUse())
+                ? ResultMerger.merged(variants, Notation.DYNAMIC_MAPPER)
+                : variants.get(0);
     }
 }

@@ -1,11 +1,11 @@
 package dev.fencing.code.models.orm;
 
-import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.code.models.mapping.Entities;
+import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.Finding;
-import dev.fencing.rule.JavaPlace.Permission;
 import dev.fencing.rule.JavaPlace;
+import dev.fencing.rule.JavaPlace.Permission;
 import dev.fencing.rule.Notation;
 import dev.fencing.rule.WriteContext;
 import dev.fencing.rule.WriteSite;

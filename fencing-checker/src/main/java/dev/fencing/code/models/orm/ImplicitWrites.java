@@ -113,13 +113,15 @@ public record ImplicitWrites(MethodState body, Evaluator evaluator) {
                 .map(evaluator::read)
                 .filter(Value.Read.class::isInstance)
                 .map(value -> ((Value.Read) value).query());
-        Optional<TableName> table = query.flatMap(ReadTables::only);
+        Optional<TableName> table =
+                query.flatMap(text -> ReadTables.only(text, body.module().sql()));
         if (table.isPresent()) {
             add(body, literal(table.get().toString(), call.span()), call.span(), call.name());
             return;
         }
         // The callers of a private method are checked with the table that they pass.
-        Optional<Integer> parameter = query.flatMap(ReadTables::parameter)
+        Optional<Integer> parameter = query.flatMap(
+                        text -> ReadTables.parameter(text, body.module().sql()))
                 .filter(any -> body.place().method().filter(Method::isPrivate).isPresent());
         if (parameter.isPresent()) {
             named(new TextExpression.Hole(call.span().start(), parameter), call.span(), call.name());
