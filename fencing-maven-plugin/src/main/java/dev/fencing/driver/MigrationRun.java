@@ -12,6 +12,7 @@ import dev.fencing.migration.FlywayTarget;
 import dev.fencing.migration.LeaseTable;
 import dev.fencing.migration.LiquibaseTarget;
 import dev.fencing.migration.MigrationTarget;
+import dev.fencing.migration.PlainScriptTarget;
 import dev.fencing.table.TableName;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -102,6 +103,14 @@ public final class MigrationRun {
                             .stream())
                     .toList();
         }
+        if (found.isEmpty()) {
+            found = declaring.stream()
+                    .flatMap(module ->
+                            PlainScriptTarget.find(module.module().config().project())
+                                    .map(target -> new Candidate(module, target, module.declared()))
+                                    .stream())
+                    .toList();
+        }
         // A module may configure the migrations of another, and then knows more about them.
         Map<Path, Candidate> byPath = new LinkedHashMap<>();
         found.forEach(each -> byPath.merge(
@@ -109,9 +118,11 @@ public final class MigrationRun {
         List<Candidate> targets =
                 preferring(List.copyOf(byPath.values()), each -> !each.created().isEmpty());
         if (targets.isEmpty()) {
-            throw new ConfigurationException("No Flyway migration or Liquibase changelog was found. Run the goal at the"
-                    + " root of the build, or name their folder with -Dfencing.migrations. Without such a tool,"
-                    + " mvn fencing:guards writes a plain script.");
+            throw new ConfigurationException(
+                    "No Flyway migration, Liquibase changelog or schema.sql was found. Run the goal at the"
+                            + " root of the build, or name their folder with -Dfencing.migrations. Without such a tool,"
+                            + " mvn fencing:guards -Dfencing.dialect=<database> writes the guards, and the runtime's jar has the"
+                            + " lease table in dev/fencing/runtime/schema.");
         }
         if (targets.size() > 1 && targets.get(0).created().isEmpty()) {
             throw new ConfigurationException("No migration creates a declared table, so it is unknown which of "

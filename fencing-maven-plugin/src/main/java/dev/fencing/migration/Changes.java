@@ -59,6 +59,15 @@ public record Changes(String dialect, String tables, String guards, List<String>
         return new Changes(dialect, tables.toString(), guards(dialect, declared, own, summary), List.copyOf(summary));
     }
 
+    /** Returns the changes as a script for Flyway or the database's client. */
+    String asScript() {
+        return MigrationTarget.HEADER
+                + tables
+                + (guards.isEmpty()
+                        ? ""
+                        : "\n" + GuardDialect.named(dialect).asScript(guards).stripLeading());
+    }
+
     public boolean isEmpty() {
         return summary.isEmpty();
     }

@@ -1,6 +1,5 @@
 package dev.fencing.migration;
 
-import dev.fencing.guard.GuardDialect;
 import dev.fencing.input.config.Setting;
 import dev.fencing.input.file.Project;
 import dev.fencing.input.file.ReportPath;
@@ -121,15 +120,7 @@ public final class FlywayTarget implements MigrationTarget {
         Map<Path, String> files = new LinkedHashMap<>();
         for (Changes each : changes) {
             if (!each.isEmpty()) {
-                String guards = each.guards().isEmpty()
-                        ? ""
-                        : "\n"
-                                + GuardDialect.named(each.dialect())
-                                        .asScript(each.guards())
-                                        .stripLeading();
-                files.put(
-                        Objects.requireNonNull(folders.get(each.dialect())).resolve(name),
-                        HEADER + each.tables() + guards);
+                files.put(Objects.requireNonNull(folders.get(each.dialect())).resolve(name), each.asScript());
             }
         }
         boolean needsLocation = folders.values().stream().anyMatch(FlywayTarget::isGeneratedFolder)

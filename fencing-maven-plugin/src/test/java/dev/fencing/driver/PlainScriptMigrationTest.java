@@ -1,0 +1,33 @@
+package dev.fencing.driver;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+
+/** The migration goal in an application without Flyway or Liquibase. */
+final class PlainScriptMigrationTest extends MigratedProject {
+
+    @Test
+    void eachDatabaseGetsACompleteScript() throws IOException {
+        resource("db/h2/schema.sql", CREATE);
+
+        MigrationRun.Result result = migrate("postgresql", "mysql-connector-j", "h2");
+
+        assertThat(written(result))
+                .containsExactlyInAnyOrder("db/fencing/postgresql.sql", "db/fencing/mysql.sql", "db/fencing/h2.sql");
+        assertThat(read("db/fencing/mysql.sql")).contains("fencing_lease", "DELIMITER", "CREATE TRIGGER");
+        assertThat(result.steps()).anyMatch(step -> step.contains("classpath:db/fencing/h2.sql"));
+        assertSettled("postgresql", "mysql-connector-j", "h2");
+    }
+
+    @Test
+    void anOutdatedScriptIsNotOverwritten() throws IOException {
+        resource("schema.sql", CREATE);
+        resource("db/fencing/h2.sql", "-- edited");
+
+        assertThatThrownBy(() -> migrate("h2")).hasMessageContaining("is never overwritten");
+        assertThat(read("db/fencing/h2.sql")).isEqualTo("-- edited");
+    }
+}
