@@ -116,7 +116,12 @@ public sealed interface Write {
     sealed interface Source {
 
         /** VALUES lists, MySQL's SET, DEFAULT VALUES (no rows), a SELECT without FROM: one list of expressions each. */
-        record Values(List<List<Tokens>> rows) implements Source {}
+        record Values(List<List<Tokens>> rows, Optional<Tokens> query) implements Source {
+
+            public Values(List<List<Tokens>> rows) {
+                this(rows, Optional.empty());
+            }
+        }
 
         /**
          * A query.

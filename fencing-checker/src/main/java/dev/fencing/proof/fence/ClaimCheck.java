@@ -75,7 +75,7 @@ public final class ClaimCheck {
             return source(query.query());
         }
         if (write instanceof Write.Insert insert && insert.source() instanceof Write.Source.Values values) {
-            return selectWithoutFrom(values.rows().size());
+            return values.query().map(this::source).orElseGet(Absent::new);
         }
         if (write instanceof Write.Merge merge && !words(merge.at()).contains("matched by source")) {
             return merge.source().query().map(this::source).orElseGet(Absent::new);
@@ -83,28 +83,6 @@ public final class ClaimCheck {
         return new Absent();
     }
 
-    /** The parser reduces a SELECT without FROM to its values, so its condition is read from the statement. */
-    private Result selectWithoutFrom(int rows) {
-        Tokens statement = write.at();
-        TokenCursor cursor = TokenCursor.of(statement);
-        int start = 0;
-        while (start < statement.size() && !statement.is(start, "SELECT")) {
-            if (statement.is(start, "VALUES") || statement.is(start, "VALUE") || statement.is(start, "SET")) {
-                return new Absent();
-            }
-            if (statement.is(start, "(") && statement.is(start + 1, "SELECT") && !statement.is(start - 1, "AS")) {
-                break;
-            }
-            start = cursor.next(start);
-        }
-        Tokens query = statement.part(start, cursor.find(start, statement.size(), "ON", "RETURNING"));
-        return Query.of(query)
-                        .knownBranches()
-                        .filter(branches -> branches.size() == rows)
-                        .isPresent()
-                ? source(query)
-                : new Absent();
-    }
 
     private Result source(Tokens query) {
         return Query.of(query)

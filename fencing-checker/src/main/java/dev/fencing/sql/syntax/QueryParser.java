@@ -126,11 +126,20 @@ final class QueryParser {
     }
 
     private static int endOfList(TokenCursor code, int from) {
-        int i = from;
-        while (i < code.size() && !startsFrom(code, i) && !Keywords.startsClause(code, i)) {
-            i = code.next(i);
+        // A word such as OFFSET may be an alias, so it ends the list only if no FROM follows.
+        int firstClause = code.size();
+        for (int i = from; i < code.size(); i = code.next(i)) {
+            if (startsFrom(code, i)) {
+                return i;
+            }
+            if (Keywords.startsClause(code, i)) {
+                firstClause = Math.min(firstClause, i);
+                if (!code.isAny(i, "LIMIT", "OFFSET", "WINDOW", "QUALIFY", "OPTION")) {
+                    break;
+                }
+            }
         }
-        return i;
+        return firstClause;
     }
 
     /** The FROM of {@code IS [NOT] DISTINCT FROM} starts no clause. */

@@ -1,5 +1,6 @@
 package dev.fencing.write.parse;
 
+import dev.fencing.sql.syntax.TokenCursor;
 import java.util.Optional;
 
 /**
@@ -47,11 +48,11 @@ final class AlteredRows {
         } else if (code.is(at, "DROP") && isPartition(at + 1)) {
             never(table, "DROP PARTITION");
         } else if (code.is(at, "EXCHANGE") && isPartition(at + 1)) {
-            other(code.find(at, end, "WITH"), "EXCHANGE PARTITION");
-        } else if (code.isAny(at, "DISCARD", "IMPORT") && code.find(at, end, "TABLESPACE") > 0) {
+            other(code.indexOf(at, end, "WITH"), "EXCHANGE PARTITION");
+        } else if (code.isAny(at, "DISCARD", "IMPORT") && code.indexOf(at, end, "TABLESPACE") > 0) {
             never(table, code.is(at, "IMPORT") ? "IMPORT TABLESPACE" : "DISCARD TABLESPACE");
         } else if (code.is(at, "SWITCH") && code.isAny(at + 1, "TO", "PARTITION")) {
-            other(code.find(at, end, "TO"), "SWITCH");
+            other(code.indexOf(at, end, "TO"), "SWITCH");
         }
     }
 

@@ -2,10 +2,13 @@ package dev.fencing.write.parse;
 
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.Query;
+import dev.fencing.sql.syntax.Range;
+import dev.fencing.sql.syntax.Select;
+import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.write.Assignment;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /** Reads what stands behind SET. */
@@ -16,7 +19,7 @@ final class Assignments {
     /** The assignments between {@code from} and {@code to}; one that nobody can read has the name {@code ""}. */
     static List<Assignment> read(TokenCursor code, int from, int to) {
         List<Assignment> assignments = new ArrayList<>();
-        for (Range range : Lists.ranges(code, from, to)) {
+        for (Range range : code.ranges(from, to)) {
             one(code, range.from(), range.to(), assignments);
         }
         return assignments;
@@ -31,8 +34,8 @@ final class Assignments {
             }
             if (write < to) {
                 boolean qualified = write - 4 >= from && code.is(write - 3, ".");
-                Optional<String> qualifier = qualified ? Optional.of(lower(code, write - 4)) : Optional.empty();
-                into.add(new Assignment(qualifier, lower(code, write - 2), code.part(to, to)));
+                Optional<String> qualifier = qualified ? Optional.of(code.lowerCase(write - 4)) : Optional.empty();
+                into.add(new Assignment(qualifier, code.lowerCase(write - 2), code.part(to, to)));
             } else if (to > from) {
                 into.add(new Assignment(Optional.empty(), "", code.part(to, to)));
             }
@@ -73,7 +76,7 @@ final class Assignments {
         int column = name;
         int last = name;
         while (code.is(last + 1, ".") && code.isName(last + 2)) {
-            qualifier = Optional.of(lower(code, last));
+            qualifier = Optional.of(code.lowerCase(last));
             last += 2;
             column = last;
         }
@@ -82,7 +85,7 @@ final class Assignments {
         boolean whole = !compound(code, equals) && (code.is(column + 1, "=") || code.is(column + 1, ":="));
         Optional<Tokens> added = code.is(equals, "+=") ? Optional.of(code.part(value, to)) : Optional.empty();
         into.add(new Assignment(
-                qualifier, readable ? lower(code, column) : "", code.part(whole ? value : to, to), added));
+                qualifier, readable ? code.lowerCase(column) : "", code.part(whole ? value : to, to), added));
     }
 
     /** {@code (a, b) = (x, y)}, {@code = ROW (x, y)} or {@code = (SELECT …)}. */
@@ -91,7 +94,7 @@ final class Assignments {
         int rowClose = code.closing(row);
         List<Tokens> values =
                 rowClose > row && rowClose == to - 1 ? members(code, new Range(row + 1, rowClose)) : List.of();
-        List<Range> columns = Lists.ranges(code, open + 1, close);
+        List<Range> columns = code.ranges(open + 1, close);
         for (int i = 0; i < columns.size(); i++) {
             Range column = columns.get(i);
             boolean dotted = column.to() - column.from() > 2 && code.is(column.from() + 1, ".");
@@ -99,25 +102,17 @@ final class Assignments {
             boolean known = plain && values.size() == columns.size();
             int name = dotted ? column.from() + 2 : column.from();
             into.add(new Assignment(
-                    dotted ? Optional.of(lower(code, column.from())) : Optional.empty(),
-                    code.isName(name) ? lower(code, name) : "",
+                    dotted ? Optional.of(code.lowerCase(column.from())) : Optional.empty(),
+                    code.isName(name) ? code.lowerCase(name) : "",
                     known ? values.get(i) : code.part(to, to)));
         }
     }
 
-    /** The members of a row; of a query that makes one, what it selects. None if that cannot be told. */
+    /** Returns the members of a row constructor, or the select list of a row subquery; none if they are unknown. */
     private static List<Tokens> members(TokenCursor code, Range row) {
-        if (!code.isAny(row.from(), "SELECT", "WITH", "VALUES", "TABLE")) {
-            return Lists.parts(code, row.from(), row.to());
-        }
-        boolean several = code.findAny(row.from(), row.to(), "UNION", "INTERSECT", "EXCEPT", "MINUS") < row.to();
-        if (several || !code.is(row.from(), "SELECT")) {
-            return List.of();
-        }
-        SelectItems items = SelectItems.of(code, row);
-        return items.star()
-                ? List.of()
-                : items.items().stream().map(SelectItems.Item::value).toList();
+        return Query.startsAt(code, row.from())
+                ? Query.of(code.part(row)).plainSelect().map(Select::values).orElse(List.of())
+                : code.split(row.from(), row.to());
     }
 
     private static int equalsSign(TokenCursor code, int from, int to) {
@@ -131,9 +126,5 @@ final class Assignments {
 
     private static boolean compound(TokenCursor code, int i) {
         return code.isAny(i, "+=", "-=", "*=", "/=", "%=", "&=", "|=", "^=");
-    }
-
-    private static String lower(TokenCursor code, int i) {
-        return code.get(i).value().toLowerCase(Locale.ROOT);
     }
 }

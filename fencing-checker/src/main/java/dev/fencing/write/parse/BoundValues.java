@@ -4,6 +4,8 @@ import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.procedural.Variables;
+import dev.fencing.sql.syntax.Range;
+import dev.fencing.sql.syntax.TokenCursor;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -28,7 +30,7 @@ record BoundValues(List<Optional<String>> values) {
         TokenCursor code = reading.code();
         return new BoundValues(expressions.stream()
                 .map(each -> new Range(each.from() + (code.isAny(each.from(), "IN", "OUT") ? 1 : 0), each.to()))
-                .map(each -> reading.surroundings().variables().token(code.part(each.from(), each.to())))
+                .map(each -> reading.surroundings().variables().token(code.part(each)))
                 .toList());
     }
 

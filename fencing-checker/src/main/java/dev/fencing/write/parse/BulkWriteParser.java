@@ -2,6 +2,10 @@ package dev.fencing.write.parse;
 
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.Query;
+import dev.fencing.sql.syntax.Range;
+import dev.fencing.sql.syntax.Select;
+import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.table.TableName;
 import dev.fencing.write.Target;
 import dev.fencing.write.Write;
@@ -68,7 +72,7 @@ final class BulkWriteParser {
      */
     static boolean copy(ParseContext reading, int verb, int end) {
         TokenCursor code = reading.code();
-        int program = code.findAny(verb, end, "PROGRAM");
+        int program = code.find(verb, end, "PROGRAM");
         if (program + 1 < end && code.isKind(program + 1, TokenKind.STRING)) {
             ShellLine.read(reading, code.part(program + 1, program + 2));
         }
@@ -91,7 +95,7 @@ final class BulkWriteParser {
     /** MySQL's {@code LOAD DATA … INTO TABLE t}, also for XML. */
     static boolean load(ParseContext reading, int verb, int end) {
         TokenCursor code = reading.code();
-        int into = code.isAny(verb + 1, "DATA", "XML") ? code.find(verb, end, "INTO") : -1;
+        int into = code.isAny(verb + 1, "DATA", "XML") ? code.indexOf(verb, end, "INTO") : -1;
         if (into < 0) {
             return false;
         }
@@ -125,11 +129,11 @@ final class BulkWriteParser {
      */
     static void flashback(ParseContext reading, int verb, int end) {
         TokenCursor code = reading.code();
-        int to = code.find(verb, end, "TO");
+        int to = code.indexOf(verb, end, "TO");
         if (!code.is(verb + 1, "TABLE") || to < 0 || code.is(to + 1, "BEFORE")) {
             return;
         }
-        Lists.ranges(code, verb + 2, to)
+        code.ranges(verb + 2, to)
                 .forEach(name -> TableNames.at(code, name.from())
                         .ifPresent(table -> never(reading, verb, end, table, "FLASHBACK TABLE")));
     }
@@ -178,7 +182,7 @@ final class BulkWriteParser {
             return;
         }
         // In a UNION, only the first query may have an INTO.
-        int into = code.findAny(verb + 1, end, "INTO", "SELECT");
+        int into = code.find(verb + 1, end, "INTO", "SELECT");
         if (into == end
                 || code.is(into, "SELECT")
                 || code.isAny(into + 1, "TEMP", "TEMPORARY", "OUTFILE", "DUMPFILE", "STRICT")) {
@@ -195,7 +199,7 @@ final class BulkWriteParser {
     /** {@code CREATE TABLE t AS SELECT …}; {@code kindAt} is where TABLE stands. */
     static void createTableAs(ParseContext reading, int verb, int kindAt, int end) {
         TokenCursor code = reading.code();
-        boolean temporary = code.findAny(verb, kindAt, "TEMP", "TEMPORARY") < kindAt;
+        boolean temporary = code.find(verb, kindAt, "TEMP", "TEMPORARY") < kindAt;
         int at = kindAt + 1;
         if (code.is(at, "IF")) {
             at += 3;
@@ -204,7 +208,7 @@ final class BulkWriteParser {
         if (temporary || table.isEmpty() || isTemporary(table.get())) {
             return;
         }
-        int query = code.findAny(table.get().end(), end, "SELECT", "AS");
+        int query = code.find(table.get().end(), end, "SELECT", "AS");
         boolean selects = code.is(query, "SELECT")
                 || (code.is(query, "AS") && code.isAny(query + 1, "SELECT", "WITH", "VALUES", "TABLE", "EXECUTE", "("));
         if (selects) {
@@ -218,11 +222,11 @@ final class BulkWriteParser {
         TokenCursor code = reading.code();
         Tokens whole = code.part(verb, end);
         Target target = reading.target(table, Optional.empty());
-        Range query = DerivedColumns.withoutParentheses(code, source);
-        SelectItems items = SelectItems.of(code, query);
-        Optional<List<String>> columns = items.star()
+        Range query = code.withoutParentheses(source);
+        Select select = Query.of(code.part(query)).first();
+        Optional<List<String>> columns = select.hasStar()
                 ? Optional.empty()
-                : Optional.of(items.items().stream()
+                : Optional.of(select.items().stream()
                         .map(item -> item.name().orElse(""))
                         .toList());
         Optional<Write.Insert> copy = Optional.of(query)

@@ -1,6 +1,8 @@
 package dev.fencing.write.parse;
 
 import dev.fencing.sql.TokenKind;
+import dev.fencing.sql.syntax.ObjectName;
+import dev.fencing.sql.syntax.TokenCursor;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -49,44 +51,11 @@ final class Clauses {
             "WRITETEXT",
             "UPDATETEXT");
 
-    private static final String[] BEHIND_WHERE = {
-        "ORDER",
-        "LIMIT",
-        "RETURNING",
-        "RETURN",
-        "OPTION",
-        "LOG",
-        "GROUP",
-        "HAVING",
-        "FETCH",
-        "OFFSET",
-        "UNION",
-        "EXCEPT",
-        "INTERSECT",
-        "WINDOW",
-        "CONNECT",
-        "START",
-        "WITH"
-    };
+    
 
     private Clauses() {}
 
-    /** Where the statement whose verb stands at {@code verb} ends. */
-    static int end(TokenCursor code, int verb) {
-        return code.ends().of(verb);
-    }
 
-    /** Where to go on behind {@code TOP (n) PERCENT} or {@code TOP n}; {@code at} if none stands there. */
-    static int behindTop(TokenCursor code, int at) {
-        boolean count = code.is(at + 1, "(")
-                || code.isKind(at + 1, TokenKind.NUMBER)
-                || code.isKind(at + 1, TokenKind.PARAMETER);
-        if (!code.is(at, "TOP") || !count) {
-            return at;
-        }
-        int next = code.next(at + 1);
-        return code.is(next, "PERCENT") ? next + 1 : next;
-    }
 
     /**
      * Whether the statement at {@code verb} ends before {@code i}, where no CASE is open; {@code verb} stands before.
@@ -123,7 +92,7 @@ final class Clauses {
         }
         boolean verb = (code.is(i, "DELETE") && code.is(i + 1, "FROM"))
                 || ((code.is(i, "INSERT") || code.is(i, "MERGE")) && code.is(i + 1, "INTO"));
-        return verb && TableNames.startsAt(code, i + 2);
+        return verb && ObjectName.startsAt(code, i + 2);
     }
 
     /** Whether the word at {@code i} begins another statement than the one at {@code verb}. */
@@ -154,31 +123,11 @@ final class Clauses {
 
     /** Whether an INSERT has come to the rows that it inserts before {@code i}. */
     private static boolean hasSource(TokenCursor code, int verb, int i) {
-        return code.findAny(verb, i, "SELECT", "VALUES", "EXEC", "EXECUTE") < i
-                || (code.is(verb, "INSERT")
-                        && code.closing(i - 1) < 0
-                        && code.is(i - 1, ")")
-                        && endsQuery(code, verb, i - 1));
+        int open = code.enclosing(i - 2);
+        boolean afterQuery = code.is(open, "(") && code.closing(open) == i - 1 && code.isAny(open + 1, "SELECT", "WITH");
+        return afterQuery || code.find(verb, i, "SELECT", "VALUES", "EXEC", "EXECUTE") < i;
     }
 
-    private static boolean endsQuery(TokenCursor code, int verb, int close) {
-        for (int i = verb; i < close; i = code.next(i)) {
-            if (code.closing(i) == close) {
-                return code.isAny(i + 1, "SELECT", "WITH");
-            }
-        }
-        return false;
-    }
+    
 
-    /** Where the condition that begins at {@code from} ends, {@code to} at the latest. */
-    static int endOfWhere(TokenCursor code, int from, int to) {
-        for (int i = from; i < to; i = code.next(i)) {
-            if (code.isKind(i, TokenKind.WORD) && code.isAny(i, BEHIND_WHERE) && i > from) {
-                if (!code.is(i, "WITH") || code.closing(i + 1) > 0) {
-                    return i;
-                }
-            }
-        }
-        return to;
-    }
 }

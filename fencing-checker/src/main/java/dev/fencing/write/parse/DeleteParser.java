@@ -2,9 +2,12 @@ package dev.fencing.write.parse;
 
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.Keywords;
+import dev.fencing.sql.syntax.ObjectName;
+import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.write.Target;
 import dev.fencing.write.Write;
-import dev.fencing.write.parse.FromClause.Item;
+import dev.fencing.write.parse.JoinedTables.Item;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -52,24 +55,24 @@ final class DeleteParser {
             afterList++;
         }
         boolean several = list.size() > 1 || (code.is(afterList - 1, "*") && code.is(afterList - 2, "."));
-        int where = code.find(at, end, "WHERE");
-        int refs = code.findAny(
+        int where = code.indexOf(at, end, "WHERE");
+        int refs = code.find(
                 afterList, where < 0 ? end : where, from ? new String[] {"USING", "FROM"} : new String[] {"FROM"});
         int endOfTables = where < 0 ? endOfTables(afterList) : where;
         boolean hasRefs = refs < endOfTables;
-        FromClause joined = hasRefs ? reading.from(refs + 1, endOfTables) : new FromClause(List.of(), at);
+        JoinedTables joined = hasRefs ? reading.from(refs + 1, endOfTables) : new JoinedTables(List.of(), at);
         if (several) {
             if (!hasRefs) {
                 return false;
             }
-            if (Math.max(list.size(), joined.tables().size()) > FromClause.MOST_TARGETS) {
+            if (Math.max(list.size(), joined.tables().size()) > JoinedTables.MAX_TARGETS) {
                 tooMany(list, joined);
             } else {
                 list.forEach(name -> named(name, joined, where));
             }
             return true;
         }
-        FromClause target = reading.from(at, hasRefs ? refs : endOfTables);
+        JoinedTables target = reading.from(at, hasRefs ? refs : endOfTables);
         if (target.items().isEmpty() || !endsWell(target.end(), from)) {
             return false;
         }
@@ -82,22 +85,22 @@ final class DeleteParser {
     }
 
     /** Each table that one of the names may stand for, and each name that stands for none of them. */
-    private void tooMany(List<TableNames.Found> list, FromClause joined) {
+    private void tooMany(List<TableNames.Found> list, JoinedTables joined) {
         Set<String> explained = new HashSet<>();
         for (Item item : joined.tables()) {
             item.alias()
                     .or(() -> item.table().flatMap(TableNames.Found::simple))
                     .ifPresent(explained::add);
-            item.table().ifPresent(table -> reading.unreadable(verb, end, table, FromClause.TOO_MANY));
+            item.table().ifPresent(table -> reading.unreadable(verb, end, table, JoinedTables.TOO_MANY));
         }
         list.stream()
                 .filter(name -> name.simple().filter(explained::contains).isEmpty())
-                .forEach(name -> reading.unreadable(verb, end, name, FromClause.TOO_MANY));
+                .forEach(name -> reading.unreadable(verb, end, name, JoinedTables.TOO_MANY));
     }
 
     /** MySQL's {@code DELETE a, b FROM …}: each name is explained by the tables behind. */
-    private void named(TableNames.Found name, FromClause joined, int where) {
-        Optional<Item> item = name.simple().flatMap(joined::called).or(() -> qualified(name, joined));
+    private void named(TableNames.Found name, JoinedTables joined, int where) {
+        Optional<Item> item = name.simple().flatMap(joined::named).or(() -> qualified(name, joined));
         List<WriteTarget> written = new ArrayList<>();
         if (item.isPresent()) {
             Item found = item.get();
@@ -116,7 +119,7 @@ final class DeleteParser {
         written.forEach(w -> write(w, where));
     }
 
-    private static Optional<Item> qualified(TableNames.Found name, FromClause joined) {
+    private static Optional<Item> qualified(TableNames.Found name, JoinedTables joined) {
         return joined.tables().stream()
                 .filter(i -> i.table().isPresent() && i.table().get().name().equals(name.name()))
                 .findFirst();
@@ -125,7 +128,7 @@ final class DeleteParser {
     private void write(WriteTarget written, int where) {
         Optional<Tokens> condition = where < 0
                 ? Optional.empty()
-                : Optional.of(code.part(where + 1, Clauses.endOfWhere(code, where + 1, end)));
+                : Optional.of(code.part(where + 1, Keywords.endOfCondition(code, where + 1, end)));
         Tokens at = code.part(verb, end);
         if (condition.isPresent() && UpdateParser.isCursor(condition.get())) {
             reading.found(new Write.NeverFenced(at, reading.surroundings(), written.target(), "WHERE CURRENT OF"));
@@ -142,9 +145,9 @@ final class DeleteParser {
     private int modifiers(int from) {
         int i = from;
         while (i < end) {
-            if (Clauses.behindTop(code, i) > i) {
-                i = Clauses.behindTop(code, i);
-            } else if (code.isAny(i, "LOW_PRIORITY", "QUICK", "IGNORE") && TableNames.startsAt(code, i + 1)) {
+            if (Keywords.afterTop(code, i) > i) {
+                i = Keywords.afterTop(code, i);
+            } else if (code.isAny(i, "LOW_PRIORITY", "QUICK", "IGNORE") && ObjectName.startsAt(code, i + 1)) {
                 i++;
             } else {
                 break;
@@ -175,7 +178,7 @@ final class DeleteParser {
     }
 
     private int endOfTables(int from) {
-        return code.findAny(from, end, "ORDER", "LIMIT", "RETURNING", "RETURN", "OPTION", "LOG", "FETCH");
+        return code.find(from, end, "ORDER", "LIMIT", "RETURNING", "RETURN", "OPTION", "LOG", "FETCH");
     }
 
     /** Whether what follows the table is SQL: prose goes on with words. */

@@ -1,155 +1,99 @@
 package dev.fencing.write.parse;
 
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.Query;
+import dev.fencing.sql.syntax.Select;
+import dev.fencing.sql.syntax.SelectItem;
+import dev.fencing.sql.syntax.TokenCursor;
+import dev.fencing.sql.syntax.WithClause.CommonTable;
 import dev.fencing.write.TableReference;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * What is known of the columns of {@code (VALUES (:a, :b)) s (x, y)} and {@code (SELECT :a AS x)}, also where such a
- * query reads another one.
+ * Finds the values of the columns of a derived table, such as {@code (VALUES (:a, :b)) s (x, y)} or
+ * {@code (SELECT :a AS x)}. It follows a query that reads another derived table.
  *
- * @param ctes the queries of WITH clauses that may be read
- * @param inside in how many queries of an outer FROM clause they stand
+ * @param ctes the common table expressions in scope
+ * @param depth the number of enclosing derived tables
  */
-record DerivedColumns(TokenCursor code, Map<String, Range> ctes, int inside) {
+record DerivedColumns(ParseContext reading, Map<String, CommonTable> ctes, int depth) {
 
-    /** Deeper than anybody hides what a caller has bound. */
-    private static final int DEEPEST = 3;
+    /** Real statements pass a parameter through fewer derived tables than this. */
+    private static final int MAX_DEPTH = 3;
 
-    private static final String[] SET_OPERATORS = {"UNION", "EXCEPT", "INTERSECT", "MINUS"};
-
-    /**
-     * The columns of a derived table.
-     *
-     * @param query the query, without its parentheses
-     * @param columns where the parenthesis with the column names opens; negative if there is none
-     */
-    List<TableReference.Column> of(Range query, int columns) {
-        Range bare = withoutParentheses(code, query);
-        List<String> names = columns < 0 ? List.of() : names(code, columns);
-        if (code.is(bare.from(), "VALUES") && !isCombined(code, bare)) {
-            return values(bare, names);
-        }
-        return select(bare, names);
-    }
-
-    static Range withoutParentheses(TokenCursor code, Range query) {
-        int from = query.from();
-        int to = query.to();
-        while (from < to && code.closing(from) == to - 1) {
-            from++;
-            to--;
-        }
-        return new Range(from, to);
-    }
-
-    /** The names in the parenthesis that opens at {@code open}, in lower case and without the table's. */
-    static List<String> names(TokenCursor code, int open) {
-        List<String> names = new ArrayList<>();
-        for (int i = open + 1; i < code.closing(open); i = code.next(i)) {
-            if (code.isName(i) && (i == open + 1 || code.is(i - 1, ","))) {
-                while (code.is(i + 1, ".") && code.isName(i + 2)) {
-                    i += 2;
-                }
-                names.add(code.get(i).value().toLowerCase(Locale.ROOT));
-            }
-        }
-        return names;
-    }
-
-    private List<TableReference.Column> values(Range query, List<String> names) {
-        List<List<Tokens>> rows = Lists.rows(code, query.from() + 1, query.to());
-        List<TableReference.Column> columns = new ArrayList<>();
-        for (int column = 0; column < (rows.isEmpty() ? 0 : rows.get(0).size()); column++) {
-            int at = column;
-            List<Tokens> values = rows.stream()
-                    .filter(row -> at < row.size())
-                    .map(row -> row.get(at))
-                    .toList();
-            String name = column < names.size() ? names.get(column) : "column" + (column + 1);
-            if (values.size() == rows.size()) {
-                columns.add(new TableReference.Column(name, values));
-            }
-        }
-        return columns;
-    }
-
-    /** The columns of a query: of several SELECTs the first gives the names, and each gives its rows. */
-    private List<TableReference.Column> select(Range query, List<String> names) {
-        List<Range> branches = branches(code, query);
-        if (branches.stream().anyMatch(branch -> !code.is(branch.from(), "SELECT") || isCombined(code, branch))) {
+    /** Returns the known columns of a query. A column list, {@code names}, overrides the query's own names. */
+    List<TableReference.Column> of(Tokens tokens, List<String> names) {
+        Query query = Query.of(tokens);
+        if (!query.with().isEmpty()) {
             return List.of();
         }
-        List<SelectItems> selects =
-                branches.stream().map(branch -> SelectItems.of(code, branch)).toList();
-        Optional<TableReference> read = branches.size() == 1 ? only(branches.get(0), selects.get(0)) : Optional.empty();
-        if (selects.get(0).star() && read.isPresent()) {
-            return named(read.get().columns(), names);
+        if (query.first().kind() == Select.Kind.ROW && !query.hasSetOperator()) {
+            return values(query.branches().stream().filter(row -> row.kind() == Select.Kind.ROW).toList(), names);
         }
-        List<SelectItems.Item> first = selects.get(0).items();
-        boolean aligned = selects.size() == 1
-                || selects.stream().allMatch(s -> !s.star() && s.items().size() == first.size());
+        boolean selects = query.branches().stream().allMatch(branch -> branch.kind() == Select.Kind.SELECT);
+        return selects ? select(query.branches(), names) : List.of();
+    }
+
+    private static List<TableReference.Column> values(List<Select> rows, List<String> names) {
+        int width = rows.stream().mapToInt(row -> row.items().size()).min().orElse(0);
         List<TableReference.Column> columns = new ArrayList<>();
-        for (int i = 0; i < (aligned ? first.size() : 0); i++) {
-            int at = i;
-            Optional<String> name = i < names.size()
-                    ? Optional.of(names.get(i))
-                    : first.get(i).name().or(() -> function(first.get(at).place()));
-            List<Tokens> own =
-                    selects.stream().map(s -> s.items().get(at).value()).toList();
-            List<Tokens> values =
-                    read.map(table -> ReadColumns.in(own.get(0), table)).orElse(own);
-            name.ifPresent(n -> columns.add(new TableReference.Column(n, values)));
+        for (int i = 0; i < width; i++) {
+            columns.add(new TableReference.Column(i < names.size() ? names.get(i) : "column" + (i + 1), column(rows, i)));
         }
         return columns;
     }
 
-    /** PostgreSQL calls a column that has no name like the function that gives it. */
-    private Optional<String> function(Range value) {
-        boolean call = code.isName(value.from()) && code.closing(value.from() + 1) == value.to() - 1;
-        return call ? Optional.of(code.get(value.from()).value().toLowerCase(Locale.ROOT)) : Optional.empty();
+    /** In a set operation the first branch names the columns, and every branch contributes values. */
+    private List<TableReference.Column> select(List<Select> branches, List<String> names) {
+        Select first = branches.get(0);
+        Optional<TableReference> source = branches.size() == 1 ? onlyDerivedTable(first) : Optional.empty();
+        if (first.hasStar() && source.isPresent()) {
+            return renamed(source.get().columns(), names);
+        }
+        int width = first.items().size();
+        if (branches.size() > 1 && branches.stream().anyMatch(each -> each.hasStar() || each.items().size() != width)) {
+            return List.of();
+        }
+        List<TableReference.Column> columns = new ArrayList<>();
+        for (int i = 0; i < width; i++) {
+            SelectItem item = first.items().get(i);
+            Optional<String> name =
+                    i < names.size() ? Optional.of(names.get(i)) : item.name().or(() -> functionName(item.value()));
+            List<Tokens> values =
+                    source.isPresent() ? ColumnSubstitution.apply(item.value(), source.get()) : column(branches, i);
+            name.ifPresent(known -> columns.add(new TableReference.Column(known, values)));
+        }
+        return columns;
     }
 
-    /** What the query reads, if that is one table whose columns are known. */
-    private Optional<TableReference> only(Range query, SelectItems items) {
-        boolean alone = !items.star() || items.items().size() == 1;
-        if (inside == DEEPEST || !alone || !code.is(items.end(), "FROM")) {
+    private static List<Tokens> column(List<Select> branches, int index) {
+        return branches.stream().map(branch -> branch.items().get(index).value()).toList();
+    }
+
+    /** PostgreSQL names an unnamed column after the function that computes it. */
+    private static Optional<String> functionName(Tokens value) {
+        TokenCursor code = TokenCursor.of(value);
+        return code.isName(0) && code.closing(1) == code.size() - 1 ? Optional.of(code.lowerCase(0)) : Optional.empty();
+    }
+
+    /** Returns the source of a query that reads exactly one table with known columns. */
+    private Optional<TableReference> onlyDerivedTable(Select select) {
+        if (depth == MAX_DEPTH || (select.hasStar() && select.items().size() > 1)) {
             return Optional.empty();
         }
-        List<TableReference> tables = new FromParser(code, query.to(), ctes, inside + 1)
-                .read(items.end() + 1, 0)
-                .references();
+        List<TableReference> tables = new TableResolver(reading, ctes, depth + 1).resolve(select.from()).references();
         return tables.size() == 1 && !tables.get(0).columns().isEmpty() ? Optional.of(tables.get(0)) : Optional.empty();
     }
 
-    private static List<TableReference.Column> named(List<TableReference.Column> columns, List<String> names) {
-        List<TableReference.Column> named = new ArrayList<>();
+    private static List<TableReference.Column> renamed(List<TableReference.Column> columns, List<String> names) {
+        List<TableReference.Column> renamed = new ArrayList<>();
         for (int i = 0; i < columns.size(); i++) {
             TableReference.Column column = columns.get(i);
-            named.add(new TableReference.Column(i < names.size() ? names.get(i) : column.name(), column.values()));
+            renamed.add(new TableReference.Column(i < names.size() ? names.get(i) : column.name(), column.values()));
         }
-        return named;
-    }
-
-    private static boolean isCombined(TokenCursor code, Range query) {
-        return code.findAny(query.from(), query.to(), SET_OPERATORS) < query.to();
-    }
-
-    /** The queries that UNION and its like put together. */
-    static List<Range> branches(TokenCursor code, Range query) {
-        List<Range> branches = new ArrayList<>();
-        int start = query.from();
-        for (int i = query.from(); i < query.to(); i = code.next(i)) {
-            if (code.isAny(i, SET_OPERATORS)) {
-                branches.add(withoutParentheses(code, new Range(start, i)));
-                start = code.isAny(i + 1, "ALL", "DISTINCT") ? i + 2 : i + 1;
-            }
-        }
-        branches.add(withoutParentheses(code, new Range(start, query.to())));
-        return branches;
+        return renamed;
     }
 }

@@ -5,6 +5,8 @@ import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.lex.Lexer;
 import dev.fencing.sql.procedural.Variables;
+import dev.fencing.sql.syntax.Range;
+import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.write.Target;
 import dev.fencing.write.Write;
 import dev.fencing.write.WriteScope;
@@ -52,7 +54,7 @@ final class DynamicSqlParser {
     void call(int at) {
         SqlRunner.called(code, at).ifPresent(function -> {
             int close = code.closing(at + 1);
-            run(at, function, Lists.ranges(code, at + 2, close), close + 1);
+            run(at, function, code.ranges(at + 2, close), close + 1);
         });
     }
 
@@ -133,17 +135,17 @@ final class DynamicSqlParser {
         }
         Optional<TableNames.Found> called = TableNames.at(code, next);
         if (called.filter(name -> isNamed(name, "xp_cmdshell")).isPresent()) {
-            shell(called.get().end(), Clauses.end(code, at));
+            shell(called.get().end(), reading.endOf(at));
             return;
         }
         Optional<SqlRunner> procedure = called.flatMap(name -> SqlRunner.procedure(name.name()));
         if (procedure.isPresent()) {
-            int end = Clauses.end(code, at);
-            run(at, procedure.get(), Lists.ranges(code, called.get().end(), end), end);
+            int end = reading.endOf(at);
+            run(at, procedure.get(), code.ranges(called.get().end(), end), end);
             return;
         }
         if (code.is(next, "(") && code.closing(next) > 0) {
-            List<Range> arguments = Lists.ranges(code, next + 1, code.closing(next));
+            List<Range> arguments = code.ranges(next + 1, code.closing(next));
             if (!arguments.isEmpty()) {
                 // Behind the text, EXEC (…) AT server names what its placeholders stand for.
                 run(
@@ -197,7 +199,7 @@ final class DynamicSqlParser {
 
     /** The lines for a shell that the first argument of {@code xp_cmdshell} may be, as far as they are known. */
     private void shell(int from, int end) {
-        for (Range line : Lists.ranges(code, from, end).stream().limit(1).toList()) {
+        for (Range line : code.ranges(from, end).stream().limit(1).toList()) {
             StringExpressions.Texts said = texts.of(reading, SqlRunner.value(line, code));
             said.unread().report(reading, code.part(from, end), !said.complete());
             said.known().forEach(text -> ShellLine.read(reading, Lexer.tokens(text, code.dialect())));
@@ -209,8 +211,8 @@ final class DynamicSqlParser {
      */
     private void executeSql(int at, int procedure) {
         int from = TableNames.at(code, procedure).map(TableNames.Found::end).orElse(procedure + 1);
-        int end = Clauses.end(code, at);
-        List<Range> arguments = Lists.ranges(code, from, end);
+        int end = reading.endOf(at);
+        List<Range> arguments = code.ranges(from, end);
         if (arguments.isEmpty()) {
             return;
         }
@@ -223,7 +225,7 @@ final class DynamicSqlParser {
                     ? Optional.of(code.tokens().nameOf(code.get(argument.from())))
                     : declared.stream().skip(i - 2).findFirst();
             Range value = SqlRunner.value(argument, code);
-            boolean holds = reading.surroundings().variables().holdToken(code.part(value.from(), value.to()));
+            boolean holds = reading.surroundings().variables().holdToken(code.part(value));
             name.ifPresent((holds ? tokens : others)::add);
         }
         run(at, SqlRunner.value(arguments.get(0), code), end, text -> new Variables(tokens, others, Set.of()));
@@ -243,22 +245,22 @@ final class DynamicSqlParser {
 
     private void text(int at, int from) {
         int end = endOfText(from);
-        int using = code.findAny(end, endOfStatement(end), "USING", "EXECUTE", "EXEC");
+        int using = code.find(end, endOfStatement(end), "USING", "EXECUTE", "EXEC");
         List<Range> arguments = code.is(using, "USING")
-                ? Lists.ranges(code, using + 1, code.findAny(using, endOfStatement(using), BEHIND_ARGUMENTS))
+                ? code.ranges(using + 1, code.find(using, endOfStatement(using), BEHIND_ARGUMENTS))
                 : List.of();
         run(at, new Range(from, end), endOfStatement(end), BoundValues.of(reading, arguments));
     }
 
     private int endOfText(int from) {
-        return Math.min(code.findAny(from, endOfStatement(from), BEHIND_TEXT), code.size());
+        return Math.min(code.find(from, endOfStatement(from), BEHIND_TEXT), code.size());
     }
 
     /** The next semicolon, which no parenthesis holds; it is remembered, as many texts may stand before one. */
     private int endOfStatement(int from) {
         if (from < searched || from > semicolon) {
             searched = from;
-            semicolon = from >= code.size() ? code.size() : code.findAny(from, code.size(), ";");
+            semicolon = from >= code.size() ? code.size() : code.find(from, code.size(), ";");
         }
         return semicolon;
     }

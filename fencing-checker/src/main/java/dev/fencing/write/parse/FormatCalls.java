@@ -1,6 +1,8 @@
 package dev.fencing.write.parse;
 
 import dev.fencing.sql.SqlText;
+import dev.fencing.sql.syntax.Range;
+import dev.fencing.sql.syntax.TokenCursor;
 import java.util.List;
 
 /** PostgreSQL's {@code format('… %I … %L … %s', …)} as text (manual, "String Functions", format). */
@@ -20,7 +22,7 @@ final class FormatCalls {
             return;
         }
         int next = 1;
-        Range strings = DerivedColumns.withoutParentheses(code, arguments.get(0));
+        Range strings = code.withoutParentheses(arguments.get(0));
         for (int s = strings.from(); s < strings.to(); s++) {
             SqlText format = texts.content(s);
             String text = format.text();

@@ -2,6 +2,11 @@ package dev.fencing.write.parse;
 
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.Keywords;
+import dev.fencing.sql.syntax.Query;
+import dev.fencing.sql.syntax.Range;
+import dev.fencing.sql.syntax.TableSource;
+import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.write.Assignment;
 import dev.fencing.write.Target;
 import dev.fencing.write.Write;
@@ -51,8 +56,8 @@ final class InsertParser {
             } else if (code.isAny(at, "LOW_PRIORITY", "DELAYED", "HIGH_PRIORITY", "IGNORE", "OVERWRITE")) {
                 ignores |= code.is(at, "IGNORE");
                 at++;
-            } else if (Clauses.behindTop(code, at) > at) {
-                at = Clauses.behindTop(code, at);
+            } else if (Keywords.afterTop(code, at) > at) {
+                at = Keywords.afterTop(code, at);
             } else {
                 break;
             }
@@ -67,7 +72,7 @@ final class InsertParser {
     }
 
     private boolean into(int at, boolean into, boolean replaces, boolean ignores) {
-        boolean collection = FromParser.isCollection(code, at);
+        boolean collection = TableSource.isCollection(code, at);
         if (collection && code.isAny(code.next(at + 1), "VALUES", "SELECT")) {
             return inlineView(at + 1, replaces, ignores);
         }
@@ -80,14 +85,14 @@ final class InsertParser {
             return true;
         }
         int i = table.end();
-        Optional<String> alias = TableAliases.at(code, i, end);
+        Optional<String> alias = Keywords.tableAlias(code, i, end);
         if (alias.isPresent()) {
             i += code.is(i, "AS") ? 2 : 1;
         }
         i = hints(i);
         Optional<List<String>> columns = Optional.empty();
-        if (code.is(i, "(") && code.closing(i) > 0 && !isQuery(i)) {
-            columns = Optional.of(DerivedColumns.names(code, i));
+        if (code.is(i, "(") && code.closing(i) > 0 && !Query.isEnclosedAt(code, i)) {
+            columns = Optional.of(code.columnNames(i));
             i = code.closing(i) + 1;
         }
         i = hints(i);
@@ -96,7 +101,7 @@ final class InsertParser {
         }
         int output = i;
         if (code.is(i, "OUTPUT")) {
-            i = code.findAny(i, end, "VALUES", "SELECT", "DEFAULT", "EXEC", "EXECUTE", "WITH");
+            i = code.find(i, end, "VALUES", "SELECT", "DEFAULT", "EXEC", "EXECUTE", "WITH");
         }
         if (!beginsSource(i, columns.isPresent(), into)) {
             return false;
@@ -110,15 +115,15 @@ final class InsertParser {
             reading.found(new Write.NeverFenced(whole, reading.surroundings(), target, kind));
             return true;
         }
-        int sourceEnd = code.findAny(i, end, "ON", "RETURNING", "RETURN", "LOG", "OPTION");
+        int sourceEnd = code.find(i, end, "ON", "RETURNING", "RETURN", "LOG", "OPTION");
         if (sourceEnd < end && code.is(sourceEnd, "ON") && !code.isAny(sourceEnd + 1, "CONFLICT", "DUPLICATE")) {
             sourceEnd = upsertAt(sourceEnd);
         }
-        Optional<List<String>> named2 = columns;
+        Optional<List<String>> inserted = columns;
         Write.Source source;
         if (code.is(i, "SET")) {
             List<Assignment> assignments = Assignments.read(code, i + 1, endOfRowAlias(i + 1, sourceEnd));
-            named2 = Optional.of(assignments.stream().map(Assignment::column).toList());
+            inserted = Optional.of(assignments.stream().map(Assignment::column).toList());
             source = new Write.Source.Values(
                     List.of(assignments.stream().map(Assignment::value).toList()));
         } else {
@@ -126,7 +131,7 @@ final class InsertParser {
         }
         List<Write.OnExisting> clauses = UpsertClauseParser.read(reading, new Range(i, end), sourceEnd, ignores);
         for (Write.OnExisting clause : clauses) {
-            reading.found(new Write.Insert(whole, reading.surroundings(), target, named2, source, clause));
+            reading.found(new Write.Insert(whole, reading.surroundings(), target, inserted, source, clause));
         }
         Outputs.read(reading, verb, output, i);
         return true;
@@ -134,7 +139,7 @@ final class InsertParser {
 
     /** MySQL's row alias behind VALUES or SET. */
     private int endOfRowAlias(int from, int to) {
-        int as = code.find(from, to, "AS");
+        int as = code.indexOf(from, to, "AS");
         return as < 0 ? to : as;
     }
 
@@ -149,13 +154,6 @@ final class InsertParser {
         return end;
     }
 
-    private boolean isQuery(int open) {
-        int i = open;
-        while (code.is(i, "(")) {
-            i++;
-        }
-        return code.isAny(i, "SELECT", "WITH", "VALUES", "TABLE");
-    }
 
     private int hints(int from) {
         int i = from;
@@ -183,24 +181,24 @@ final class InsertParser {
             return code.is(i + 1, "VALUES");
         }
         if (code.is(i, "SET")) {
-            return code.findAny(i, end, "=", ":=") < end || code.findKind(i, end, TokenKind.HOLE) >= 0;
+            return code.find(i, end, "=", ":=") < end || code.indexOf(i, end, TokenKind.HOLE) >= 0;
         }
         return code.isKind(i, TokenKind.HOLE) || (code.isKind(i, TokenKind.PARAMETER) && code.firstCharacter(i) == '$');
     }
 
     /** Oracle's {@code INSERT INTO (SELECT … FROM t) VALUES …}. */
     private boolean inlineView(int open, boolean replaces, boolean ignores) {
-        FromClause view = reading.from(open, end);
+        JoinedTables view = reading.from(open, end);
         if (view.items().isEmpty() || view.items().get(0).subquery().isEmpty()) {
             return false;
         }
         List<WriteTarget> written = new ArrayList<>();
-        Range query = view.items().get(0).subquery().get();
+        Tokens query = view.items().get(0).subquery().get();
         QueryTargets.behind(reading, query, Optional.empty(), Set.of(), List.of(), List.of(), written);
         int source = code.next(open);
         for (WriteTarget table : written) {
-            Optional<List<String>> columns = Optional.of(SelectItems.of(code, query).items().stream()
-                    .map(item -> item.renamed() ? "" : item.name().orElse(""))
+            Optional<List<String>> columns = Optional.of(Query.of(query).first().items().stream()
+                    .map(item -> item.alias().isPresent() ? "" : item.name().orElse(""))
                     .toList());
             reading.found(new Write.Insert(
                     code.part(verb, end),

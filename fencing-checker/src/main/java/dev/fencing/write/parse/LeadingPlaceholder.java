@@ -1,5 +1,8 @@
 package dev.fencing.write.parse;
 
+import dev.fencing.sql.syntax.Keywords;
+import dev.fencing.sql.syntax.ObjectName;
+import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.write.Target;
 import java.util.Optional;
 
@@ -30,7 +33,7 @@ final class LeadingPlaceholder {
     }
 
     private boolean standsApart(int at) {
-        return at + 1 < end && TableNames.isHole(code, at) && !code.touches(at, at + 1);
+        return at + 1 < end && ObjectName.isPlaceholder(code, at) && !code.touches(at, at + 1);
     }
 
     private boolean isTable(ParseContext reading, int at) {
@@ -48,18 +51,18 @@ final class LeadingPlaceholder {
                     || !partial.middle().isEmpty()
                     || !partial.suffix().isEmpty();
         }
-        if (code.is(at, "AS") || TableAliases.at(code, at, end).isEmpty()) {
+        if (code.is(at, "AS") || Keywords.tableAlias(code, at, end).isEmpty()) {
             return false;
         }
         int next = name.get().end();
-        boolean hasAlias = TableAliases.at(code, next, end).isPresent();
+        boolean hasAlias = Keywords.tableAlias(code, next, end).isPresent();
         return hasAlias || isAliasBehind(reading, name.get().simple().get(), next);
     }
 
     /** {@code DELETE x FROM jobs}: whatever {@code x} is, it can only name the one table there is. */
     private boolean isOnlyTable(ParseContext reading, int from) {
         int behind = tablesEnd(from);
-        FromClause tables = reading.from(from, behind);
+        JoinedTables tables = reading.from(from, behind);
         return tables.items().size() == 1
                 && tables.items().get(0).table().isPresent()
                 && !hasQualifyingPlaceholder(behind);
@@ -67,21 +70,21 @@ final class LeadingPlaceholder {
 
     /** SQL Server's {@code UPDATE j SET … FROM jobs j}. */
     private boolean isAliasBehind(ParseContext reading, String alias, int next) {
-        int set = code.find(next, end, "SET");
-        int from = set < 0 ? -1 : code.find(set, end, "FROM");
+        int set = code.indexOf(next, end, "SET");
+        int from = set < 0 ? -1 : code.indexOf(set, end, "FROM");
         return from >= 0
-                && reading.from(from + 1, tablesEnd(from + 1)).called(alias).isPresent();
+                && reading.from(from + 1, tablesEnd(from + 1)).named(alias).isPresent();
     }
 
     private int tablesEnd(int from) {
-        int where = code.find(from, end, "WHERE");
+        int where = code.indexOf(from, end, "WHERE");
         return where < 0 ? end : where;
     }
 
     /** {@code ${table}.id}: then a placeholder does name a table. */
     private boolean hasQualifyingPlaceholder(int from) {
         for (int i = from; i + 1 < end; i++) {
-            if (TableNames.isHole(code, i) && code.is(i + 1, ".") && code.touches(i, i + 1)) {
+            if (ObjectName.isPlaceholder(code, i) && code.is(i + 1, ".") && code.touches(i, i + 1)) {
                 return true;
             }
         }

@@ -1,9 +1,9 @@
 package dev.fencing.write.parse;
 
+import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.write.TableReference;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -21,18 +21,18 @@ final class LoopRows {
         List<String> variables = new ArrayList<>();
         int i = at + 1;
         while (code.isName(i)) {
-            variables.add(code.get(i).value().toLowerCase(Locale.ROOT));
+            variables.add(code.lowerCase(i));
             i += code.is(i + 1, ",") ? 2 : 1;
             if (!code.is(i - 1, ",")) {
                 break;
             }
         }
         boolean query = code.is(i, "IN") && (code.isAny(i + 1, "SELECT", "VALUES") || code.closing(i + 1) > 0);
-        int end = query ? code.findAny(i + 1, Math.min(code.size(), i + LONGEST), "LOOP", ";") : i;
+        int end = query ? code.find(i + 1, Math.min(code.size(), i + LONGEST), "LOOP", ";") : i;
         if (!code.is(end, "LOOP") || variables.isEmpty()) {
             return;
         }
-        List<TableReference.Column> columns = new DerivedColumns(code, Map.of(), 0).of(new Range(i + 1, end), -1);
+        List<TableReference.Column> columns = new DerivedColumns(reading, Map.of(), 0).of(code.part(i + 1, end), List.of());
         List<TableReference.Column> held = new ArrayList<>();
         for (int column = 0; column < columns.size(); column++) {
             boolean apart = variables.size() > 1 || columns.size() == 1;

@@ -1,5 +1,6 @@
 package dev.fencing.write.parse;
 
+import dev.fencing.sql.syntax.TokenCursor;
 import java.util.Optional;
 
 /**
@@ -35,3 +36,4 @@ final class MalformedWrites {
         return code.is(behindName, "%") && code.isAny(behindName + 1, "ROWTYPE", "TYPE");
     }
 }
+

@@ -1,9 +1,11 @@
 package dev.fencing.write.parse;
 
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.Keywords;
+import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.write.Condition;
 import dev.fencing.write.Write;
-import dev.fencing.write.parse.FromClause.Item;
+import dev.fencing.write.parse.JoinedTables.Item;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,25 +32,25 @@ final class MergeParser {
     }
 
     private boolean read() {
-        int at = Clauses.behindTop(code, verb + 1);
+        int at = Keywords.afterTop(code, verb + 1);
         at += code.is(at, "INTO") ? 1 : 0;
         at += code.is(at, "ONLY") ? 1 : 0;
         Optional<TableNames.Found> named = TableNames.at(code, at);
         if (named.isPresent() && reading.breaksOff(verb, end, named.get())) {
             return true;
         }
-        int using = code.findAny(at, end, "USING", "WHEN", "THEN");
+        int using = code.find(at, end, "USING", "WHEN", "THEN");
         if (!code.is(using, "USING") || using >= end) {
             return named.isPresent() && byKey(named.get());
         }
-        FromClause target = reading.from(at, using);
+        JoinedTables target = reading.from(at, using);
         List<WriteTarget> written = new ArrayList<>();
         if (target.items().size() == 1) {
             Item item = target.items().get(0);
             WriteTarget.resolve(reading, item, Set.of(), List.of(), List.of(), Set.of(), written);
         }
-        int on = code.findAny(using, end, "ON");
-        FromClause source = reading.from(using + 1, on);
+        int on = code.find(using, end, "ON");
+        JoinedTables source = reading.from(using + 1, on);
         int when = nextWhen(on);
         if (written.isEmpty() || source.items().isEmpty() || on == end) {
             return false;
@@ -72,7 +74,7 @@ final class MergeParser {
 
     /** H2: {@code MERGE INTO t (…) KEY (…) VALUES (…)}. */
     private boolean byKey(TableNames.Found table) {
-        int source = code.findAny(table.end(), end, "KEY", "VALUES", "SELECT", "WHEN", "THEN");
+        int source = code.find(table.end(), end, "KEY", "VALUES", "SELECT", "WHEN", "THEN");
         if (source == end || code.isAny(source, "WHEN", "THEN")) {
             return false;
         }
@@ -94,7 +96,7 @@ final class MergeParser {
         boolean anyBySource = false;
         int when = first;
         while (when < end) {
-            int then = then(when);
+            int then = code.find(when, end, "THEN");
             int next = nextWhen(then);
             boolean bySource = code.is(when + 1, "NOT") && code.is(when + 3, "BY") && code.is(when + 4, "SOURCE");
             int head = behindMatched(when, bySource);
@@ -107,9 +109,9 @@ final class MergeParser {
                 update(action, next, parts, branches);
                 anyBySource |= bySource;
             } else if (code.is(action, "DELETE")) {
-                int where = code.findAny(action, next, "WHERE");
+                int where = code.find(action, next, "WHERE");
                 if (where < next) {
-                    parts.add(code.part(where + 1, Clauses.endOfWhere(code, where + 1, next)));
+                    parts.add(code.part(where + 1, Keywords.endOfCondition(code, where + 1, next)));
                 }
                 branches.add(new Write.Branch.Deletes(new Condition(parts)));
                 anyBySource |= bySource;
@@ -131,15 +133,6 @@ final class MergeParser {
         return code.is(when + 3, "BY") ? when + 5 : when + 3;
     }
 
-    private int then(int when) {
-        OpenCases cases = new OpenCases();
-        for (int i = when; i < end; i = code.next(i)) {
-            if (!cases.take(code.get(i)) && code.is(i, "THEN")) {
-                return i;
-            }
-        }
-        return end;
-    }
 
     private int nextWhen(int then) {
         for (int i = then; i < end; i = code.next(i)) {
@@ -153,13 +146,13 @@ final class MergeParser {
 
     /** {@code UPDATE SET … [WHERE …] [DELETE WHERE …]}: Oracle deletes only rows that the update has just written. */
     private void update(int action, int next, List<Tokens> parts, List<Write.Branch> into) {
-        int limit = code.findAny(action, next, "OUTPUT", "RETURNING", "OPTION", "LOG");
-        int delete = code.findAny(action, limit, "DELETE");
-        int where = code.findAny(action, delete, "WHERE");
-        int set = code.findAny(action, where, "SET");
+        int limit = code.find(action, next, "OUTPUT", "RETURNING", "OPTION", "LOG");
+        int delete = code.find(action, limit, "DELETE");
+        int where = code.find(action, delete, "WHERE");
+        int set = code.find(action, where, "SET");
         List<Tokens> all = new ArrayList<>(parts);
         if (where < delete) {
-            all.add(code.part(where + 1, Clauses.endOfWhere(code, where + 1, delete)));
+            all.add(code.part(where + 1, Keywords.endOfCondition(code, where + 1, delete)));
         }
         into.add(new Write.Branch.Updates(new Condition(all), Assignments.read(code, Math.min(set + 1, where), where)));
         if (delete < limit) {
@@ -171,12 +164,12 @@ final class MergeParser {
         int i = action + 1;
         Optional<List<String>> columns = Optional.empty();
         if (code.is(i, "(") && code.closing(i) > 0) {
-            columns = Optional.of(DerivedColumns.names(code, i));
+            columns = Optional.of(code.columnNames(i));
             i = code.closing(i) + 1;
         }
-        int values = code.findAny(i, next, "VALUES");
+        int values = code.find(i, next, "VALUES");
         List<Tokens> expressions =
-                code.closing(values + 1) > 0 ? Lists.parts(code, values + 2, code.closing(values + 1)) : List.of();
+                code.closing(values + 1) > 0 ? code.split(values + 2, code.closing(values + 1)) : List.of();
         return new Write.Branch.Inserts(columns, expressions);
     }
 }

@@ -1,6 +1,9 @@
 package dev.fencing.write.parse;
 
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.Query;
+import dev.fencing.sql.syntax.Range;
+import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.write.Write;
 import java.util.HashMap;
 import java.util.List;
@@ -18,21 +21,21 @@ final class MultiTableInsert {
     private final TokenCursor code;
     private final Range query;
     private final Map<String, Tokens> selected = new HashMap<>();
-    private final boolean several;
+    private final Query parsed;
 
     private MultiTableInsert(ParseContext reading, Range query) {
         this.reading = reading;
         this.code = reading.code();
         this.query = query;
-        SelectItems.of(code, query)
-                .items()
+        this.parsed = Query.of(code.part(query));
+        parsed.first().items()
                 .forEach(item -> item.name().ifPresent(name -> selected.putIfAbsent(name, item.value())));
-        this.several = code.findAny(query.from(), query.to(), "UNION", "INTERSECT", "EXCEPT", "MINUS") < query.to();
+        
     }
 
     /** Notes the writes of the INSERT at {@code verb}; false if it fills no table. */
     static boolean read(ParseContext reading, int verb, int end) {
-        Range query = new Range(reading.code().findAny(verb, end, "SELECT"), end);
+        Range query = new Range(reading.code().find(verb, end, "SELECT"), end);
         return new MultiTableInsert(reading, query).branches(verb + 1);
     }
 
@@ -52,14 +55,14 @@ final class MultiTableInsert {
         int at = table.end();
         Optional<List<String>> columns = Optional.empty();
         if (code.is(at, "(") && code.closing(at) > 0) {
-            columns = Optional.of(DerivedColumns.names(code, at));
+            columns = Optional.of(code.columnNames(at));
             at = code.closing(at) + 1;
         }
         Write.Source source = code.is(at, "VALUES") && code.closing(at + 1) > 0
                 ? new Write.Source.Query(
-                        code.part(query.from(), query.to()),
-                        fromQuery(Lists.parts(code, at + 2, code.closing(at + 1))),
-                        InsertSources.tables(reading, query),
+                        code.part(query),
+                        fromQuery(code.split(at + 2, code.closing(at + 1))),
+                        InsertSources.tables(reading, parsed.first()),
                         true)
                 : InsertSources.read(reading, query);
         reading.found(new Write.Insert(
@@ -79,8 +82,8 @@ final class MultiTableInsert {
                         return value;
                     }
                     // Of several queries each may give another value, so that only the whole says what it is.
-                    return several
-                            ? code.part(query.from(), query.to())
+                    return parsed.hasSetOperator()
+                            ? code.part(query)
                             : selected.getOrDefault(value.get(0).value().toLowerCase(Locale.ROOT), value);
                 })
                 .toList();

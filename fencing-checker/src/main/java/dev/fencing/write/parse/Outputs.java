@@ -2,6 +2,7 @@ package dev.fencing.write.parse;
 
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.write.Write;
 import java.util.List;
 import java.util.Optional;
@@ -14,11 +15,11 @@ final class Outputs {
     /** Notes the insert, if the statement at {@code verb} has one between the two places. */
     static void read(ParseContext reading, int verb, int from, int to) {
         TokenCursor code = reading.code();
-        int output = code.find(from, to, "OUTPUT");
+        int output = code.indexOf(from, to, "OUTPUT");
         if (output < 0) {
             return;
         }
-        int into = code.find(output, to, "INTO");
+        int into = code.indexOf(output, to, "INTO");
         if (into < 0 || code.isKind(into + 1, TokenKind.PARAMETER)) {
             return;
         }
@@ -28,7 +29,7 @@ final class Outputs {
         }
         int open = table.get().end();
         Optional<List<String>> columns = code.is(open, "(") && code.closing(open) > 0
-                ? Optional.of(DerivedColumns.names(code, open))
+                ? Optional.of(code.columnNames(open))
                 : Optional.empty();
         Tokens items = code.part(output + 1, into);
         reading.found(new Write.Insert(
@@ -36,7 +37,7 @@ final class Outputs {
                 reading.surroundings(),
                 reading.target(table.get(), Optional.empty()),
                 columns,
-                new Write.Source.Query(items, Lists.parts(code, output + 1, into), List.of()),
+                new Write.Source.Query(items, code.split(output + 1, into), List.of()),
                 new Write.OnExisting.Fails()));
     }
 }

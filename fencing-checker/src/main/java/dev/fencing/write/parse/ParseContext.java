@@ -8,6 +8,9 @@ import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.lex.Lexer;
 import dev.fencing.sql.script.Batch;
+import dev.fencing.sql.syntax.FromClause;
+import dev.fencing.sql.syntax.TokenCursor;
+import dev.fencing.sql.syntax.WithClause.CommonTable;
 import dev.fencing.write.NestedSql;
 import dev.fencing.write.ParsedStatement;
 import dev.fencing.write.TableReference;
@@ -28,17 +31,24 @@ final class ParseContext {
     private final List<Write> writes;
     private final int level;
     private final Batch batch;
-    private final Map<String, Range> ctes = new HashMap<>();
+    private final Map<String, CommonTable> ctes = new HashMap<>();
     private WriteScope surroundings;
     private boolean procedural;
 
     private final List<NestedSql> executed;
     private final Map<Tokens, Tokens> withClauses;
     private Optional<Tokens> with = Optional.empty();
+    private final StatementEnds ends;
+    private final boolean holes;
+    private final int lastUnclosed;
+    private Optional<Limit> exceeded = Optional.empty();
 
     /** Starts a pass over a top-level statement. */
     ParseContext(TokenCursor code, WriteScope surroundings, Batch batch) {
         this.code = code;
+        this.ends = new StatementEnds(code);
+        this.holes = code.tokens().has(TokenKind.HOLE);
+        this.lastUnclosed = lastUnclosed(code);
         this.surroundings = surroundings;
         this.level = 0;
         this.batch = batch;
@@ -49,6 +59,9 @@ final class ParseContext {
 
     private ParseContext(ParseContext outer, TokenCursor code, int level, Batch batch, List<NestedSql> executed) {
         this.code = code;
+        this.ends = new StatementEnds(code);
+        this.holes = code.tokens().has(TokenKind.HOLE);
+        this.lastUnclosed = lastUnclosed(code);
         this.surroundings = outer.surroundings;
         this.level = level;
         this.batch = batch;
@@ -58,8 +71,10 @@ final class ParseContext {
     }
 
     /** Returns another pass at the same level that adds to the same result. */
-    ParseContext over(TokenCursor other) {
-        return new ParseContext(this, other, level, batch, executed);
+    ParseContext over(TokenCursor other, WriteScope scope) {
+        ParseContext pass = new ParseContext(this, other, level, batch, executed);
+        pass.surround(scope);
+        return pass;
     }
 
     /**
@@ -67,16 +82,16 @@ final class ParseContext {
      * content as unread and returns nothing.
      */
     Optional<ParseContext> nested(SqlText content, WriteScope inside, Batch shared) {
-        Optional<Limit> exceeded = level >= Limit.NESTED_SQL.value()
+        Optional<Limit> limit = level >= Limit.NESTED_SQL.value()
                 ? Optional.of(Limit.NESTED_SQL)
                 : Lexer.exceeded(content, 0, content.length(), dialect());
-        if (exceeded.isPresent()) {
-            found(new Write.Unread(Tokens.opaque(content, 0, content.length()), inside, exceeded.get()));
+        if (limit.isPresent()) {
+            found(new Write.Unread(Tokens.opaque(content, 0, content.length()), inside, limit.get()));
             return Optional.empty();
         }
         ParseContext inner = new ParseContext(
                 this,
-                new TokenCursor(Lexer.tokens(content, dialect()), dialect()),
+                TokenCursor.of(Lexer.tokens(content, dialect()), dialect()),
                 level + 1,
                 shared,
                 new ArrayList<>());
@@ -136,7 +151,7 @@ final class ParseContext {
     }
 
     /** The queries of the WITH clause of the current statement, by the names that hide tables. */
-    Map<String, Range> ctes() {
+    Map<String, CommonTable> ctes() {
         return ctes;
     }
 
@@ -174,22 +189,60 @@ final class ParseContext {
                 .or(() -> target.name() instanceof Target.Name.Known known
                         ? Optional.of(known.table().name())
                         : Optional.empty());
-        new TreeMap<>(ctes).forEach((name, query) -> {
+        new TreeMap<>(ctes).forEach((name, cte) -> {
             Optional<String> called = Optional.of(name);
             if (!itself.equals(called)
                     && joined.stream().noneMatch(other -> other.alias().equals(called))) {
                 all.add(new TableReference(
                         Optional.empty(),
                         called,
-                        Optional.of(code.part(query.from(), query.to())),
-                        new DerivedColumns(code, ctes, 0).of(query, CteParser.columnsOf(code, query))));
+                        Optional.of(cte.query()), new DerivedColumns(this, ctes, 0).of(cte.query(), cte.columns())));
             }
         });
         return all;
     }
 
-    FromClause from(int at, int to) {
-        return FromClause.read(code, at, to, ctes);
+    JoinedTables from(int at, int to) {
+        return from(FromClause.of(code.part(at, to)));
+    }
+
+    JoinedTables from(FromClause clause) {
+        return new TableResolver(this, ctes, 0).resolve(clause);
+    }
+
+    /** Makes the queries of a WITH clause visible to the rest of the statement. */
+    void declare(List<CommonTable> tables) {
+        tables.forEach(table -> ctes.put(table.name(), table));
+    }
+
+    /** Returns the end of the statement whose verb is at {@code verb}. */
+    int endOf(int verb) {
+        return ends.of(verb);
+    }
+
+    /** Whether the range contains text that is only known at run time, outside brackets. */
+    boolean hasHole(int from, int to) {
+        return holes && code.indexOf(from, to, TokenKind.HOLE) >= 0;
+    }
+
+    /** Records that a limit may hide some tables of the current statement. */
+    void exceeds(Limit limit) {
+        exceeded = Optional.of(limit);
+    }
+
+    /** Returns the limit exceeded since the last call, if any. */
+    Optional<Limit> takeExceeded() {
+        Optional<Limit> limit = exceeded;
+        exceeded = Optional.empty();
+        return limit;
+    }
+
+    private static int lastUnclosed(TokenCursor code) {
+        int i = code.size() - 1;
+        while (i >= 0 && !(code.is(i, "(") && code.closing(i) < 0)) {
+            i--;
+        }
+        return i;
     }
 
     /**
@@ -201,14 +254,14 @@ final class ParseContext {
             unreadable(verb, end, table, "it has an unterminated string, quoted name or comment");
             return true;
         }
-        if (!code.hasUnclosed(verb)) {
+        if (verb > lastUnclosed) {
             return false;
         }
         int open = verb;
         while (open < end && (!code.is(open, "(") || code.closing(open) > 0)) {
             open = code.next(open);
         }
-        if (open >= end || code.hasHole(open, end)) {
+        if (open >= end || hasHole(open, end)) {
             // Text that is not known may close what the text before it has opened.
             return false;
         }

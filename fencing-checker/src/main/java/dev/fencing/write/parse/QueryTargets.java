@@ -2,8 +2,12 @@ package dev.fencing.write.parse;
 
 import dev.fencing.sql.Limit;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.Query;
+import dev.fencing.sql.syntax.Select;
+import dev.fencing.sql.syntax.SelectItem;
+import dev.fencing.sql.syntax.WithClause;
 import dev.fencing.write.TableReference;
-import dev.fencing.write.parse.FromClause.Item;
+import dev.fencing.write.parse.JoinedTables.Item;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -25,7 +29,7 @@ final class QueryTargets {
      */
     static void behind(
             ParseContext reading,
-            Range query,
+            Tokens query,
             Optional<String> alias,
             Set<String> assigned,
             List<Tokens> conditions,
@@ -36,7 +40,7 @@ final class QueryTargets {
 
     private static void behind(
             ParseContext reading,
-            Range query,
+            Tokens query,
             Optional<String> alias,
             Set<String> assigned,
             List<Tokens> conditions,
@@ -45,52 +49,43 @@ final class QueryTargets {
             Set<String> hidden,
             int depth,
             List<WriteTarget> into) {
-        TokenCursor code = reading.code();
-        Range bare = DerivedColumns.withoutParentheses(code, query);
+        
         if (depth > Limit.QUERY_DEPTH.value()) {
-            code.exceeds(Limit.QUERY_DEPTH);
+            reading.exceeds(Limit.QUERY_DEPTH);
             return;
         }
-        if (!code.is(bare.from(), "SELECT")) {
+        Query parsed = Query.of(query);
+        Select select = parsed.first();
+        if (!parsed.with().isEmpty() || select.kind() != Select.Kind.SELECT) {
             return;
         }
-        SelectItems items = SelectItems.of(code, bare);
-        int from = code.find(items.end(), bare.to(), "FROM");
-        if (from < 0) {
-            return;
-        }
-        int where = code.find(from, bare.to(), "WHERE");
-        int endOfFrom =
-                where >= 0 ? where : code.findAny(from + 1, bare.to(), "GROUP", "ORDER", "UNION", "LIMIT", "HAVING");
-        FromClause tables = reading.from(from + 1, endOfFrom);
-        boolean plain = code.findAny(from, bare.to(), "GROUP", "HAVING", "UNION", "INTERSECT", "EXCEPT") == bare.to();
+        JoinedTables tables = reading.from(select.from());
+        boolean filtered = !select.where().isEmpty();
+        boolean plain = !parsed.hasSetOperator() && select.clause("GROUP", "HAVING").isEmpty();
         Set<String> names = new HashSet<>(hidden);
-        items.items().stream()
-                .filter(SelectItems.Item::renamed)
-                .forEach(i -> i.name().ifPresent(names::add));
+        select.items().forEach(i -> i.alias().ifPresent(names::add));
         List<Item> candidates = tables.tables();
         for (Item item : candidates) {
             List<Tokens> parts = new ArrayList<>(conditions);
             parts.addAll(tables.conditionsFor(item));
-            if (where >= 0 && plain) {
-                parts.add(code.part(where + 1, Clauses.endOfWhere(code, where + 1, bare.to())));
+            if (filtered && plain) {
+                parts.add(select.where());
             }
             List<TableReference> read = new ArrayList<>(others);
             read.addAll(tables.referencesExcept(item));
             // Behind a star of several tables nobody knows whose column an outer condition means.
-            boolean speaks = outer && (candidates.size() == 1 || !items.star());
+            boolean speaks = outer && (candidates.size() == 1 || !select.hasStar());
             Set<String> foreign = new HashSet<>(names);
-            items.items().stream()
+            select.items().stream()
                     .filter(i -> candidates.size() > 1 && !isOf(item, i))
                     .forEach(i -> i.name().ifPresent(foreign::add));
-            Optional<Range> inner = item.subquery()
-                    .or(() -> item.table().flatMap(TableNames.Found::simple).map(reading.ctes()::get));
+            Optional<Tokens> inner = item.subquery().or(() -> item.table().flatMap(TableNames.Found::simple).map(reading.ctes()::get).map(WithClause.CommonTable::query));
             if (inner.isPresent() && !inner.get().equals(query)) {
                 behind(reading, inner.get(), alias, Set.of(), parts, read, speaks, foreign, depth + 1, into);
-            } else if (item.table().isPresent() && isWritten(items, item, candidates, assigned)) {
+            } else if (item.table().isPresent() && isWritten(select, item, candidates, assigned)) {
                 TableNames.Found table = item.table().get();
                 boolean callsItOutside =
-                        candidates.size() == 1 && (where < 0 || item.alias().isEmpty());
+                        candidates.size() == 1 && (!filtered || item.alias().isEmpty());
                 Optional<String> called = callsItOutside ? alias : item.alias();
                 Optional<String> through = callsItOutside ? Optional.empty() : alias;
                 into.add(new WriteTarget(
@@ -100,21 +95,21 @@ final class QueryTargets {
     }
 
     /** With several tables, those whose columns the query shows, and of these the ones that are assigned. */
-    private static boolean isWritten(SelectItems items, Item item, List<Item> candidates, Set<String> assigned) {
-        if (candidates.size() == 1 || (assigned.isEmpty() && items.star())) {
+    private static boolean isWritten(Select select, Item item, List<Item> candidates, Set<String> assigned) {
+        if (candidates.size() == 1 || (assigned.isEmpty() && select.hasStar())) {
             return true;
         }
-        List<SelectItems.Item> stored = items.items().stream()
+        List<SelectItem> stored = select.items().stream()
                 .filter(i -> i.name().map(assigned::contains).orElse(false))
                 .toList();
         // What is assigned may also be shown by a star.
-        List<SelectItems.Item> shown = stored.size() == assigned.size() && !stored.isEmpty() ? stored : items.items();
+        List<SelectItem> shown = stored.size() == assigned.size() && !stored.isEmpty() ? stored : select.items();
         return shown.stream().anyMatch(i -> i.value().size() < 3 || isOf(item, i));
     }
 
     /** Whether the query shows that very table's column. */
-    private static boolean isOf(Item item, SelectItems.Item shown) {
+    private static boolean isOf(Item item, SelectItem shown) {
         return shown.value().size() >= 3
-                && item.isCalled(shown.value().get(0).value().toLowerCase(Locale.ROOT));
+                && item.isNamed(shown.value().get(0).value().toLowerCase(Locale.ROOT));
     }
 }

@@ -4,6 +4,8 @@ import dev.fencing.sql.SqlText;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.lex.Lexer;
 import dev.fencing.sql.lex.StringContents;
+import dev.fencing.sql.syntax.Select;
+import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.write.parse.TableNames.Found;
 import java.util.Optional;
 
@@ -39,13 +41,17 @@ final class RemoteTables {
 
     private static Optional<Found> queried(TokenCursor code, int string) {
         SqlText content = StringContents.of(code.tokens().text(), code.get(string), code.dialect());
-        TokenCursor query = new TokenCursor(Lexer.tokens(content, code.dialect()), code.dialect());
-        int from = query.find(0, query.size(), "FROM");
-        return from < 0 ? Optional.empty() : TableNames.named(query, from + 1);
+        TokenCursor query = TokenCursor.of(Lexer.tokens(content, code.dialect()), code.dialect());
+        return Select.allIn(query.tokens()).stream()
+                .filter(select -> !select.from().isEmpty())
+                .map(select -> query.rangeOf(select.from().tokens()).from())
+                .filter(from -> query.enclosing(from) < 0)
+                .findFirst()
+                .flatMap(from -> TableNames.named(query, from));
     }
 
     private static Optional<Found> last(TokenCursor code, int from, int close) {
-        return Lists.ranges(code, from, close).stream()
+        return code.ranges(from, close).stream()
                 .reduce((first, second) -> second)
                 .flatMap(argument -> TableNames.named(code, argument.from()));
     }

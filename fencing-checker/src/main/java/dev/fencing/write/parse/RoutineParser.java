@@ -6,11 +6,12 @@ import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.lex.StringContents;
 import dev.fencing.sql.procedural.Variables;
 import dev.fencing.sql.script.Batch;
+import dev.fencing.sql.syntax.Range;
+import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.table.TableName;
 import dev.fencing.write.Target;
 import dev.fencing.write.WriteScope;
 import java.util.HashSet;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
@@ -82,7 +83,7 @@ final class RoutineParser {
     }
 
     private Optional<Result> nothing(int at) {
-        return Optional.of(new Result(Clauses.end(code, at), at));
+        return Optional.of(new Result(reading.endOf(at), at));
     }
 
     /** H2's {@code CREATE ALIAS name AS $$ Java $$}: a function whose source stands there. */
@@ -97,7 +98,7 @@ final class RoutineParser {
     }
 
     private Optional<Result> table(int at, int kind) {
-        int end = Clauses.end(code, at);
+        int end = reading.endOf(at);
         if (code.is(at, "CREATE")) {
             BulkWriteParser.createTableAs(reading, at, kind, end);
         } else {
@@ -122,7 +123,7 @@ final class RoutineParser {
         int string = bodyString(body);
         if (string >= 0) {
             text(string, head, parameters, language(body));
-            return new Result(Clauses.end(code, body), at);
+            return new Result(reading.endOf(body), at);
         }
         outer = Variables.in(code.part(body, endOfRoutine(body)), parameters);
         reading.enter(head.with(outer));
@@ -134,7 +135,7 @@ final class RoutineParser {
     private int endOfRoutine(int body) {
         for (int i = body; i < code.size(); i++) {
             int last = Math.min(code.size(), i + SHORTEST_HEAD);
-            if (code.is(i, "CREATE") && code.findAny(i, last, "FUNCTION", "PROCEDURE", "PROC") < last) {
+            if (code.is(i, "CREATE") && code.find(i, last, "FUNCTION", "PROCEDURE", "PROC") < last) {
                 return i;
             }
         }
@@ -152,7 +153,7 @@ final class RoutineParser {
     }
 
     private boolean returnsTrigger(int from) {
-        int returns = code.findAny(from, Math.min(code.size(), from + LONGEST_HEAD), "RETURNS");
+        int returns = code.find(from, Math.min(code.size(), from + LONGEST_HEAD), "RETURNS");
         return code.is(returns + 1, "TRIGGER") && returns < code.size();
     }
 
@@ -170,9 +171,9 @@ final class RoutineParser {
     }
 
     private String language(int from) {
-        int at = code.findAny(from, code.size(), "LANGUAGE", ";");
+        int at = code.find(from, code.size(), "LANGUAGE", ";");
         return code.has(at + 1) && code.is(at, "LANGUAGE")
-                ? code.get(at + 1).value().toLowerCase(Locale.ROOT)
+                ? code.lowerCase(at + 1)
                 : "";
     }
 
@@ -205,7 +206,7 @@ final class RoutineParser {
         Set<String> names = new HashSet<>();
         int close = code.closing(at);
         int end = close > 0 ? close : Math.max(at, behindAs(at));
-        for (Range range : Lists.ranges(code, close > 0 ? at + 1 : at, end)) {
+        for (Range range : code.ranges(close > 0 ? at + 1 : at, end)) {
             parameter(range, names);
         }
         return names;
@@ -247,7 +248,7 @@ final class RoutineParser {
         int name = kind + 1;
         name += code.is(name, "IF") ? 3 : 0;
         Optional<TableNames.Found> called = TableNames.at(code, name);
-        int on = code.find(name, code.size(), "ON");
+        int on = code.indexOf(name, code.size(), "ON");
         if (on < 0) {
             return nothing(at);
         }
@@ -262,7 +263,7 @@ final class RoutineParser {
                 table.flatMap(RoutineParser::known),
                 called.map(f -> code.part(f.start(), f.end()).asWritten()));
         reading.enter(head.with(Variables.in(code.part(body, code.size()), Set.of())));
-        int executes = code.findAny(body, Math.min(code.size(), body + LONGEST_HEAD), "EXECUTE");
+        int executes = code.find(body, Math.min(code.size(), body + LONGEST_HEAD), "EXECUTE");
         boolean calls = code.isAny(executes + 1, "FUNCTION", "PROCEDURE");
         return calls && executes < code.size() ? nothing(at) : Optional.of(new Result(body, body));
     }
@@ -273,9 +274,9 @@ final class RoutineParser {
 
     /** {@code CREATE RULE … AS ON event TO table [WHERE …] DO [ALSO | INSTEAD] …}. */
     private Result rule(int at, int kind) {
-        int to = code.findAny(kind, code.size(), "TO");
+        int to = code.find(kind, code.size(), "TO");
         Optional<TableNames.Found> table = TableNames.at(code, to + 1);
-        int action = code.findAny(to, code.size(), "DO");
+        int action = code.find(to, code.size(), "DO");
         Optional<String> name =
                 code.has(kind + 1) ? Optional.of(code.get(kind + 1).value()) : Optional.empty();
         reading.surround(new WriteScope(WriteScope.Kind.RULE, table.flatMap(RoutineParser::known), name));
@@ -287,17 +288,17 @@ final class RoutineParser {
         int string = at + 1;
         String language = "plpgsql";
         if (code.is(string, "LANGUAGE")) {
-            language = code.has(string + 1) ? code.get(string + 1).value().toLowerCase(Locale.ROOT) : language;
+            language = code.has(string + 1) ? code.lowerCase(string + 1) : language;
             string += 2;
         }
         if (!code.isKind(string, TokenKind.STRING)) {
             return at;
         }
         if (code.is(string + 1, "LANGUAGE") && code.has(string + 2)) {
-            language = code.get(string + 2).value().toLowerCase(Locale.ROOT);
+            language = code.lowerCase(string + 2);
         }
         text(string, WriteScope.script(), Set.of(), language);
-        return Clauses.end(code, at);
+        return reading.endOf(at);
     }
 
     /** A block without a name: a script with variables. */
@@ -306,7 +307,7 @@ final class RoutineParser {
         if (!first || reading.procedural()) {
             return;
         }
-        boolean block = code.is(at, "BEGIN") ? code.find(at, code.size(), "END") > 0 : isDeclared(at + 1);
+        boolean block = code.is(at, "BEGIN") ? code.indexOf(at, code.size(), "END") > 0 : isDeclared(at + 1);
         if (block) {
             outer = reading.surroundings().variables().and(Variables.in(code.tokens(), Set.of()));
             reading.enter(reading.surroundings().with(outer));
@@ -316,6 +317,6 @@ final class RoutineParser {
     /** Whether DECLARE stands before a variable of a block, not of a batch. */
     private boolean isDeclared(int name) {
         Token token = code.has(name) ? code.get(name) : code.get(name - 1);
-        return token.isName() && code.find(name, code.size(), "BEGIN") > 0;
+        return token.isName() && code.indexOf(name, code.size(), "BEGIN") > 0;
     }
 }

@@ -2,11 +2,13 @@ package dev.fencing.write.parse;
 
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.ObjectName;
+import dev.fencing.sql.syntax.TableSource;
+import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.write.Parts;
 import dev.fencing.write.TableReference;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -39,30 +41,26 @@ final class RowFunctions {
 
     private RowFunctions() {}
 
-    /**
-     * The columns of a function's rows; none if they are not known.
-     *
-     * @param open where the parenthesis with its arguments opens
-     * @param alias the name that the statement gives the rows
-     * @param columns where the parenthesis with the column names opens; negative if there is none
-     */
-    static List<TableReference.Column> columns(TokenCursor code, int open, Optional<String> alias, int columns) {
-        List<Tokens> arguments = Lists.parts(code, open + 1, code.closing(open));
-        if (arguments.isEmpty() || !code.isName(open - 1)) {
+    /** Returns the columns of a table function; none if they are unknown. */
+    static List<TableReference.Column> columns(TableSource call) {
+        TokenCursor code = TokenCursor.of(call.body());
+        List<Tokens> arguments = code.split(0, code.size());
+        if (arguments.isEmpty()) {
             return List.of();
         }
-        String function = code.get(open - 1).value().toLowerCase(Locale.ROOT);
-        List<String> names = columns < 0 ? List.of() : DerivedColumns.names(code, columns);
+        String function = call.name().map(ObjectName::name).orElse("");
+        List<String> names = call.columns();
+        Optional<String> alias = call.alias();
         if (function.equals("unnest")) {
-            return columns < 0 ? elements(arguments, alias) : side(code, open, names);
+            return names.isEmpty() ? elements(arguments, alias) : parallelArrays(arguments, names);
         }
         if (function.equals("table") || ROWS_OF_A_TYPE.contains(function)) {
             return List.of(every(arguments.get(arguments.size() - 1)));
         }
         if (function.equals("json_table")) {
-            return parts(arguments.get(0), described(code, open));
+            return parts(arguments.get(0), declaredColumns(code));
         }
-        if (RECORDS.contains(function) || (function.equals("openjson") && columns >= 0)) {
+        if (RECORDS.contains(function) || (function.equals("openjson") && !names.isEmpty())) {
             return parts(arguments.get(0), names);
         }
         List<String> usual = PARTS.getOrDefault(function, List.of());
@@ -84,22 +82,19 @@ final class RowFunctions {
     }
 
     /** Arrays side by side: each row has the next member of each. */
-    private static List<TableReference.Column> side(TokenCursor code, int open, List<String> names) {
-        List<Range> arrays = Lists.ranges(code, open + 1, code.closing(open));
+    private static List<TableReference.Column> parallelArrays(List<Tokens> arrays, List<String> names) {
         List<TableReference.Column> found = new ArrayList<>();
         for (int i = 0; i < Math.min(arrays.size(), names.size()); i++) {
-            found.add(new TableReference.Column(names.get(i), members(code, arrays.get(i))));
+            found.add(new TableReference.Column(names.get(i), members(arrays.get(i))));
         }
         return found;
     }
 
     /** The members of {@code ARRAY[:a, :b]}; of any other array, the array stands for each. */
-    private static List<Tokens> members(TokenCursor code, Range array) {
-        int open = array.from() + 1;
-        List<Tokens> listed = code.is(array.from(), "ARRAY") && code.is(open, "[") && code.closing(open) > 0
-                ? Lists.parts(code, open + 1, code.closing(open))
-                : List.of();
-        return listed.isEmpty() ? List.of(code.part(array.from(), array.to())) : listed;
+    private static List<Tokens> members(Tokens array) {
+        TokenCursor code = TokenCursor.of(array);
+        List<Tokens> listed = code.is(0, "ARRAY") && code.is(1, "[") ? code.split(2, code.closing(1)) : List.of();
+        return listed.isEmpty() ? List.of(array) : listed;
     }
 
     /** One array without names for its columns: of plain values, or of rows. */
@@ -119,13 +114,13 @@ final class RowFunctions {
     }
 
     /** The names in {@code COLUMNS (id bigint PATH '$.id', NESTED PATH '$.a' COLUMNS (…), n FOR ORDINALITY)}. */
-    private static List<String> described(TokenCursor code, int open) {
+    private static List<String> declaredColumns(TokenCursor code) {
         List<String> names = new ArrayList<>();
-        for (int i = open + 1; i < code.closing(open); i++) {
+        for (int i = 0; i < code.size(); i++) {
             boolean first = code.is(i - 1, ",") || (code.is(i - 1, "(") && code.is(i - 2, "COLUMNS"));
             boolean column = first && code.isName(i) && !code.is(i, "NESTED") && !code.is(i + 1, "FOR");
             if (column && !code.isKind(i + 1, TokenKind.SYMBOL)) {
-                names.add(code.get(i).value().toLowerCase(Locale.ROOT));
+                names.add(code.lowerCase(i));
             }
         }
         return names;

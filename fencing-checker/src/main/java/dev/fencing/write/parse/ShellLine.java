@@ -6,6 +6,7 @@ import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.lex.StringContents;
 import dev.fencing.sql.script.Batch;
+import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.write.Target;
 import dev.fencing.write.Write;
 import java.util.Optional;
@@ -65,7 +66,7 @@ final class ShellLine {
         if (!line.is(0, "BCP")) {
             return;
         }
-        TokenCursor code = new TokenCursor(line, reading.dialect());
+        TokenCursor code = TokenCursor.of(line, reading.dialect());
         Optional<TableNames.Found> table = TableNames.at(code, 1).filter(name -> code.is(name.end(), "IN"));
         table.ifPresent(name -> reading.found(new Write.NeverFenced(
                 line,

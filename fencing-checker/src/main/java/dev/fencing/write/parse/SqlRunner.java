@@ -1,10 +1,11 @@
 package dev.fencing.write.parse;
 
 import dev.fencing.sql.TokenKind;
+import dev.fencing.sql.syntax.Range;
+import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.write.Target;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -91,11 +92,11 @@ record SqlRunner(
         if (!code.is(at + 1, "(") || code.closing(at + 1) < 0 || !code.isName(at)) {
             return Optional.empty();
         }
-        List<SqlRunner> runners = FUNCTIONS.getOrDefault(lower(code, at), List.of());
+        List<SqlRunner> runners = FUNCTIONS.getOrDefault(code.lowerCase(at), List.of());
         for (SqlRunner runner : runners) {
             boolean qualified = code.is(at - 1, ".") && code.isName(at - 2);
             boolean owned =
-                    runner.owner.isEmpty() || (qualified && runner.owner.get().equals(lower(code, at - 2)));
+                    runner.owner.isEmpty() || (qualified && runner.owner.get().equals(code.lowerCase(at - 2)));
             if (owned && !code.isAny(qualified ? at - 3 : at - 1, "FUNCTION", "PROCEDURE", "ROUTINE")) {
                 return Optional.of(runner);
             }
@@ -146,7 +147,7 @@ record SqlRunner(
                 .or(() -> arguments.stream().skip(place - 1L).findFirst().filter(a -> !isNamed(a, code)));
         return kind.map(argument -> value(argument, code))
                 .filter(value ->
-                        !code.isKind(value.from(), TokenKind.STRING) || kinds.contains(lower(code, value.from())))
+                        !code.isKind(value.from(), TokenKind.STRING) || kinds.contains(code.lowerCase(value.from())))
                 .isPresent();
     }
 
@@ -157,9 +158,5 @@ record SqlRunner(
 
     static Range value(Range argument, TokenCursor code) {
         return isNamed(argument, code) ? new Range(argument.from() + 2, argument.to()) : argument;
-    }
-
-    private static String lower(TokenCursor code, int i) {
-        return code.get(i).value().toLowerCase(Locale.ROOT);
     }
 }

@@ -3,6 +3,8 @@ package dev.fencing.write.parse;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
+import dev.fencing.sql.syntax.TokenCursor;
+import dev.fencing.sql.syntax.WithClause;
 import dev.fencing.write.Write;
 import java.util.Locale;
 import java.util.Optional;
@@ -145,7 +147,7 @@ final class StatementDispatcher {
         }
         return switch (code.firstCharacter(0)) {
             case ':' -> code.dialect().clientCommands() == Dialect.ClientCommands.PSQL;
-            case '$' -> code.isPutInPlace(0) && beginsUnknown();
+            case '$' -> isTextPlaceholder(0) && beginsUnknown();
             default -> false;
         };
     }
@@ -153,7 +155,7 @@ final class StatementDispatcher {
     /** Whether no word behind the placeholders at the beginning says what is done. */
     private boolean beginsUnknown() {
         int i = 0;
-        while (code.isPutInPlace(i)) {
+        while (isTextPlaceholder(i)) {
             i++;
         }
         return i >= code.size() || !(code.isKind(i, TokenKind.WORD) && VERBS.contains(upper(i)));
@@ -185,7 +187,7 @@ final class StatementDispatcher {
 
     /** Oracle's {@code FORALL i IN … UPDATE …}: where the statement begins that it runs; {@code i} if there is none. */
     private int behindForAll(int i) {
-        int verb = code.findAny(i + 1, code.size(), ";", "FORALL", "INSERT", "UPDATE", "DELETE", "MERGE", "EXECUTE");
+        int verb = code.find(i + 1, code.size(), ";", "FORALL", "INSERT", "UPDATE", "DELETE", "MERGE", "EXECUTE");
         return verb < code.size() && !code.isAny(verb, ";", "FORALL") ? verb : i;
     }
 
@@ -235,18 +237,18 @@ final class StatementDispatcher {
             }
             case 'W' -> {
                 if (verb.is("WITH")) {
-                    Optional<CteParser.With> with = CteParser.read(code, i, code.size());
+                    Optional<WithClause> with = WithClause.at(code, i, code.size());
                     if (with.isPresent()) {
-                        reading.ctes().putAll(with.get().queries());
-                        int main = with.get().main();
+                        reading.declare(with.get().tables());
+                        int main = with.get().end();
                         if (code.isAny(main, "WITH", "EXPLAIN", "DESCRIBE", "DESC", "ANALYZE", "ANALYSE")) {
                             return main;
                         }
                         if (code.isKind(main, TokenKind.WORD)) {
-                            reading.with(code.part(i, Clauses.end(code, main)));
+                            reading.with(code.part(i, reading.endOf(main)));
                             statement(main);
                         } else {
-                            statementEnd = Clauses.end(code, i);
+                            statementEnd = reading.endOf(i);
                         }
                         return i;
                     }
@@ -254,7 +256,7 @@ final class StatementDispatcher {
             }
             case 'S', 'V' -> {
                 if (verb.is("SELECT") || verb.is("VALUES")) {
-                    statementEnd = Clauses.end(code, i);
+                    statementEnd = reading.endOf(i);
                     BulkWriteParser.selectInto(reading, i, statementEnd);
                     return i;
                 }
@@ -268,9 +270,9 @@ final class StatementDispatcher {
         if (!WRITES.contains(upper(i))) {
             return false;
         }
-        int end = Clauses.end(code, i);
+        int end = reading.endOf(i);
         // A limit reached in an earlier query hid no write.
-        code.takeExceeded();
+        reading.takeExceeded();
         boolean found = switch (upper(i)) {
             case "UPDATE" -> UpdateParser.read(reading, i, end);
             case "DELETE" -> DeleteParser.read(reading, i, end);
@@ -282,7 +284,7 @@ final class StatementDispatcher {
             case "BULK" -> BulkWriteParser.bulk(reading, i, end);
             default -> false;
         };
-        code.takeExceeded().ifPresent(limit -> reading.unread(code.part(i, end), limit));
+        reading.takeExceeded().ifPresent(limit -> reading.unread(code.part(i, end), limit));
         if (found && code.is(i, "INSERT")) {
             rowsOf(i, end);
         }
@@ -295,7 +297,7 @@ final class StatementDispatcher {
 
     /** SQL Server's {@code INSERT t EXEC ('…')} inserts what the text gives that it runs. */
     private void rowsOf(int insert, int end) {
-        int runs = code.findAny(insert, end, "EXEC", "EXECUTE");
+        int runs = code.find(insert, end, "EXEC", "EXECUTE");
         boolean text = code.dialect().semicolonsAreOptional() || code.isAny(runs + 1, "(", "SP_EXECUTESQL");
         if (runs < end && text) {
             dynamic.statement(runs);
@@ -337,7 +339,7 @@ final class StatementDispatcher {
                 routines.anonymous(i);
                 yield i;
             }
-            case "GRANT", "REVOKE", "DENY", "COMMENT", "LOCK", "DROP", "VACUUM" -> Clauses.end(code, i);
+            case "GRANT", "REVOKE", "DENY", "COMMENT", "LOCK", "DROP", "VACUUM" -> reading.endOf(i);
             case "PREPARE", "EXECUTE", "EXEC" -> {
                 dynamic.statement(i);
                 yield i;
@@ -347,11 +349,11 @@ final class StatementDispatcher {
                 yield i;
             }
             case "FLASHBACK" -> {
-                BulkWriteParser.flashback(reading, i, Clauses.end(code, i));
+                BulkWriteParser.flashback(reading, i, reading.endOf(i));
                 yield i;
             }
             case "WRITETEXT", "UPDATETEXT" -> {
-                BulkWriteParser.text(reading, i, Clauses.end(code, i));
+                BulkWriteParser.text(reading, i, reading.endOf(i));
                 yield i;
             }
             default -> i;
@@ -360,7 +362,7 @@ final class StatementDispatcher {
 
     /** MariaDB's {@code SET STATEMENT setting = value FOR DELETE …}. */
     private void withSettings(int i) {
-        int verb = code.is(i + 1, "STATEMENT") ? code.findAny(i, code.size(), "FOR", ";") + 1 : code.size();
+        int verb = code.is(i + 1, "STATEMENT") ? code.find(i, code.size(), "FOR", ";") + 1 : code.size();
         if (verb < code.size() && code.isKind(verb, TokenKind.WORD)) {
             if (code.is(verb, "EXECUTE")) {
                 dynamic.statement(verb);
@@ -419,19 +421,24 @@ final class StatementDispatcher {
 
     /** A WITH clause is explained together with the statement behind it. */
     private int endOfExplained(int at) {
-        Optional<CteParser.With> with = code.is(at, "WITH") ? CteParser.read(code, at, code.size()) : Optional.empty();
-        return Clauses.end(code, Math.min(with.map(CteParser.With::main).orElse(at), code.size()));
+        return reading.endOf(WithClause.at(code, at, code.size()).map(WithClause::end).orElse(Math.min(at, code.size())));
     }
 
     /** {@code (ANALYZE, BUFFERS)}, {@code (ANALYZE true)}, not {@code (ANALYZE false)}. */
     private boolean analyses(int open) {
         for (int i = open + 1; i < code.closing(open); i++) {
             if (code.isAny(i, "ANALYZE", "ANALYSE") && (code.is(i - 1, ",") || i == open + 1)) {
-                String value = code.has(i + 1) ? code.get(i + 1).value().toLowerCase(Locale.ROOT) : "";
+                String value = code.has(i + 1) ? code.lowerCase(i + 1) : "";
                 return !Set.of("false", "off", "0").contains(value);
             }
         }
         return false;
+    }
+
+    /** Whether the token is <code>${x}</code>, which is replaced by text and not bound. */
+    private boolean isTextPlaceholder(int i) {
+        return code.isKind(i, TokenKind.PARAMETER)
+                && code.tokens().text().chars().startsWith("${", code.get(i).start());
     }
 
     private String upper(int i) {

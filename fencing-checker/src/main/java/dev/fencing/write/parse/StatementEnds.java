@@ -1,7 +1,7 @@
 package dev.fencing.write.parse;
 
 import dev.fencing.sql.Token;
-import dev.fencing.sql.TokenKind;
+import dev.fencing.sql.syntax.TokenCursor;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -37,7 +37,7 @@ final class StatementEnds {
     /** Where the statement whose verb stands at {@code verb} ends. */
     int of(int verb) {
         Key key = new Key(
-                code.parenthesisAround(verb),
+                code.enclosing(verb),
                 code.has(verb) ? code.get(verb).value().toUpperCase(Locale.ROOT) : "");
         Seen known = seen.get(key);
         if (known == null || verb < known.from || verb >= known.plain) {
@@ -49,25 +49,28 @@ final class StatementEnds {
 
     private Seen look(int verb) {
         int plain = -1;
-        OpenCases cases = new OpenCases();
+        int open = code.enclosing(verb);
+        int limit = open < 0 ? code.size() : code.groupEnd(open);
+        // A dynamic part may hold the END of a CASE. After that, ELSE and other keywords end nothing.
+        boolean inOpenCase = false;
         int i = verb;
-        for (; i < code.size(); i = code.next(i)) {
+        for (; i < limit; i = code.next(i)) {
             Token token = code.get(i);
             if (token.is(";") || token.is(")")) {
                 break;
             }
-            if (token.kind() != TokenKind.WORD) {
+            if (!code.mayBeKeyword(i)) {
                 continue;
             }
-            boolean ofCase = cases.take(token);
-            if (!ofCase && (token.is("END") || Clauses.endsBefore(code, verb, i))) {
+            inOpenCase |= token.is("CASE") && code.groupEnd(i) < 0;
+            if (!inOpenCase && (token.is("END") || Clauses.endsBefore(code, verb, i))) {
                 break;
             }
-            if (plain < 0 && (ofCase || isSource(verb, i))) {
+            if (plain < 0 && (inOpenCase || isSource(verb, i))) {
                 plain = i;
             }
         }
-        int end = Math.min(i, code.size());
+        int end = Math.min(i, limit);
         return new Seen(verb, plain < 0 ? end : plain, end);
     }
 

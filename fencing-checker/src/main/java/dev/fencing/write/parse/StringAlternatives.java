@@ -1,6 +1,10 @@
 package dev.fencing.write.parse;
 
 import dev.fencing.sql.Limit;
+import dev.fencing.sql.syntax.CaseExpression;
+import dev.fencing.sql.syntax.Query;
+import dev.fencing.sql.syntax.Range;
+import dev.fencing.sql.syntax.TokenCursor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +40,7 @@ final class StringAlternatives {
     }
 
     private void add(Range expression, int depth) {
-        Range bare = DerivedColumns.withoutParentheses(code, expression);
+        Range bare = code.withoutParentheses(expression);
         if (found.size() > Limit.DYNAMIC_ALTERNATIVES.value()) {
             return;
         }
@@ -53,45 +57,26 @@ final class StringAlternatives {
 
     private Optional<List<Range>> choices(Range bare) {
         int from = bare.from();
-        if (code.is(from, "CASE") && code.is(bare.to() - 1, "END")) {
-            return Optional.of(branches(bare));
+        Optional<CaseExpression> conditional = CaseExpression.of(code.part(bare));
+        if (conditional.isPresent()) {
+            return Optional.of(conditional.get().branches().stream().map(branch -> code.rangeOf(branch.value())).toList());
         }
         if (code.is(from, "SELECT")) {
-            SelectItems items = SelectItems.of(code, bare);
-            boolean single = items.items().size() == 1
-                    && code.findAny(items.end(), bare.to(), "UNION", "EXCEPT", "INTERSECT") == bare.to();
-            return single ? Optional.of(List.of(items.items().get(0).place())) : Optional.empty();
+            return Query.of(code.part(bare))
+                    .plainSelect()
+                    .filter(select -> select.items().size() == 1)
+                    .map(select -> List.of(code.rangeOf(select.items().get(0).value())));
         }
         if (code.closing(from + 1) != bare.to() - 1 || !code.is(from + 1, "(")) {
             return Optional.empty();
         }
-        List<Range> arguments = Lists.ranges(code, from + 2, bare.to() - 1);
+        List<Range> arguments = code.ranges(from + 2, bare.to() - 1);
         if (code.isAny(from, "COALESCE", "IFNULL", "NVL", "ISNULL")) {
             return Optional.of(arguments);
         }
-        boolean conditional = code.isAny(from, "IF", "IIF", "NVL2") && arguments.size() == 3;
-        return conditional ? Optional.of(arguments.subList(1, 3)) : Optional.empty();
+        return code.is(from, "NVL2") && arguments.size() == 3 ? Optional.of(arguments.subList(1, 3)) : Optional.empty();
     }
 
-    /** The values behind THEN and ELSE of one CASE, without those of the ones that it holds. */
-    private List<Range> branches(Range caseToEnd) {
-        List<Range> branches = new ArrayList<>();
-        int open = 0;
-        int start = -1;
-        for (int i = caseToEnd.from() + 1; i < caseToEnd.to(); i = code.next(i)) {
-            if (code.is(i, "CASE")) {
-                open++;
-            } else if (code.is(i, "END") && open > 0) {
-                open--;
-            } else if (open == 0 && code.isAny(i, "WHEN", "THEN", "ELSE", "END")) {
-                if (start >= 0) {
-                    branches.add(new Range(start, i));
-                }
-                start = code.isAny(i, "THEN", "ELSE") ? i + 1 : -1;
-            }
-        }
-        return branches;
-    }
 
     private boolean isNull(Range bare) {
         return bare.to() - bare.from() == 1 && code.is(bare.from(), "NULL");

@@ -8,6 +8,8 @@ import dev.fencing.sql.Tokens;
 import dev.fencing.sql.lex.StringContents;
 import dev.fencing.sql.procedural.AssignedValues;
 import dev.fencing.sql.procedural.Variables;
+import dev.fencing.sql.syntax.Range;
+import dev.fencing.sql.syntax.TokenCursor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -134,13 +136,13 @@ final class StringExpressions {
 
     private StringExpressions at(AssignedValues.Value value, Tokens expression) {
         StringExpressions there = new StringExpressions(
-                new TokenCursor(expression, code.dialect()), value.at(), Optional.of(own()), pieces);
+                TokenCursor.of(expression, code.dialect()), value.at(), Optional.of(own()), pieces);
         there.unread = unread;
         return there;
     }
 
     private void skip(ParseContext reading, Limit limit, Range range) {
-        skip(reading, limit, code.part(range.from(), range.to()));
+        skip(reading, limit, code.part(range));
     }
 
     /** Records an expression as unread. A variable in it may lead to any assigned value. */
@@ -174,7 +176,7 @@ final class StringExpressions {
 
     /** Appends what the expression says; several ones, separated by commas, one behind the other. */
     void append(ParseContext reading, Range range, SqlText.Builder into, int depth) {
-        Range bare = DerivedColumns.withoutParentheses(code, range);
+        Range bare = code.withoutParentheses(range);
         int start = bare.from();
         for (int i = bare.from(); i <= bare.to(); i = i < bare.to() ? code.next(i) : i + 1) {
             if (i == bare.to() || code.isAny(i, "||", "+", ",")) {
@@ -209,15 +211,15 @@ final class StringExpressions {
             return;
         }
         int close = code.closing(from + 1);
-        int cast = code.find(from, range.to(), "::");
+        int cast = code.indexOf(from, range.to(), "::");
         if (cast > from) {
             piece(reading, new Range(from, cast), into, depth + 1);
         } else if (code.is(from, "CAST") && close == range.to() - 1) {
-            append(reading, new Range(from + 2, code.findAny(from + 2, close, "AS")), into, depth + 1);
+            append(reading, new Range(from + 2, code.find(from + 2, close, "AS")), into, depth + 1);
         } else if (code.is(from, "(") && code.closing(from) == range.to() - 1) {
             append(reading, range, into, depth + 1);
         } else if (code.isAny(from, "CONCAT", "CONCAT_WS", "FORMAT") && close == range.to() - 1) {
-            List<Range> arguments = Lists.ranges(code, from + 2, close);
+            List<Range> arguments = code.ranges(from + 2, close);
             if (code.is(from, "FORMAT")) {
                 new FormatCalls(code, this).append(reading, arguments, into, depth, place);
             } else if (code.is(from, "CONCAT")) {
@@ -259,7 +261,7 @@ final class StringExpressions {
     }
 
     boolean isConstant(Range range) {
-        return isStrings(DerivedColumns.withoutParentheses(code, range));
+        return isStrings(code.withoutParentheses(range));
     }
 
     SqlText content(int i) {
@@ -273,7 +275,7 @@ final class StringExpressions {
         if (one.isPresent()) {
             append(reading, one.get(), into, depth + 1, place);
         } else if (held.isEmpty() && isPlaceholder(reading, range)) {
-            into.appendAt(code.part(range.from(), range.to()).asWritten(), place);
+            into.appendAt(code.part(range).asWritten(), place);
         } else {
             into.hole(place);
         }
@@ -300,7 +302,7 @@ final class StringExpressions {
         return range.to() - range.from() == 1
                 && code.isKind(range.from(), TokenKind.PARAMETER)
                 && code.firstCharacter(range.from()) == ':'
-                && reading.surroundings().variables().holdToken(code.part(range.from(), range.to()));
+                && reading.surroundings().variables().holdToken(code.part(range));
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.fencing.write.parse;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.table.TableName;
 import dev.fencing.write.Target;
 import dev.fencing.write.Write;
@@ -80,3 +81,4 @@ final class Unterminated {
                 at, reading.surroundings(), target, "unterminated string, quoted name or comment"));
     }
 }
+

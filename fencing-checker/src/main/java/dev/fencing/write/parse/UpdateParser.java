@@ -2,6 +2,8 @@ package dev.fencing.write.parse;
 
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.Keywords;
+import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.write.Assignment;
 import dev.fencing.write.Condition;
 import dev.fencing.write.Write;
@@ -46,23 +48,23 @@ final class UpdateParser {
         if (!assigns(set + 1, afterSet)) {
             return false;
         }
-        FromClause targets = reading.from(at, set);
+        JoinedTables targets = reading.from(at, set);
         if (targets.items().isEmpty()) {
             return false;
         }
-        List<FromClause.Item> tables = targets.tables();
-        if (tables.size() > FromClause.MOST_TARGETS) {
-            tables.forEach(item -> item.table().ifPresent(t -> reading.unreadable(verb, end, t, FromClause.TOO_MANY)));
+        List<JoinedTables.Item> tables = targets.tables();
+        if (tables.size() > JoinedTables.MAX_TARGETS) {
+            tables.forEach(item -> item.table().ifPresent(t -> reading.unreadable(verb, end, t, JoinedTables.TOO_MANY)));
             return true;
         }
-        int from = code.find(afterSet, end, "FROM");
-        int where = code.find(afterSet, end, "WHERE");
-        FromClause joined = from >= 0 && (where < 0 || from < where)
+        int from = code.indexOf(afterSet, end, "FROM");
+        int where = code.indexOf(afterSet, end, "WHERE");
+        JoinedTables joined = from >= 0 && (where < 0 || from < where)
                 ? reading.from(from + 1, where < 0 ? end : where)
-                : new FromClause(List.of(), afterSet);
+                : new JoinedTables(List.of(), afterSet);
         Optional<Tokens> condition = where < 0
                 ? Optional.empty()
-                : Optional.of(code.part(where + 1, Clauses.endOfWhere(code, where + 1, end)));
+                : Optional.of(code.part(where + 1, Keywords.endOfCondition(code, where + 1, end)));
         List<Assignment> assignments = Assignments.read(code, set + 1, afterSet);
         for (WriteTarget written : WriteTarget.by(reading, targets, joined, assignments)) {
             write(written, assignments, condition, replaces);
@@ -100,8 +102,8 @@ final class UpdateParser {
         while (i < end) {
             if (code.is(i, "OR") && code.isName(i + 1)) {
                 i += 2;
-            } else if (Clauses.behindTop(code, i) > i) {
-                i = Clauses.behindTop(code, i);
+            } else if (Keywords.afterTop(code, i) > i) {
+                i = Keywords.afterTop(code, i);
             } else if (code.isAny(i, "LOW_PRIORITY", "IGNORE") && !code.is(i + 1, "SET")) {
                 i++;
             } else {
@@ -118,23 +120,14 @@ final class UpdateParser {
     }
 
     private int set(int from) {
-        OpenCases cases = new OpenCases();
-        for (int i = from; i < end; i = code.next(i)) {
-            boolean ofCase = cases.take(code.get(i));
-            if (code.is(i, "SET")) {
-                return i;
-            }
-            if (code.isAny(i, "WHERE", "SELECT", "UPDATE") || (code.is(i, "THEN") && !ofCase)) {
-                return -1;
-            }
-        }
-        return -1;
+        int found = code.find(from, end, "SET", "WHERE", "SELECT", "UPDATE", "THEN");
+        return found < end && code.is(found, "SET") ? found : -1;
     }
 
     private int endOfSet(int from) {
         for (int i = from; i < end; i = code.next(i)) {
             boolean beginsAssignment = i == from || code.is(i - 1, ",");
-            if (!beginsAssignment && code.isKind(i, TokenKind.WORD) && endsSet(i)) {
+            if (!beginsAssignment && code.mayBeKeyword(i) && endsSet(i)) {
                 return i;
             }
         }
@@ -165,11 +158,11 @@ final class UpdateParser {
         if (reading.breaksOff(verb, end, table)) {
             return true;
         }
-        boolean hole = code.hasHole(nameAt, end);
+        boolean hole = reading.hasHole(nameAt, end);
         if (!hole || code.get(verb).isCapitalised()) {
             return false;
         }
-        Optional<String> alias = TableAliases.at(code, table.end(), end);
+        Optional<String> alias = Keywords.tableAlias(code, table.end(), end);
         int known =
                 table.end() + alias.map(a -> code.is(table.end(), "AS") ? 2 : 1).orElse(0);
         if (known < end && !code.isKind(known, TokenKind.HOLE)) {

@@ -1,11 +1,13 @@
 package dev.fencing.write.parse;
 
+import dev.fencing.sql.syntax.Keywords;
+import dev.fencing.sql.syntax.Range;
+import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.write.Assignment;
 import dev.fencing.write.Condition;
 import dev.fencing.write.Write;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /** Reads {@code ON CONFLICT} and {@code ON DUPLICATE KEY UPDATE}. */
@@ -26,8 +28,8 @@ final class UpsertClauseParser {
         while (i < whole.to() && code.is(i, "ON")) {
             int next = nextClause(code, i + 1, whole.to());
             if (code.is(i + 1, "DUPLICATE")) {
-                int update = code.findAny(i, next, "UPDATE");
-                int end = code.findAny(update, next, "RETURNING");
+                int update = code.find(i, next, "UPDATE");
+                int end = code.find(update, next, "RETURNING");
                 Optional<Write.RowAlias> incoming = rowAlias(code, whole.from(), from);
                 found.add(new Write.OnExisting.Assigns(incoming, Assignments.read(code, update + 1, end)));
             } else if (code.is(i + 1, "CONFLICT")) {
@@ -53,15 +55,15 @@ final class UpsertClauseParser {
     }
 
     private static Write.OnExisting conflict(TokenCursor code, int from, int to) {
-        int action = code.findAny(from, to, "DO");
+        int action = code.find(from, to, "DO");
         if (action == to || code.is(action + 1, "NOTHING")) {
             return new Write.OnExisting.Keeps();
         }
-        int set = code.findAny(action, to, "SET");
-        int where = code.findAny(set, to, "WHERE");
+        int set = code.find(action, to, "SET");
+        int where = code.find(set, to, "WHERE");
         List<Assignment> assignments = Assignments.read(code, Math.min(set + 1, where), where);
         Condition condition = where < to
-                ? new Condition(List.of(code.part(where + 1, Clauses.endOfWhere(code, where + 1, to))))
+                ? new Condition(List.of(code.part(where + 1, Keywords.endOfCondition(code, where + 1, to))))
                 : Condition.none();
         return new Write.OnExisting.Updates("excluded", assignments, condition);
     }
@@ -77,7 +79,7 @@ final class UpsertClauseParser {
         if (as < 0 || !code.isName(as + 1) || code.is(from, "SELECT")) {
             return Optional.empty();
         }
-        List<String> renamed = code.is(as + 2, "(") ? DerivedColumns.names(code, as + 2) : List.of();
-        return Optional.of(new Write.RowAlias(code.get(as + 1).value().toLowerCase(Locale.ROOT), renamed));
+        List<String> renamed = code.is(as + 2, "(") ? code.columnNames(as + 2) : List.of();
+        return Optional.of(new Write.RowAlias(code.lowerCase(as + 1), renamed));
     }
 }

@@ -6,6 +6,7 @@ import dev.fencing.sql.Tokens;
 import dev.fencing.sql.lex.Lexer;
 import dev.fencing.sql.script.Batch;
 import dev.fencing.sql.script.Statement;
+import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.write.ParsedStatement;
 import dev.fencing.write.Write;
 import dev.fencing.write.WriteScope;
@@ -21,7 +22,7 @@ public final class WriteFinder {
     /** The writes in a statement that stands alone in the given surroundings. */
     public static List<Write> writesIn(Tokens statement, WriteScope surroundings, Dialect dialect) {
         ParseContext reading =
-                new ParseContext(new TokenCursor(statement, dialect), surroundings, Batch.alone(statement.text()));
+                new ParseContext(TokenCursor.of(statement, dialect), surroundings, Batch.alone(statement.text()));
         StatementDispatcher.read(reading);
         return reading.result().writes();
     }
@@ -41,11 +42,11 @@ public final class WriteFinder {
             return new ParsedStatement(
                     unread, List.of(new Write.Unread(unread, script, exceeded.get())), List.of(), Map.of());
         }
-        ParseContext reading = new ParseContext(new TokenCursor(tokens.lexed(), dialect), script, statement.batch());
-        ParseContext rows = reading.over(reading.code());
+        ParseContext reading = new ParseContext(TokenCursor.of(tokens, dialect), script, statement.batch());
+        
         StatementDispatcher.read(reading);
         if (statement.rowsRun()) {
-            GexecParser.read(rows);
+            GexecParser.read(reading.over(reading.code(), script));
         }
         return reading.result();
     }

@@ -2,11 +2,13 @@ package dev.fencing.write.parse;
 
 import dev.fencing.sql.Token;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.BooleanExpression;
+import dev.fencing.sql.syntax.WithClause;
 import dev.fencing.write.Assignment;
 import dev.fencing.write.Condition;
 import dev.fencing.write.TableReference;
 import dev.fencing.write.Target;
-import dev.fencing.write.parse.FromClause.Item;
+import dev.fencing.write.parse.JoinedTables.Item;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -59,7 +61,7 @@ record WriteTarget(
             if (hidden.isEmpty()) {
                 parts.add(ofTable(where.get()));
             } else {
-                Conjuncts.of(where.get()).stream()
+                BooleanExpression.conjuncts(where.get()).stream()
                         .filter(this::concerns)
                         .map(this::ofTable)
                         .forEach(parts::add);
@@ -117,7 +119,7 @@ record WriteTarget(
 
     /** The tables that an UPDATE writes: those of its list that it assigns to. */
     static List<WriteTarget> by(
-            ParseContext reading, FromClause targets, FromClause joined, List<Assignment> assignments) {
+            ParseContext reading, JoinedTables targets, JoinedTables joined, List<Assignment> assignments) {
         List<Item> tables = targets.tables();
         List<WriteTarget> written = new ArrayList<>();
         if (tables.size() == 1) {
@@ -155,10 +157,10 @@ record WriteTarget(
      * @param assigned the columns that it assigns; none for a DELETE
      */
     static void single(
-            ParseContext reading, Item target, FromClause joined, Set<String> assigned, List<WriteTarget> into) {
+            ParseContext reading, Item target, JoinedTables joined, Set<String> assigned, List<WriteTarget> into) {
         Optional<String> simple = target.table().flatMap(TableNames.Found::simple);
         Optional<Item> explained = simple.filter(s -> target.alias().isEmpty())
-                .flatMap(joined::called)
+                .flatMap(joined::named)
                 .or(() -> byTable(reading, target, joined));
         if (explained.isPresent()) {
             Item item = explained.get();
@@ -169,7 +171,7 @@ record WriteTarget(
     }
 
     /** SQL Server: {@code UPDATE dbo.t … FROM dbo.t AS a} writes the rows that {@code a} stands for. */
-    private static Optional<Item> byTable(ParseContext reading, Item target, FromClause joined) {
+    private static Optional<Item> byTable(ParseContext reading, Item target, JoinedTables joined) {
         if (!reading.dialect().fromExplainsTarget()
                 || target.alias().isPresent()
                 || target.table().isEmpty()) {
@@ -222,7 +224,7 @@ record WriteTarget(
             return;
         }
         TableNames.Found table = item.table().get();
-        Optional<Range> cte = table.simple().map(reading.ctes()::get);
+        Optional<Tokens> cte = table.simple().map(reading.ctes()::get).map(WithClause.CommonTable::query);
         if (cte.isPresent() && reading.dialect().updatesThroughQueries()) {
             QueryTargets.behind(reading, cte.get(), item.alias().or(table::simple), assigned, conditions, others, into);
             boolean same = into.stream().anyMatch(w -> sameTable(w.target().name(), table.name()));

@@ -57,6 +57,7 @@ final class QueryTest {
             f(a) b                  | f(a)                    | b
             b = a + 1               | a + 1                   | b
             a AND b                 | a AND b                 |
+            f(a) offset             | f(a)                    | offset
             a IS DISTINCT FROM b    | a IS DISTINCT FROM b    |
             NEXT VALUE FOR s AS id  | NEXT VALUE FOR s        | id
             CASE WHEN a THEN b END  | CASE WHEN a THEN b END  |

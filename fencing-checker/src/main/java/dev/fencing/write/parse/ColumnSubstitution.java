@@ -13,24 +13,24 @@ import java.util.Optional;
  * Puts what a column holds in the place of its name: {@code value ->> 'epoch'} over {@code json_each(:rows)} is
  * {@code :rows … ->> 'epoch'}.
  */
-final class ReadColumns {
+final class ColumnSubstitution {
 
     /** No value that a proof can use is longer. */
     private static final int LONGEST = 64;
 
-    private ReadColumns() {}
+    private ColumnSubstitution() {}
 
     /** The value in each row of the table that the expression reads, as far as it is known. */
-    static List<Tokens> in(Tokens expression, TableReference table) {
+    static List<Tokens> apply(Tokens expression, TableReference table) {
         int rows = table.columns().get(0).values().size();
         List<Tokens> values = new ArrayList<>();
         for (int row = 0; row < rows; row++) {
-            values.add(in(expression, table, row));
+            values.add(apply(expression, table, row));
         }
         return values.isEmpty() ? List.of(expression) : values;
     }
 
-    private static Tokens in(Tokens expression, TableReference table, int row) {
+    private static Tokens apply(Tokens expression, TableReference table, int row) {
         List<Token> put = new ArrayList<>();
         int i = 0;
         while (i < expression.size() && put.size() <= LONGEST) {

@@ -1,0 +1,164 @@
+package dev.fencing.write.parse;
+
+import dev.fencing.sql.Limit;
+import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.Join;
+import dev.fencing.sql.syntax.TableSource;
+import dev.fencing.table.TableName;
+import dev.fencing.write.TableReference;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The resolved tables of a FROM clause, and the join conditions that hold for the rows of each.
+ *
+ * @param end the index of the first token after the tables
+ */
+record JoinedTables(List<Item> items, int end) {
+
+    /**
+     * More tables than any database lets one statement write. Each written table refers to all others, so the time grows
+     * with the square of their number.
+     */
+    static final int MAX_TARGETS = Limit.WRITTEN_TABLES.value();
+
+    /** The reason reported for a statement that writes more than {@link #MAX_TARGETS} tables. */
+    static final String TOO_MANY = "it exceeds the limit of " + Limit.WRITTEN_TABLES.description();
+
+    JoinedTables {
+        items = List.copyOf(items);
+    }
+
+    /**
+     * One source of the clause.
+     *
+     * @param chain the number of the comma-separated join that it belongs to
+     * @param conditions the conditions of its join, from ON or USING
+     * @param members the items of a join in parentheses
+     */
+    record Item(
+            TableSource source,
+            Optional<TableNames.Found> table,
+            int chain,
+            List<Tokens> conditions,
+            List<Item> members,
+            TableReference reference) {
+
+        Optional<String> alias() {
+            return source.alias();
+        }
+
+        Optional<Tokens> subquery() {
+            return source.kind() == TableSource.Kind.SUBQUERY ? Optional.of(source.body()) : Optional.empty();
+        }
+
+        /** Compares by position in the statement, because a deep comparison is slow. */
+        boolean is(Item other) {
+            return source.tokens() == other.source.tokens();
+        }
+
+        /** Whether the rest of the statement refers to this table by the name. */
+        boolean isNamed(String name) {
+            return alias().or(() -> table.flatMap(TableNames.Found::known).map(TableName::name)).equals(Optional.of(name));
+        }
+
+        private Join.Type join() {
+            return source.join().type();
+        }
+    }
+
+    /** Returns all items, with each join in parentheses replaced by its members. */
+    List<Item> tables() {
+        List<Item> tables = new ArrayList<>();
+        collect(items, tables);
+        return tables;
+    }
+
+    private static void collect(List<Item> items, List<Item> into) {
+        for (Item item : items) {
+            if (item.members.isEmpty()) {
+                into.add(item);
+            } else {
+                collect(item.members, into);
+            }
+        }
+    }
+
+    Optional<Item> named(String name) {
+        return tables().stream().filter(item -> item.isNamed(name)).findFirst();
+    }
+
+    List<TableReference> referencesExcept(Item written) {
+        return tables().stream().filter(item -> !item.is(written)).map(Item::reference).toList();
+    }
+
+    List<TableReference> references() {
+        return tables().stream().map(Item::reference).toList();
+    }
+
+    /** Returns the join conditions that hold for every written row of one of the tables. */
+    List<Tokens> conditionsFor(Item written) {
+        List<Tokens> conditions = new ArrayList<>();
+        addConditions(items, Optional.of(written), conditions);
+        return conditions;
+    }
+
+    /** Returns the join conditions that hold for every row if the written table is not in the clause. */
+    List<Tokens> conditions() {
+        List<Tokens> conditions = new ArrayList<>();
+        addConditions(items, Optional.empty(), conditions);
+        return conditions;
+    }
+
+    /**
+     * An inner join's condition holds unless a later outer join preserves the written table's unmatched rows. An outer
+     * join's condition holds if the written table is on its nullable side, because null-extended rows are not written.
+     */
+    private static void addConditions(List<Item> items, Optional<Item> written, List<Tokens> into) {
+        int target = -1;
+        for (int i = 0; i < items.size() && written.isPresent(); i++) {
+            if (contains(items.get(i), written.get())) {
+                target = i;
+            }
+        }
+        boolean[] nullable = nullable(items, target);
+        for (int j = 0; j < items.size(); j++) {
+            Item item = items.get(j);
+            boolean sameChain = target >= 0 && items.get(target).chain == item.chain;
+            boolean holds =
+                    switch (item.join()) {
+                        case NONE, FULL -> false;
+                        case INNER -> !nullable[j];
+                        case LEFT -> sameChain && target == j;
+                        case RIGHT -> sameChain && target < j;
+                    };
+            if (holds) {
+                into.addAll(item.conditions);
+            }
+        }
+        if (target >= 0 && !items.get(target).members.isEmpty()) {
+            addConditions(items.get(target).members, written, into);
+        }
+    }
+
+    /**
+     * Returns for each item whether a later RIGHT or FULL join in its chain can make its columns NULL. In the written
+     * table's chain, only joins up to that table count.
+     */
+    private static boolean[] nullable(List<Item> items, int target) {
+        boolean[] nullable = new boolean[items.size()];
+        for (int j = items.size() - 2; j >= 0; j--) {
+            Item next = items.get(j + 1);
+            int chain = items.get(j).chain;
+            boolean counts = target < 0 || items.get(target).chain != chain || j + 1 <= target;
+            boolean preservesRight = counts && (next.join() == Join.Type.RIGHT || next.join() == Join.Type.FULL);
+            nullable[j] = next.chain == chain && (preservesRight || nullable[j + 1]);
+        }
+        return nullable;
+    }
+
+    private static boolean contains(Item item, Item written) {
+        return item.is(written) || item.members.stream().anyMatch(member -> contains(member, written));
+    }
+}

@@ -1,0 +1,118 @@
+package dev.fencing.write.parse;
+
+import dev.fencing.sql.Limit;
+import dev.fencing.sql.Token;
+import dev.fencing.sql.TokenKind;
+import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.FromClause;
+import dev.fencing.sql.syntax.Join;
+import dev.fencing.sql.syntax.ObjectName;
+import dev.fencing.sql.syntax.TableSource;
+import dev.fencing.sql.syntax.TokenCursor;
+import dev.fencing.sql.syntax.WithClause.CommonTable;
+import dev.fencing.write.TableReference;
+import dev.fencing.write.parse.JoinedTables.Item;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Resolves the sources of a parsed FROM clause to tables, common table expressions and derived columns.
+ *
+ * @param depth the number of enclosing derived tables
+ */
+record TableResolver(ParseContext reading, Map<String, CommonTable> ctes, int depth) {
+
+    /** Resolves the sources up to the first unknown syntax, where a write's next clause may begin. */
+    JoinedTables resolve(FromClause clause) {
+        Tokens unknown = clause.items().stream()
+                .filter(source -> source.kind() == TableSource.Kind.OPAQUE)
+                .map(TableSource::tokens)
+                .findFirst()
+                .orElseGet(() -> clause.tokens().part(clause.tokens().size(), clause.tokens().size()));
+        return new JoinedTables(items(clause.items()), reading.code().rangeOf(unknown).from());
+    }
+
+    private List<Item> items(List<TableSource> sources) {
+        List<Item> items = new ArrayList<>();
+        int chain = 0;
+        for (int i = 0; i < sources.size() && sources.get(i).kind() != TableSource.Kind.OPAQUE; i++) {
+            TableSource source = sources.get(i);
+            chain += source.join().type() == Join.Type.NONE ? 1 : 0;
+            if (source.kind() == TableSource.Kind.JOIN && source.members().isEmpty() && !source.body().isEmpty()) {
+                reading.exceeds(Limit.JOIN_DEPTH);
+            }
+            List<Tokens> conditions = new ArrayList<>(source.join().on().stream().toList());
+            // After a longer chain of joins, it is unknown which table a USING column belongs to.
+            if (!source.join().using().isEmpty() && i > 0 && sources.get(i - 1).join().type() == Join.Type.NONE) {
+                conditions.addAll(equalities(sources.get(i - 1), source));
+            }
+            Optional<TableNames.Found> table = table(source);
+            items.add(new Item(source, table, chain, conditions, items(source.members()), reference(source, table)));
+        }
+        return items;
+    }
+
+    private Optional<TableNames.Found> table(TableSource source) {
+        TokenCursor code = reading.code();
+        int start = code.rangeOf(source.tokens()).from();
+        if (RemoteTables.isAt(code, start)) {
+            return RemoteTables.at(code, start);
+        }
+        return source.name().filter(name -> source.kind() == TableSource.Kind.TABLE).map(name -> TableNames.of(code, name));
+    }
+
+    /** Rewrites {@code a JOIN b USING (id)} as the condition {@code a.id = b.id}, positioned at the column. */
+    private List<Tokens> equalities(TableSource left, TableSource right) {
+        if (left.exposedName().isEmpty() || right.exposedName().isEmpty()) {
+            return List.of();
+        }
+        TokenCursor code = reading.code();
+        int open = code.rangeOf(right.tokens()).to() + 1;
+        List<Tokens> equalities = new ArrayList<>();
+        for (Tokens column : code.split(open + 1, code.closing(open))) {
+            if (column.size() == 1 && column.get(0).isName()) {
+                int at = column.start();
+                Token dot = new Token(TokenKind.SYMBOL, at, at, ".");
+                equalities.add(column.standingFor(List.of(
+                        new Token(TokenKind.QUOTED_NAME, at, at, left.exposedName().get()),
+                        dot,
+                        column.get(0),
+                        new Token(TokenKind.SYMBOL, at, at, "="),
+                        new Token(TokenKind.QUOTED_NAME, at, at, right.exposedName().get()),
+                        dot,
+                        column.get(0))));
+            }
+        }
+        return equalities;
+    }
+
+    private TableReference reference(TableSource source, Optional<TableNames.Found> table) {
+        if (source.kind() == TableSource.Kind.SUBQUERY) {
+            return derived(source.alias(), source.body(), source.columns());
+        }
+        Optional<CommonTable> cte = table.flatMap(TableNames.Found::simple).map(ctes::get);
+        if (cte.isPresent()) {
+            List<String> columns = source.columns().isEmpty() ? cte.get().columns() : source.columns();
+            return derived(source.exposedName(), cte.get().query(), columns);
+        }
+        if (table.isPresent()) {
+            return new TableReference(table.get().known(), source.alias(), Optional.empty(), List.of());
+        }
+        List<TableReference.Column> columns =
+                switch (source.kind()) {
+                    case FUNCTION -> RowFunctions.columns(source);
+                    case VARIABLE -> List.of(RowFunctions.every(source.tokens().part(0, 1)));
+                    default -> List.of();
+                };
+        // Without an alias, a function's name qualifies its columns.
+        Optional<String> function = source.name().map(ObjectName::name).filter(name -> !columns.isEmpty());
+        return new TableReference(Optional.empty(), source.alias().or(() -> function), Optional.empty(), columns);
+    }
+
+    private TableReference derived(Optional<String> alias, Tokens query, List<String> columns) {
+        return new TableReference(
+                Optional.empty(), alias, Optional.of(query), new DerivedColumns(reading, ctes, depth).of(query, columns));
+    }
+}

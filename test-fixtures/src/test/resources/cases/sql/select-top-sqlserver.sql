@@ -1,0 +1,11 @@
+-- dialect: sqlserver
+-- tables: inventory:writer_epoch:STRICT
+
+-- expect: none
+INSERT INTO inventory (writer_epoch, sku) SELECT TOP (10) PERCENT WITH TIES @epoch, sku FROM staging ORDER BY sku;
+
+-- expect: none
+INSERT INTO inventory (sku, writer_epoch) SELECT sku, writer_epoch = @epoch FROM staging;
+
+-- expect: EpochNotFromClaim
+INSERT INTO inventory (writer_epoch, sku) SELECT TOP 10 PERCENT 7, sku FROM staging;
