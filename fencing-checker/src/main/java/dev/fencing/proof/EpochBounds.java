@@ -12,15 +12,15 @@ import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /**
- * What is known of every row for which a condition holds.
+ * The facts about a row's epoch and sequence number that follow from a condition.
  *
- * @param bounds for each token, how the row's epoch compares with it at most
- * @param anyValue how the epoch compares at most with the values of the condition, tokens or not, taken for one
- * @param isNull whether the epoch is NULL for certain
- * @param isNotNull whether it is not NULL for certain
- * @param sequence the values that the row's sequence number is smaller than
- * @param equal for each token that the row's epoch is equal to, where it stands
- * @param why if nothing is known, the reason that is worth telling
+ * @param bounds the upper bound on the row's epoch for each claim epoch, by {@link EpochRef#key()}
+ * @param anyValue the upper bound if all compared values were the claim's epoch; used to explain a failed proof
+ * @param isNull whether the row's epoch is certainly NULL
+ * @param isNotNull whether it is certainly not NULL
+ * @param sequence the values that the row's sequence number is less than
+ * @param equal for each claim epoch that the row's epoch equals, its occurrences
+ * @param why the reason to report if no bound was found
  */
 public record EpochBounds(
         Map<String, Bound> bounds,
@@ -32,11 +32,11 @@ public record EpochBounds(
         Optional<String> why) {
 
     /**
-     * An upper bound of the row's epoch.
+     * An upper bound on the row's epoch.
      *
-     * @param sequence for {@link Strength#IN_SEQUENCE}, the values that the row's sequence number may be smaller than
-     * @param uses the tokens that it rests on
-     * @param culprit a value that it rests on and that is no token
+     * @param sequence for {@link Strength#IN_SEQUENCE}, the values that bound the row's sequence number
+     * @param uses the occurrences of the claim's epoch that the bound depends on
+     * @param culprit a compared value that is not the claim's epoch
      */
     public record Bound(Strength strength, Set<String> sequence, List<TokenUse> uses, Optional<Culprit> culprit) {
 
@@ -73,7 +73,7 @@ public record EpochBounds(
         }
     }
 
-    /** A value that stands where a token should. */
+    /** A value that is used in place of the claim's epoch, and the reason why it is not one. */
     public record Culprit(Tokens value, String why) {}
 
     public static EpochBounds nothing() {
@@ -105,19 +105,22 @@ public record EpochBounds(
                 Map.of(), Optional.empty(), false, true, Set.of(), Map.of(token, uses), Optional.empty());
     }
 
-    /** The same, with a reason why that is not enough. */
+    /** Returns the same facts with a reason why they are insufficient. */
     EpochBounds because(String reason) {
         return new EpochBounds(bounds, anyValue, isNull, isNotNull, sequence, equal, Optional.of(reason));
     }
 
-    /** What is left of it where the row's values may be NULL. */
+    /** Returns the facts that remain if the comparison may also have been NULL. */
     EpochBounds orUnknown() {
         Map<String, Bound> certain = new LinkedHashMap<>(bounds);
         certain.values().removeIf(bound -> bound.strength() == Strength.IN_SEQUENCE);
         return new EpochBounds(certain, anyValue, isNull, false, Set.of(), Map.of(), why);
     }
 
-    /** The same bounds, where the row's sequence number is smaller if its epoch is not older. */
+    /**
+     * Returns the bounds strengthened by a tie-break: at an equal epoch, the row's sequence number is less than
+     * {@code step}.
+     */
     EpochBounds inSequence(String step) {
         Map<String, Bound> stepped = new LinkedHashMap<>(bounds);
         stepped.replaceAll((token, bound) -> bound.with(Set.of(step)));
@@ -125,7 +128,7 @@ public record EpochBounds(
                 stepped, anyValue.map(bound -> bound.with(Set.of(step))), isNull, isNotNull, sequence, equal, why);
     }
 
-    /** What is known where both conditions hold. */
+    /** Returns the facts that hold if both conditions are true. */
     public EpochBounds and(EpochBounds other) {
         Set<String> smaller = new LinkedHashSet<>(sequence);
         smaller.addAll(other.sequence);
@@ -144,7 +147,7 @@ public record EpochBounds(
                 why.or(other::why));
     }
 
-    /** What is known where one of two conditions holds, and nobody can say which. */
+    /** Returns the facts that hold if at least one of the conditions is true. */
     EpochBounds or(EpochBounds other) {
         Set<String> smaller = new LinkedHashSet<>(sequence);
         smaller.retainAll(other.sequence);

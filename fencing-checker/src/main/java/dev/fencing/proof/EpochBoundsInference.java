@@ -14,14 +14,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Says what is known of a row's epoch where a condition holds.
+ * Infers bounds on a row's epoch from a condition.
  *
- * <p>SQL's logic has three values, and a row is written only where the condition is true. So each part is asked for
- * what is known where it is true, and under NOT for what is known where it is false; a part that is unknown is neither.
+ * <p>SQL has three-valued logic, and a row is written only if the condition is true. Each operand is therefore analysed
+ * on the assumption that it is true, or under NOT that it is false. NULL is neither.
  */
 public final class EpochBoundsInference {
 
-    /** Functions that give their first argument unless it is NULL. */
+    /** Functions that return their first argument unless it is NULL. */
     private static final Set<String> NULL_REPLACING = Set.of("coalesce", "ifnull", "nvl", "isnull");
 
     private static final Set<String> WIDEST = Set.of("bigint", "int8", "pg_catalog.int8", "signed", "signed integer");
@@ -34,7 +34,7 @@ public final class EpochBoundsInference {
         this.values = new OperandParser(scope);
     }
 
-    /** What is known where all parts of the condition hold. */
+    /** Returns the facts that hold if all parts of the condition are true. */
     public EpochBounds where(Condition condition) {
         EpochBounds facts =
                 condition.parts().isEmpty() ? EpochBounds.nothing("it has no condition") : EpochBounds.nothing();
@@ -51,8 +51,8 @@ public final class EpochBoundsInference {
     }
 
     /**
-     * What is known where the condition is not true, so that it may also be unknown: then the row's epoch is NULL,
-     * since a token is not.
+     * Returns the facts that hold if the condition is false or NULL. The claim's epoch is never NULL, so a NULL
+     * comparison means that the row's epoch is NULL.
      */
     public EpochBounds whereNot(Tokens condition) {
         BooleanExpression logic =
@@ -62,12 +62,12 @@ public final class EpochBoundsInference {
                 : EpochBounds.nothing();
     }
 
-    /** What is known where the row's epoch is older than the value. */
+    /** Returns the facts that hold if the row's epoch is less than the value. */
     public EpochBounds older(Tokens value) {
         return bound(Strength.OLDER, values.read(value));
     }
 
-    /** What is known where the condition has the given truth. */
+    /** Returns the facts that hold if the condition has the given truth value. */
     public EpochBounds known(BooleanExpression logic, boolean truth) {
         if (logic instanceof BooleanExpression.And and) {
             return truth ? all(and.parts(), true) : and.certain() ? any(and.parts(), false) : EpochBounds.nothing();
@@ -79,14 +79,14 @@ public final class EpochBoundsInference {
             return known(not.part(), !truth);
         }
         if (logic instanceof BooleanExpression.Is is) {
-            // "x IS NOT TRUE" is also true where x is unknown.
+            // "x IS NOT TRUE" is also true if x is NULL.
             return is.negated() == truth ? EpochBounds.nothing() : known(is.part(), is.truth());
         }
         if (logic instanceof BooleanExpression.Comparison comparison) {
             return compared(comparison, truth);
         }
         if (logic instanceof BooleanExpression.Distinction distinction) {
-            // What is as the token is not NULL; what differs from it may be.
+            // A value that is not distinct from the claim's epoch is not NULL. A distinct one may be NULL.
             return distinction.equal() == truth
                     ? compared(distinction.asComparison(true), true)
                     : EpochBounds.nothing();
@@ -103,8 +103,8 @@ public final class EpochBoundsInference {
     }
 
     /**
-     * {@code (id, epoch) IN ((:a, :x), (:b, :y))}: each row is equal to a row of tokens. A single column in a list says
-     * less, as it may be equal to the token of another row.
+     * Analyses {@code (id, epoch) IN ((:a, :x), (:b, :y))}, which pairs each row with its own claim's epoch. A plain
+     * {@code epoch IN (…)} proves nothing, because a row may match the epoch of another claim.
      */
     private Optional<EpochBounds> listed(Tokens condition) {
         TokenCursor cursor = TokenCursor.of(condition);
@@ -199,14 +199,14 @@ public final class EpochBoundsInference {
         return EpochBounds.bound(Map.of(token.key(), bound), bound);
     }
 
-    /** The row's sequence number is smaller than a step's number, which may be a constant of the program. */
+    /** Analyses a comparison of the row's sequence number with a step number, which may be a parameter or a literal. */
     private EpochBounds sequence(Operator operator, Operand value) {
         return operator == Operator.LESS
                 ? value.sequenceKey().map(EpochBounds::sequenceBelow).orElse(EpochBounds.nothing())
                 : EpochBounds.nothing();
     }
 
-    /** {@code (epoch, sequence) < (token, step)}: the first members decide, the second ones where those are equal. */
+    /** Analyses a row comparison such as {@code (epoch, sequence) < (:epoch, :step)}, which is lexicographic. */
     private EpochBounds rows(
             Term.Row left, Operator operator, Term.Row right, BooleanExpression.Comparison comparison) {
         List<Operand> one = values.members(comparison.left(), left);
@@ -273,7 +273,7 @@ public final class EpochBoundsInference {
                         : scope.epoch() + " is used in an expression that is not a recognised epoch predicate");
     }
 
-    /** Whether the text names the epoch or sequence column, so that it is worth reading. */
+    /** Whether the tokens mention the epoch or sequence column. Other operands need not be parsed. */
     private boolean mentions(Tokens tokens) {
         return tokens.list().stream()
                 .anyMatch(token -> token.isName()
@@ -282,7 +282,7 @@ public final class EpochBoundsInference {
                                         .equalsIgnoreCase(scope.sequence().orElse(scope.epoch()))));
     }
 
-    /** Whether the value is the row's epoch, or that with another value in place of NULL. */
+    /** Whether the value is the row's epoch, possibly wrapped in COALESCE or an equivalent. */
     private boolean isEpoch(Term value) {
         Term term = withoutCast(value);
         if (term instanceof Term.Call call
@@ -293,7 +293,7 @@ public final class EpochBoundsInference {
         return scope.isEpoch(term);
     }
 
-    /** An epoch is of an integer type already: only a conversion to the widest one keeps it for certain. */
+    /** Removes casts to BIGINT. A cast to a narrower type may change the epoch. */
     private static Term withoutCast(Term value) {
         Term term = value;
         while (term instanceof Term.Cast cast && WIDEST.contains(cast.type())) {

@@ -11,15 +11,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Which values can be the claim's token where a statement stands: parameters of any style, the routine's own, and the
- * session's {@code fencing.epoch}.
+ * Recognises the values that may be the claim's epoch: bind parameters of any style, parameters of the enclosing
+ * routine, and the session setting {@code fencing.epoch}.
  */
 public record EpochNames(WriteScope surroundings, ProofRules rules, String epoch) {
 
-    /** The setting by which a session presents the epoch of its claim. */
+    /** The session setting that holds the claim's epoch. */
     private static final String SETTING = "fencing.epoch";
 
-    /** Integer types that hold every epoch, and arrays of them; a narrower one fails rather than cut it. */
+    /**
+     * The integer types and their arrays. A cast to a type that is too narrow fails instead of truncating the epoch.
+     */
     private static final Pattern INTEGER = Pattern.compile(
             "(pg_catalog\\.)?(bigint|int8|integer|int|int4|long|signed( integer)?|unsigned( integer)?|number|numeric)"
                     + "(\\[\\])?");
@@ -28,9 +30,9 @@ public record EpochNames(WriteScope surroundings, ProofRules rules, String epoch
     private static final int DIGITS_OF_A_LONG = 18;
 
     /**
-     * The token that a value is, if it is one.
+     * Returns the claim epoch that a term refers to, if any.
      *
-     * @param value where it stands
+     * @param value the term's tokens
      */
     public Optional<EpochRef> token(Term term, Tokens value) {
         if (term instanceof Term.Parameter parameter) {
@@ -46,11 +48,11 @@ public record EpochNames(WriteScope surroundings, ProofRules rules, String epoch
                     : Optional.empty();
         }
         if (term instanceof Term.Call call && call.name().equals("to_number")) {
-            // Oracle's cast of a parameter that is bound as text; with a format it may leave digits out.
+            // Oracle's conversion of a string parameter. With a format argument it may drop digits.
             return call.arguments().size() == 1 ? token(call.arguments().get(0), value) : Optional.empty();
         }
         if (term instanceof Term.Call call && call.name().equals("nullif")) {
-            // The value itself, or NULL, which no row's epoch is less than.
+            // NULLIF returns its first argument or NULL, and a comparison with NULL matches no row.
             return call.arguments().size() == 2 ? token(call.arguments().get(0), value) : Optional.empty();
         }
         if (term instanceof Term.Call call && call.name().equals("unnest")) {
@@ -65,12 +67,15 @@ public record EpochNames(WriteScope surroundings, ProofRules rules, String epoch
         return Optional.empty();
     }
 
-    /** Whether a name without qualifier is a parameter of the routine that holds the statement. */
+    /** Whether an unqualified name is a variable of the enclosing routine that may hold the claim's epoch. */
     public boolean names(String name) {
         return surroundings.variables().tokens().contains(name);
     }
 
-    /** Oracle's element {@code p_epochs(i)} and the field {@code p_claim.epoch} of a routine's parameter. */
+    /**
+     * Recognises an element or field of a routine parameter, such as Oracle's {@code p_epochs(i)} or
+     * {@code p_claim.epoch}.
+     */
     Optional<Term.Part> partOfParameter(Term term) {
         if (term instanceof Term.Call call && names(call.name())) {
             return Optional.of(new Term.Part(
@@ -79,7 +84,7 @@ public record EpochNames(WriteScope surroundings, ProofRules rules, String epoch
         if (term instanceof Term.Column column
                 && column.qualifiers().size() == 1
                 && names(column.qualifiers().get(0) + "." + column.name())) {
-            // The row that a claim has returned.
+            // A field of the record that a claim statement returned.
             return Optional.of(new Term.Part(
                     new Term.Column(List.of(), column.qualifiers().get(0) + "." + column.name()), column.name()));
         }
@@ -91,19 +96,19 @@ public record EpochNames(WriteScope surroundings, ProofRules rules, String epoch
                 : Optional.empty();
     }
 
-    /** Whether a value of this type is the epoch that was converted. */
+    /** Whether a cast to this type preserves the epoch. */
     public static boolean keepsEpoch(String type) {
         Matcher decimal = DECIMAL.matcher(type);
         return INTEGER.matcher(type).matches()
                 || (decimal.matches() && Integer.parseInt(decimal.group(2)) >= DIGITS_OF_A_LONG);
     }
 
-    /** A parameter of the routine, by its name alone or behind the routine's. */
+    /** Whether the name is a routine parameter, either unqualified or qualified by the routine's name. */
     private boolean isRoutineParameter(Term.Column column) {
         if (!names(column.name())) {
             return false;
         }
-        // A parameter that is called like the column is meant only behind the routine's name.
+        // A parameter with the same name as the epoch column must be qualified by the routine's name.
         return (column.qualifiers().isEmpty() && !column.name().equals(epoch))
                 || (column.qualifiers().size() == 1
                         && routineName().equals(Optional.of(column.qualifiers().get(0))));
@@ -135,13 +140,16 @@ public record EpochNames(WriteScope surroundings, ProofRules rules, String epoch
         if (variables.others().contains(value.nameOf(token))) {
             return Optional.empty();
         }
-        // Two parameters are the same token if the code that runs the text binds the same one to them.
+        // Two parameters of dynamic SQL are the same epoch if the caller binds the same variable to both.
         String bound = variables.bound().get(value.nameOf(token));
         String key = bound == null ? "parameter " + token.value() : "bound " + bound;
         return Optional.of(new EpochRef(key, List.of(token)));
     }
 
-    /** In a script, a variable that it does not assign is a placeholder; a routine sees only its own. */
+    /**
+     * Whether an {@code @variable} may be the epoch. In a script, any unassigned one is an input; a routine sees only
+     * its own.
+     */
     private boolean isToken(String variable) {
         return names(variable)
                 || (surroundings.kind() == WriteScope.Kind.SCRIPT

@@ -5,10 +5,10 @@ import dev.fencing.sql.Token;
 import java.util.List;
 
 /**
- * A value that can be the claim's token.
+ * A value that may be the claim's epoch.
  *
- * @param key two values with the same key are the same token
- * @param tokens where it stands in the text
+ * @param key equal for two references to the same epoch
+ * @param tokens its occurrences in the SQL
  */
 public record EpochRef(String key, List<Token> tokens) {
 

@@ -4,15 +4,15 @@ import dev.fencing.sql.Tokens;
 import java.util.Optional;
 
 /**
- * A value in a clause.
+ * A parsed operand of a comparison or assignment.
  *
- * @param tokens where it stands
- * @param term what it says
- * @param token the token that it is, if it is one
+ * @param tokens its source
+ * @param term its parsed form
+ * @param token the claim epoch that it refers to, if any
  */
 public record Operand(Tokens tokens, Term term, Optional<EpochRef> token) {
 
-    /** What tells it from other steps of an execution, where it numbers one: a parameter or a constant. */
+    /** Returns a key that identifies this value as a sequence number, if it is a parameter or a numeric literal. */
     public Optional<String> sequenceKey() {
         return token.map(EpochRef::key)
                 .or(() -> term instanceof Term.Numeral number
@@ -20,7 +20,7 @@ public record Operand(Tokens tokens, Term term, Optional<EpochRef> token) {
                         : Optional.empty());
     }
 
-    /** Why it is no token, as the end of "… is …". */
+    /** Describes a value that is not the claim's epoch. The text completes "…, which is …". */
     public String kind() {
         if (term instanceof Term.Numeral || term instanceof Term.Text || term instanceof Term.Null) {
             return "a literal";

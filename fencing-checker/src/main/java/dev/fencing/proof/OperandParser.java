@@ -11,10 +11,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads values and finds out which of them are tokens, also by way of a row that the statement itself makes up. */
+/** Parses operands and determines which are the claim's epoch, following columns of derived tables. */
 public final class OperandParser {
 
-    /** An upsert's incoming row may come from a derived table; nothing is farther away than that. */
+    /**
+     * How many derived rows are followed. The longest real chain is an upsert's incoming row taken from a derived
+     * table.
+     */
     private static final int FARTHEST = 3;
 
     private final Scope scope;
@@ -27,7 +30,7 @@ public final class OperandParser {
         return read(tokens, 0);
     }
 
-    /** The members of a row value, each with its own text. */
+    /** Returns the members of a row value as separate operands. */
     List<Operand> members(Tokens tokens, Term.Row row) {
         Tokens inner = TermParser.withoutParentheses(tokens);
         int open = inner.is(0, "ROW") ? 1 : 0;
@@ -40,9 +43,10 @@ public final class OperandParser {
     }
 
     /**
-     * The token that a list of rows gives in one column, {@code ((:a, :x), (:b, :y))} or a query that makes them up.
+     * Returns one column of an IN list as an operand, if it is a claim's epoch in every row. The list is {@code ((:a,
+     * :x), (:b, :y))} or a subquery.
      *
-     * @param columns how many values each row has
+     * @param columns the number of values in each row
      */
     Optional<Operand> column(Tokens list, int column, int columns) {
         List<List<Tokens>> rows = new ArrayList<>();
@@ -80,7 +84,7 @@ public final class OperandParser {
             return token;
         }
         if (term instanceof Term.Part part) {
-            // Whoever binds a document or an array binds what is in it.
+            // A member of a bound JSON document or array counts as a parameter too.
             return token(withoutCasts(part.whole()), tokens, distance)
                     .map(whole -> new EpochRef(whole.key() + " " + part.which(), whole.tokens()));
         }
@@ -102,7 +106,7 @@ public final class OperandParser {
         return term instanceof Term.Query ? selected(tokens, distance) : Optional.empty();
     }
 
-    /** The value before it became a document, an array or a text. */
+    /** Removes all casts, such as those to a JSON, array or text type. */
     private static Term withoutCasts(Term value) {
         Term term = value;
         while (term instanceof Term.Cast cast) {
@@ -111,7 +115,7 @@ public final class OperandParser {
         return term;
     }
 
-    /** {@code (SELECT epoch FROM params)}, where the statement itself makes up the one row of {@code params}. */
+    /** Resolves {@code (SELECT epoch FROM params)}, where {@code params} is a derived table or CTE of the statement. */
     private Optional<EpochRef> selected(Tokens query, int distance) {
         Optional<Select> select = Query.of(query)
                 .onlyBranch()
@@ -130,7 +134,7 @@ public final class OperandParser {
         return own ? made(scope.derivedValues(row, column.name()), row + column.name(), distance) : Optional.empty();
     }
 
-    /** The token that a column of a made-up row is: its value in every row must be one. */
+    /** Resolves a column of a derived table. It is a claim's epoch only if its value in every row is one. */
     private Optional<EpochRef> made(Optional<List<Tokens>> rows, String name, int distance) {
         if (rows.isEmpty() || rows.get().isEmpty()) {
             return Optional.empty();

@@ -11,12 +11,15 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value's text with a named parameter in the place of everything that its reader need not understand: parameters of
- * any style, text known at run time, subqueries, and what is nested too deep.
+ * The text of a value, simplified for JSqlParser. Parameters of any style, holes, subqueries and deeply nested parts
+ * are replaced by named parameters.
  */
 public final class Placeholder {
 
-    /** A longer or deeper value is nobody's epoch. 64 tokens 4 deep were read in at most 64 ms, whatever they were. */
+    /**
+     * No real epoch expression is longer or deeper. Within 64 tokens and 4 levels, the slowest measured parse took 64
+     * ms.
+     */
     private static final int LONGEST = 64;
 
     private static final int LONGEST_TEXT = 2_000;
@@ -34,7 +37,7 @@ public final class Placeholder {
         this.text = text;
     }
 
-    /** The text to read; null if it is longer than any value that a proof can use, or is not well formed. */
+    /** Simplifies a value. Returns null if it is malformed, too long, or of a form that no proof uses. */
     static @Nullable Placeholder render(Tokens tokens) {
         TokenCursor cursor = TokenCursor.of(tokens);
         if (!cursor.isBalanced()) {
@@ -70,7 +73,7 @@ public final class Placeholder {
         return text;
     }
 
-    /** What the parameter of that name stands for. */
+    /** Returns the term that the named parameter replaced. */
     Term term(String name) {
         if (!NAME.matcher(name).matches()) {
             return new Term.Other();
@@ -106,7 +109,7 @@ public final class Placeholder {
         text.append(tight ? "" : " ").append(piece);
     }
 
-    /** {@code VALUES(column)}, or MariaDB's {@code VALUE(column)}. */
+    /** Whether {@code VALUES(column)} or MariaDB's {@code VALUE(column)} is at {@code i}. */
     private static boolean isIncoming(Tokens tokens, int i) {
         return (tokens.is(i, "VALUES") || tokens.is(i, "VALUE"))
                 && tokens.is(i + 1, "(")
@@ -116,8 +119,8 @@ public final class Placeholder {
     }
 
     /**
-     * What no value that a proof can use contains, or what would be taken for something else: {@code (+)} of old
-     * Oracle, a colon that makes a parameter of a name.
+     * Whether the token rules the value out. Either no proof uses such a value, or JSqlParser would misread it, as with
+     * Oracle's outer join mark {@code (+)} and a stray colon.
      */
     private static boolean isUseless(Tokens tokens, int i) {
         Token token = tokens.get(i);

@@ -3,15 +3,16 @@ package dev.fencing.proof;
 import java.util.Set;
 
 /**
- * What depends on where a write stands rather than on what it says.
+ * The settings of a proof that depend on a write's context and not on its SQL.
  *
- * @param newRowsStartAtZero whether an {@code INSERT … VALUES} may leave the epoch to its default or give it 0: in
- *     scripts and migrations outside any routine, never in Java
- * @param placeholdersAreOneToken whether two bare {@code ?} count as the same token because nobody can say what is
- *     bound to them; where bindings are known, they are checked instead
- * @param pipesMayBeOr whether {@code ||} may mean OR, as in MySQL, rather than put strings together
- * @param writesTakeTurns whether nobody else writes while a statement runs, as in SQLite, so that what a subquery finds
- *     is still so when the row is written
+ * @param newRowsStartAtZero whether an {@code INSERT … VALUES} may omit the epoch or set it to 0; true in scripts and
+ *     migrations outside routines, never in Java
+ * @param placeholdersAreOneToken whether all {@code ?} count as the same epoch because their bindings are unknown;
+ *     known bindings are checked instead
+ * @param pipesMayBeOr whether {@code ||} may mean OR, as in MySQL, instead of concatenation
+ * @param writesTakeTurns whether the database serialises writes, as SQLite does, so that a subquery's result still
+ *     holds when the row is written
+ * @param claimTables the names of the declared claim tables
  */
 public record ProofRules(
         boolean newRowsStartAtZero,
@@ -24,17 +25,17 @@ public record ProofRules(
     public static final ProofRules ROUTINE = new ProofRules(false, true);
     public static final ProofRules CODE = new ProofRules(false, true);
 
-    /** Rules for text whose database is not known. */
+    /** Creates rules for SQL of an unknown database. */
     public ProofRules(boolean newRowsStartAtZero, boolean placeholdersAreOneToken) {
         this(newRowsStartAtZero, placeholdersAreOneToken, true, false, Set.of());
     }
 
-    /** The same rules where nobody else writes while a statement runs, or somebody may. */
+    /** Returns a copy for a database that does or does not serialise writes. */
     public ProofRules withWritesTakingTurns(boolean writesTakeTurns) {
         return new ProofRules(newRowsStartAtZero, placeholdersAreOneToken, pipesMayBeOr, writesTakeTurns, claimTables);
     }
 
-    /** The same rules where these tables are claimed from. */
+    /** Returns a copy with the given claim tables. */
     public ProofRules withClaimTables(Set<String> names) {
         return new ProofRules(newRowsStartAtZero, placeholdersAreOneToken, pipesMayBeOr, writesTakeTurns, names);
     }

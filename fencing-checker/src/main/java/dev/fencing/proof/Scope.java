@@ -13,15 +13,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What the names in a clause stand for: columns of the row that is written, columns of other rows, tokens.
+ * Resolves the names in a clause to columns of the written row, columns of other rows, or the claim's epoch.
  *
- * @param target the table that is written
- * @param schema its schema, if the statement gives it
+ * @param target the alias or name of the written table
+ * @param schema its schema, if the statement specifies one
  * @param epoch its epoch column
  * @param sequence its sequence column
- * @param others the tables that are read beside it
- * @param derived rows that the statement itself makes up, by name: for each column its value in each row
- * @param tokens which values are tokens where such rows are made up
+ * @param others the other tables that the statement reads
+ * @param derived the derived tables by name, each mapping a column to its value in every row
+ * @param tokens recognises the claim's epoch
  */
 public record Scope(
         String target,
@@ -32,7 +32,7 @@ public record Scope(
         Map<String, Map<String, List<Tokens>>> derived,
         EpochNames tokens) {
 
-    /** The name of the row that {@code VALUES(column)} reads. No table is called so. */
+    /** The pseudo-table that {@code VALUES(column)} reads. The name cannot clash with a real table. */
     public static final String INCOMING = "values()";
 
     public Scope {
@@ -63,37 +63,37 @@ public record Scope(
                         epoch));
     }
 
-    /** The same names, and rows that are made up under another name. */
+    /** Returns a copy with one more derived table. */
     public Scope with(String name, Map<String, List<Tokens>> columns) {
         Map<String, Map<String, List<Tokens>>> all = new HashMap<>(derived);
         all.put(name, columns);
         return new Scope(target, schema, epoch, sequence, others, all, tokens);
     }
 
-    /** Whether the value is the epoch of the row that is written. */
+    /** Whether the term is the epoch column of the written row. */
     public boolean isEpoch(Term term) {
         return isColumn(term, epoch) && !(tokens.names(epoch) && isUnqualified(term));
     }
 
-    /** Whether the value is the sequence number of the row that is written. */
+    /** Whether the term is the sequence column of the written row. */
     boolean isSequence(Term term) {
         return sequence.isPresent() && isColumn(term, sequence.get());
     }
 
-    /** Whether the value is a column of the row that is written. */
+    /** Whether the term is the named column of the written row. */
     public boolean isColumn(Term term, String name) {
         return term instanceof Term.Column column && column.name().equals(name) && isTarget(column.qualifiers());
     }
 
-    /** Whether the value is the epoch column of some other row. */
+    /** Whether the term is the epoch column of another row. */
     boolean isForeignEpoch(Term term) {
         return term instanceof Term.Column column && column.name().equals(epoch) && !isTarget(column.qualifiers());
     }
 
-    /** Whether names with these qualifiers are columns of the row that is written. */
+    /** Whether a column with these qualifiers belongs to the written row. */
     public boolean isTarget(List<String> qualifiers) {
         if (qualifiers.isEmpty()) {
-            // If another table had a column of that name as well, every database would refuse the statement.
+            // If another table had the same column, every database would reject the name as ambiguous.
             return true;
         }
         int last = qualifiers.size() - 1;
@@ -106,7 +106,7 @@ public record Scope(
         return others.stream().noneMatch(other -> Scope.exposedName(other).equals(Optional.of(target)));
     }
 
-    /** Whether the value is a column of a table that the statement itself names. */
+    /** Whether the term is a column of the target or of another table in the statement. */
     public boolean isRow(Term term) {
         return term instanceof Term.Column column
                 && (isTarget(column.qualifiers())
@@ -115,7 +115,7 @@ public record Scope(
                                 .anyMatch(column.qualifiers()::contains));
     }
 
-    /** The columns of the rows that the statement makes up under a name. */
+    /** Returns the values of a derived table's column, one per row. */
     public Optional<List<Tokens>> derivedValues(Term.Column column) {
         if (column.qualifiers().size() == 1) {
             return derivedValues(column.qualifiers().get(0), column.name());
@@ -140,7 +140,7 @@ public record Scope(
                                 .toList()));
     }
 
-    /** The name by which the statement calls a table. */
+    /** Returns the name that qualifies a table's columns: its alias, or else its own name. */
     public static Optional<String> exposedName(TableReference reference) {
         return reference.alias().or(() -> reference.name().map(TableName::name));
     }
@@ -153,7 +153,7 @@ public record Scope(
         return name.isPresent() && other.name().equals(name) && other.alias().equals(target.alias());
     }
 
-    /** The rows that a statement makes up, and those of the loops around it that it does not hide by such names. */
+    /** Collects the statement's derived tables, and the loop variables that its tables do not shadow. */
     private static Map<String, Map<String, List<Tokens>>> derived(
             List<TableReference> references, List<TableReference> loops) {
         Map<String, Map<String, List<Tokens>>> derived = new HashMap<>();

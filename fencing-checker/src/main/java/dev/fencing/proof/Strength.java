@@ -1,11 +1,11 @@
 package dev.fencing.proof;
 
-/** What a condition implies about a row's epoch and a token, from weak to strong. */
+/** How a condition bounds the row's epoch by the claim's epoch, from weakest to strongest. */
 public enum Strength {
-    /** The epoch is at most the token. */
+    /** The row's epoch is at most the claim's. */
     AT_MOST,
-    /** The epoch is older, or it is the token and the row's sequence number is smaller. */
+    /** The row's epoch is older, or it is equal and the row's sequence number is smaller. */
     IN_SEQUENCE,
-    /** The epoch is older, or NULL. */
+    /** The row's epoch is older or NULL. */
     OLDER
 }

@@ -4,13 +4,13 @@ import dev.fencing.sql.Token;
 import java.util.List;
 import java.util.Optional;
 
-/** A value, as far as a proof can use it. */
+/** A parsed SQL value, reduced to the forms that the proofs use. */
 public sealed interface Term {
 
     /**
-     * A column, or whatever else a name may stand for.
+     * A possibly qualified name: a column, variable or routine parameter.
      *
-     * @param qualifiers the names in front of it, in lower case
+     * @param qualifiers in lower case
      * @param name in lower case
      */
     record Column(List<String> qualifiers, String name) implements Term {
@@ -25,7 +25,7 @@ public sealed interface Term {
     /** Text that is only known at run time. */
     record Hole(Token token) implements Term {}
 
-    /** {@code VALUES(column)}: the value that an insert would have stored. */
+    /** MySQL's {@code VALUES(column)}: the value that the insert would have stored. */
     record Incoming(String column) implements Term {}
 
     /** A number, with its sign. */
@@ -38,7 +38,7 @@ public sealed interface Term {
     record Default() implements Term {}
 
     /**
-     * A function.
+     * A function call.
      *
      * @param name in lower case, without its schema
      */
@@ -60,9 +60,9 @@ public sealed interface Term {
     record Cast(Term value, String type) implements Term {}
 
     /**
-     * A part of a value that holds many: an element of an array, a member of a JSON document.
+     * An element of an array or a member of a JSON document.
      *
-     * @param which its place or path, as written
+     * @param which its index or path, as written
      */
     record Part(Term whole, String which) implements Term {}
 
@@ -80,6 +80,6 @@ public sealed interface Term {
     /** The next value of a sequence. */
     record NextValue() implements Term {}
 
-    /** Anything else, or what cannot be read. */
+    /** Any other value, including one that cannot be parsed. */
     record Other() implements Term {}
 }

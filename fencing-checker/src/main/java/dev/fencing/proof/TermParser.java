@@ -35,17 +35,16 @@ import net.sf.jsqlparser.statement.create.table.ColDataType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a value: one side of a comparison, or what an assignment stores.
+ * Parses one side of a comparison, or the value of an assignment.
  *
- * <p>Names, parameters and constants are read here; calls, casts, sums and rows are left to JSqlParser, which nothing
- * else in this library uses. It is given {@link Placeholder}s for what it need not see, so that it reads every style of
- * parameter, never a subquery, and never more than a short and shallow text: that bounds its time, which grows
- * exponentially with nesting. What it makes of the text counts only if it accounts for every character of it, since it
- * passes over some words in silence ({@code PRIOR}).
+ * <p>Names, parameters and literals are parsed here. Calls, casts, sums and rows go to JSqlParser, which only this
+ * class uses. Its time grows exponentially with nesting, so it receives only short, shallow text without subqueries,
+ * prepared by {@link Placeholder}. It also silently ignores some words, such as {@code PRIOR}, so its result counts
+ * only if it prints as the input.
  */
 public final class TermParser {
 
-    /** Functions that give a member of a JSON document, or the text in it. */
+    /** Functions that extract a member of a JSON document, or its text. */
     private static final Set<String> MEMBERS = Set.of(
             "json_extract",
             "json_array_elements",
@@ -60,7 +59,7 @@ public final class TermParser {
 
     private TermParser() {}
 
-    /** What the tokens say; {@link Term.Other} if that cannot be used or cannot be read. */
+    /** Parses a value. Returns {@link Term.Other} if it is unsupported or malformed. */
     public static Term read(Tokens value) {
         Tokens inner = withoutVariable(withoutParentheses(value));
         Term simple = simple(inner);
@@ -71,7 +70,7 @@ public final class TermParser {
         if (text == null) {
             return new Term.Other();
         }
-        // JSqlParser reads behind the end of {@code a ->> 'b'} unless a parenthesis stands there.
+        // Without parentheses, JSqlParser reads past the end of {@code a ->> 'b'}.
         String whole = text.text().contains(">") ? "(" + text.text() + ")" : text.text();
         Expression expression = parse(whole);
         if (expression == null || !same(expression.toString(), whole)) {
@@ -80,13 +79,13 @@ public final class TermParser {
         return term(expression, text);
     }
 
-    /** MySQL's {@code @variable := value} is the value, which a session keeps besides. */
+    /** Reduces MySQL's {@code @variable := value} to the value, which is also its result. */
     private static Tokens withoutVariable(Tokens value) {
         boolean keeps = value.size() > 2 && value.get(0).kind() == TokenKind.PARAMETER && value.is(1, ":=");
         return keeps ? withoutParentheses(value.part(2, value.size())) : value;
     }
 
-    /** The tokens without the parentheses around all of them. */
+    /** Removes enclosing parentheses, except those of a row value or a subquery. */
     public static Tokens withoutParentheses(Tokens value) {
         if (!value.is(0, "(")) {
             return value;
@@ -166,7 +165,7 @@ public final class TermParser {
         }
     }
 
-    /** Whether two texts differ in white space and case alone. */
+    /** Whether two strings are equal, ignoring white space and case. */
     private static boolean same(String one, String other) {
         return squeezed(one).equals(squeezed(other));
     }
@@ -244,7 +243,7 @@ public final class TermParser {
             Column array = new Column(column.getTable(), column.getColumnName());
             return new Term.Part(column(array), subscript);
         }
-        // JSqlParser knows outer joins of old Oracle as a property of the column.
+        // JSqlParser prints Oracle's outer join mark (+) as part of the column, so a parenthesis is rejected below.
         List<String> names = new ArrayList<>();
         for (String name : column.toString().split("\\.", -1)) {
             names.add(unquoted(name));
@@ -273,7 +272,7 @@ public final class TermParser {
         String plain = function.getName() + "(" + (parameters == null ? "" : parameters) + ")";
         String attribute = function.getAttribute() == null ? "" : "." + function.getAttribute();
         if (!same(function.toString(), plain + attribute)) {
-            // DISTINCT, ORDER BY, and whatever else makes it more than a call.
+            // The call has extra syntax, such as DISTINCT or ORDER BY.
             return new Term.Other();
         }
         Term result = result(function, parameters, text);

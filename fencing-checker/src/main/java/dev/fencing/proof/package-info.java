@@ -1,4 +1,7 @@
-/** Decides whether a clause proves that a row is written only by an execution newer than the one that wrote it last. */
+/**
+ * The reasoning shared by fence and claim proofs: parses operands, recognises the claim's epoch, and infers bounds on a
+ * row's epoch from a condition.
+ */
 @NullMarked
 package dev.fencing.proof;
 

@@ -4,17 +4,16 @@ import dev.fencing.sql.Tokens;
 import java.util.Optional;
 
 /**
- * One column and what is stored in it.
+ * The assignment of a value to one column.
  *
- * @param qualifier the table or alias in front of the column, in lower case
+ * @param qualifier the column's table or alias, in lower case
  * @param column without quotes, in lower case
- * @param value the expression; empty if it cannot be told apart from its neighbours ({@code (a, b) = (SELECT …)}, a
- *     hole), in which case nothing is known of it
- * @param added what is added to the old value instead, by SQL Server's {@code +=}; the value is empty then
+ * @param value the expression; empty if it is unknown, as with a hole or some forms of {@code (a, b) = (SELECT …)}
+ * @param added the operand of SQL Server's {@code +=}; the value is then empty
  */
 public record Assignment(Optional<String> qualifier, String column, Tokens value, Optional<Tokens> added) {
 
-    /** A value that takes the place of the old one. */
+    /** Creates a plain assignment, which replaces the old value. */
     public Assignment(Optional<String> qualifier, String column, Tokens value) {
         this(qualifier, column, value, Optional.empty());
     }

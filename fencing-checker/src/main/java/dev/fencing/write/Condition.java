@@ -4,10 +4,10 @@ import dev.fencing.sql.Tokens;
 import java.util.List;
 
 /**
- * What must hold of every row that is written: all of its parts do.
+ * The conjunction of conditions that hold for every written row.
  *
- * @param parts WHERE, and the ON of each inner join that the written row takes part in; never the ON of an outer join
- *     whose other side is written
+ * @param parts the WHERE clause and the join conditions that restrict the written rows; never the condition of an outer
+ *     join that preserves them
  */
 public record Condition(List<Tokens> parts) {
 

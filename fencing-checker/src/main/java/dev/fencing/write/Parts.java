@@ -7,17 +7,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A value that is a part of another one: the column of a row that a function takes out of a document, a list or a table
- * that a routine is given. It is written as the call that would read it, {@code json_extract(:rows, 'epoch')}.
+ * Builds expressions for a member of a composite value, such as a field of a JSON document, an array or a table
+ * parameter. A member is represented as the call {@code json_extract(:rows, 'epoch')}.
  */
 public final class Parts {
 
-    /** The name of a column that stands for each that a row may have. */
+    /** The wildcard column name, which matches any column of a row. */
     public static final String EVERY = "*";
 
     private Parts() {}
 
-    /** The part of that name. It stands where the whole does. */
+    /** Returns the expression for the named member. It has the source position of the whole value. */
     public static Tokens of(Tokens whole, String name) {
         List<Token> call = new ArrayList<>();
         call.add(new Token(TokenKind.WORD, whole.start(), whole.start(), "json_extract"));
@@ -29,7 +29,7 @@ public final class Parts {
         return whole.standingFor(call);
     }
 
-    /** The value in parentheses, as a part of a longer one. */
+    /** Returns the value in parentheses, for use inside a larger expression. */
     public static List<Token> enclosed(Tokens value) {
         List<Token> enclosed = new ArrayList<>();
         enclosed.add(symbol("(", value.start()));

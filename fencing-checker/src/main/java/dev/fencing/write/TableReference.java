@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Another table, or a derived one, that a statement reads beside the one it writes.
+ * A table or derived table that a write reads in addition to its target.
  *
- * @param name the table; empty for a CTE, a subquery, a VALUES list or a function
+ * @param name the table; empty for a CTE, subquery, VALUES list or function
  * @param alias in lower case
- * @param query the query of a subquery or of the CTE that the name stands for
- * @param columns what is known of a derived table's columns: name and expression, for {@code (VALUES (:a, :b)) s (x,
- *     y)}, {@code (SELECT :a AS x)} and {@code unnest(:a, :b) s (x, y)}
+ * @param query the query of a subquery or CTE
+ * @param columns the known columns of a derived table, such as {@code (VALUES (:a, :b)) s (x, y)}, {@code (SELECT :a AS
+ *     x)} or {@code unnest(:a, :b) s (x, y)}
  */
 public record TableReference(
         Optional<TableName> name, Optional<String> alias, Optional<Tokens> query, List<Column> columns) {
@@ -21,7 +21,7 @@ public record TableReference(
         columns = List.copyOf(columns);
     }
 
-    /** What a column holds in each row; empty if that is not known. */
+    /** Returns a column's expression in each row, or empty if the column is unknown. */
     public Optional<List<Tokens>> column(String called) {
         Optional<List<Tokens>> every = Optional.empty();
         for (Column column : columns) {

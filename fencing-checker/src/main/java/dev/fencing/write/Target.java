@@ -5,27 +5,27 @@ import dev.fencing.table.TableName;
 import java.util.Optional;
 
 /**
- * The table that is written.
+ * The table that a statement writes.
  *
- * @param name what is known of its name
- * @param alias the name by which the rest of the statement calls it, without quotes, in lower case
+ * @param name its full or partial name
+ * @param alias its alias, without quotes and in lower case
  * @param written the tokens of the name
  */
 public record Target(Name name, Optional<String> alias, Tokens written) {
 
-    /** What is known of a table's name. */
+    /** A table name, which may be only partly known before run time. */
     public sealed interface Name {
 
-        /** The text says which table it is; a schema that is only known at run time counts as none. */
+        /** A fully known table name. A schema that is only known at run time is omitted. */
         record Known(TableName table) implements Name {}
 
         /**
-         * Part of the name is only known at run time ({@code {0}TRIGGERS}, {@code tmp_} and a suffix).
+         * A name that is completed at run time, such as {@code {0}TRIGGERS}. All fragments are in lower case and may be
+         * empty.
          *
-         * @param prefix what the name begins with, in lower case, without schema; may be empty
-         * @param middle the longest part that is known between two that are not, as between marks of quoting; in lower
-         *     case, may be empty
-         * @param suffix what it ends with, in lower case; may be empty
+         * @param prefix the known start of the name, without its schema
+         * @param middle the longest known fragment between two placeholders, such as those for quote characters
+         * @param suffix the known end of the name
          */
         record Partial(String prefix, String middle, String suffix) implements Name {}
     }

@@ -6,26 +6,25 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One write to one table, found in a statement or in something that the statement holds.
+ * One write to one table, found in a statement or in SQL nested in it.
  *
- * <p>A statement that writes several tables (a multi-table update, a TRUNCATE of a list, a chain of CTEs) gives one
- * write for each. All tokens of one write belong to one text, that of {@link #at()}, which may be the body of a routine
- * or a string that is run.
+ * <p>A statement that writes several tables, such as a multi-table UPDATE, yields one write per table. All tokens of a
+ * write belong to the text of {@link #at()}, which may be a routine body or a dynamic SQL string.
  */
 public sealed interface Write {
 
-    /** The tokens of the whole statement that writes, from its verb on; a finding stands at the first of them. */
+    /** Returns the tokens of the writing statement, starting at its verb. Findings are reported at the first token. */
     Tokens at();
 
     WriteScope surroundings();
 
-    /** A write whose table is named. */
+    /** A write with a target table. */
     sealed interface ToTable extends Write {
         Target target();
     }
 
     /**
-     * UPDATE in all its forms.
+     * Any form of UPDATE.
      *
      * @param others the tables that the statement joins
      */
@@ -38,14 +37,14 @@ public sealed interface Write {
             List<TableReference> others)
             implements ToTable {}
 
-    /** DELETE in all its forms. */
+    /** Any form of DELETE. */
     record Delete(Tokens at, WriteScope surroundings, Target target, Condition condition, List<TableReference> others)
             implements ToTable {}
 
     /**
-     * INSERT, with what it does when the row is there already.
+     * An INSERT, including its action on an existing row.
      *
-     * @param columns the column list, in lower case; empty if there is none
+     * @param columns the column list in lower case; empty if there is none
      */
     record Insert(
             Tokens at,
@@ -57,40 +56,40 @@ public sealed interface Write {
             implements ToTable {}
 
     /**
-     * MERGE with branches.
+     * A MERGE with WHEN branches.
      *
-     * @param source the table or query behind USING
-     * @param on the condition of the join
+     * @param source the table or query after USING
+     * @param on the join condition
      */
     record Merge(
             Tokens at, WriteScope surroundings, Target target, TableReference source, Tokens on, List<Branch> branches)
             implements ToTable {}
 
     /**
-     * A statement that has no place for the predicate: TRUNCATE, REPLACE, COPY … FROM, LOAD DATA, BULK INSERT, SELECT …
-     * INTO, WHERE CURRENT OF, H2's MERGE … KEY.
+     * A write that cannot have an epoch predicate: TRUNCATE, REPLACE, COPY … FROM, LOAD DATA, BULK INSERT, SELECT …
+     * INTO, WHERE CURRENT OF or H2's MERGE … KEY.
      *
-     * @param kind the statement kind as a user calls it
-     * @param copy for a statement that creates the table that it fills, the INSERT that would fill it: if the table
-     *     takes another one's place later, its rows may have brought their epochs along
+     * @param kind the statement kind as shown in messages
+     * @param copy the equivalent INSERT if the statement also creates the table; if that table later replaces a fenced
+     *     one, it shows whether the rows kept their epochs
      */
     public record NeverFenced(Tokens at, WriteScope surroundings, Target target, String kind, Optional<Insert> copy)
             implements ToTable {
 
-        /** A statement that fills a table which is there. */
+        /** Creates a write to an existing table. */
         public NeverFenced(Tokens at, WriteScope surroundings, Target target, String kind) {
             this(at, surroundings, target, kind, Optional.empty());
         }
     }
 
     /**
-     * A write verb beside a table's name, in a statement that cannot be analysed.
+     * A write to a named table whose statement cannot be parsed.
      *
-     * @param why what stands in the way, as the end of "cannot be read: …"
+     * @param why the reason, which completes "cannot be read: …"
      */
     record Unreadable(Tokens at, WriteScope surroundings, Target target, String why) implements ToTable {}
 
-    /** Text that a routine runs and about which nothing is known: {@code EXECUTE p_sql}. */
+    /** Dynamic SQL whose text is unknown, such as {@code EXECUTE p_sql}. */
     record UnknownText(Tokens at, WriteScope surroundings) implements Write {}
 
     /**
@@ -106,16 +105,20 @@ public sealed interface Write {
             parts = List.copyOf(parts);
         }
 
-        /** All of {@code at} is unread. */
+        /** Creates a write of which all of {@code at} is unread. */
         public Unread(Tokens at, WriteScope surroundings, Limit limit) {
             this(at, surroundings, limit, List.of(List.of(at)), false);
         }
     }
 
-    /** Where the rows of an INSERT come from. */
+    /** The source of the rows of an INSERT. */
     sealed interface Source {
 
-        /** VALUES lists, MySQL's SET, DEFAULT VALUES (no rows), a SELECT without FROM: one list of expressions each. */
+        /**
+         * Rows given as expressions: a VALUES list, MySQL's SET, DEFAULT VALUES (no rows), or a SELECT without FROM.
+         *
+         * @param query the SELECT, if the rows come from one
+         */
         record Values(List<List<Tokens>> rows, Optional<Tokens> query) implements Source {
 
             public Values(List<List<Tokens>> rows) {
@@ -124,12 +127,12 @@ public sealed interface Write {
         }
 
         /**
-         * A query.
+         * A source query.
          *
-         * @param items the expressions of its select list; empty if there is a star or the list cannot be told apart
+         * @param items the expressions of its select list; empty if it has a star or its branches differ
          * @param from the tables that it reads
-         * @param apart whether the rows are made of other values than the select list's, so that {@code items} are
-         *     those
+         * @param apart whether {@code items} are separate values that replace the select list, as in Oracle's INSERT
+         *     ALL
          */
         record Query(Tokens query, List<Tokens> items, List<TableReference> from, boolean apart) implements Source {
 
@@ -138,7 +141,7 @@ public sealed interface Write {
                 from = List.copyOf(from);
             }
 
-            /** A query whose select list is the rows. */
+            /** Creates a source whose select list is inserted directly. */
             public Query(Tokens query, List<Tokens> items, List<TableReference> from) {
                 this(query, items, from, false);
             }
@@ -146,11 +149,10 @@ public sealed interface Write {
     }
 
     /**
-     * MySQL's name for the incoming row: {@code VALUES (…) AS new (s, q)}.
+     * MySQL's alias for the incoming row: {@code VALUES (…) AS new (s, q)}.
      *
      * @param name in lower case
-     * @param renamed what it calls the columns of the insert, in their order and in lower case; empty if it leaves them
-     *     their names
+     * @param renamed the aliases of the inserted columns, in order and in lower case; empty if there are none
      */
     record RowAlias(String name, List<String> renamed) {
 
@@ -158,25 +160,25 @@ public sealed interface Write {
             renamed = List.copyOf(renamed);
         }
 
-        /** What it calls the columns that are inserted. */
+        /** Returns the names of the inserted columns under this alias. */
         public List<String> columns(List<String> inserted) {
             return renamed.isEmpty() ? inserted : renamed;
         }
 
-        /** What it calls one of the columns that are inserted. */
+        /** Returns the name of one inserted column under this alias. */
         public String nameOf(String column, List<String> inserted) {
             int index = inserted.indexOf(column);
             return index < 0 || index >= renamed.size() ? column : renamed.get(index);
         }
     }
 
-    /** What an INSERT does with a row that is there already. */
+    /** The action of an INSERT when the row already exists. */
     sealed interface OnExisting {
 
-        /** It fails. */
+        /** The insert fails with a duplicate key. */
         record Fails() implements OnExisting {}
 
-        /** {@code ON CONFLICT DO NOTHING}, {@code INSERT IGNORE}: it leaves the row alone. */
+        /** The existing row is left unchanged: {@code ON CONFLICT DO NOTHING} or {@code INSERT IGNORE}. */
         record Keeps() implements OnExisting {}
 
         /**
@@ -187,9 +189,9 @@ public sealed interface Write {
         record Updates(String incoming, List<Assignment> assignments, Condition condition) implements OnExisting {}
 
         /**
-         * {@code ON DUPLICATE KEY UPDATE}: no condition; assigned from left to right.
+         * {@code ON DUPLICATE KEY UPDATE}, which has no condition and assigns from left to right.
          *
-         * @param incoming what the incoming row is called, if it has a name besides {@code VALUES(column)}
+         * @param incoming the alias of the incoming row, if any; {@code VALUES(column)} also refers to that row
          */
         record Assigns(Optional<RowAlias> incoming, List<Assignment> assignments) implements OnExisting {}
     }
@@ -197,7 +199,7 @@ public sealed interface Write {
     /** A branch of a MERGE that writes. */
     sealed interface Branch {
 
-        /** {@code WHEN MATCHED [AND …] THEN UPDATE SET … [WHERE …]}; the condition holds both. */
+        /** {@code WHEN MATCHED [AND …] THEN UPDATE SET … [WHERE …]}. The condition combines the AND and WHERE parts. */
         record Updates(Condition condition, List<Assignment> assignments) implements Branch {}
 
         /**

@@ -7,14 +7,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Where in the text a write stands.
+ * The context of a write: its enclosing script or routine, and the variables in scope.
  *
- * @param kind what runs it
- * @param variables what the names there hold
+ * @param kind the kind of enclosing code
+ * @param variables which variables may hold the claim's epoch
  * @param firesOn for a trigger or rule, the table whose change fires it
- * @param routine the name of the routine, trigger, rule or view that holds it, as written
- * @param loops the rows that loops in the code have gone through, each by the name of its variable
- * @param boundElsewhere whether it is text that other code runs and binds: a parameter more would have no value
+ * @param routine the name of the enclosing routine, trigger, rule or view, as written
+ * @param loops the rows of preceding loops, each under the name of its loop variable
+ * @param boundElsewhere whether the write is dynamic SQL whose caller binds its parameters, so that a fix cannot add
+ *     one
  */
 public record WriteScope(
         Kind kind,
@@ -28,32 +29,32 @@ public record WriteScope(
         loops = List.copyOf(loops);
     }
 
-    /** Deeper than anybody puts loops into loops; of more, the last ones count. */
+    /** The limit on tracked loops. Beyond it, the oldest are forgotten. */
     private static final int MOST_LOOPS = 8;
 
-    /** A place without variables. */
+    /** Creates a scope without variables. */
     public WriteScope(Kind kind, Optional<TableName> firesOn, Optional<String> routine) {
         this(kind, Variables.NONE, firesOn, routine, List.of(), false);
     }
 
-    /** What runs a write. */
+    /** The kind of code that contains a write. */
     public enum Kind {
         /** The script itself, or an anonymous block in it ({@code DO}, {@code BEGIN … END;}). */
         SCRIPT,
         /** A function, procedure, package, or prepared statement with parameters of its own. */
         ROUTINE,
-        /** A trigger, or a function that returns one. */
+        /** A trigger or a trigger function. */
         TRIGGER,
         /** A PostgreSQL rule. */
         RULE
     }
 
-    /** The same place, with what is known of the variables there. */
+    /** Returns a copy with the given variables. */
     public WriteScope with(Variables known) {
         return new WriteScope(kind, known, firesOn, routine, loops, boundElsewhere);
     }
 
-    /** The same place, where a loop goes through rows. */
+    /** Returns a copy that also has the variable of a loop over {@code rows}. */
     public WriteScope looping(TableReference rows) {
         List<TableReference> all = new ArrayList<>(loops);
         all.removeIf(other -> other.alias().equals(rows.alias()));
@@ -62,7 +63,7 @@ public record WriteScope(
         return new WriteScope(kind, variables, firesOn, routine, last, boundElsewhere);
     }
 
-    /** The same place, for text that other code runs. */
+    /** Returns a copy for dynamic SQL executed in this scope. */
     public WriteScope inExecutedText() {
         return new WriteScope(kind, variables, firesOn, routine, loops, true);
     }

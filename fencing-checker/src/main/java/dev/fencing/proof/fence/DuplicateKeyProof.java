@@ -16,9 +16,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The proof for MySQL's {@code ON DUPLICATE KEY UPDATE}, which has no condition: each assignment must keep the old
- * value unless the fence holds, and since assignments are made from left to right, the epoch must change last (MySQL
- * manual, "INSERT ... ON DUPLICATE KEY UPDATE").
+ * Proves MySQL's {@code ON DUPLICATE KEY UPDATE}, which has no WHERE clause. Each assignment must keep the old value
+ * unless the epoch predicate holds. The epoch must be assigned last, because MySQL evaluates assignments from left to
+ * right (MySQL manual, "INSERT ... ON DUPLICATE KEY UPDATE").
  */
 final class DuplicateKeyProof {
 
@@ -34,7 +34,7 @@ final class DuplicateKeyProof {
         this.facts = new EpochBoundsInference(scope);
     }
 
-    /** A value that an assignment may store, what is known of the rows where it does, and which rows these are. */
+    /** A new value that an assignment may store, with the epoch bounds and the set of rows in which it does. */
     private record Change(Tokens value, EpochBounds facts, Reach reach) {}
 
     Verdict verdict(List<Assignment> assignments) {
@@ -98,10 +98,10 @@ final class DuplicateKeyProof {
         return epoch.stream().anyMatch(e -> e.reach().covers(change.reach(), change.facts()));
     }
 
-    /** What is known of a row on the way to a value. */
+    /** The facts and conditions accumulated from the enclosing CASE branches. */
     private record Known(EpochBounds facts, Reach reach) {}
 
-    /** The values other than the old one that the expression may give. */
+    /** Returns the possible results of the expression, other than the column's old value. */
     private List<Change> changes(Tokens value, String column, Known known, int depth) {
         Tokens inner = TermParser.withoutParentheses(value);
         if (keeps(inner, column)) {
@@ -133,7 +133,7 @@ final class DuplicateKeyProof {
                 known.facts().and(facts.whereNot(condition)), known.reach().whereNot(condition));
     }
 
-    /** {@code GREATEST(epoch, token)}: the epoch never moves backwards, and is the token where it was older. */
+    /** Recognises {@code GREATEST(epoch, :epoch)}, which stores the claim's epoch only in rows with an older one. */
     private Optional<Change> newest(Tokens value, String column) {
         TokenCursor cursor = TokenCursor.of(value);
         if (!column.equals(table.epochColumn())
@@ -154,7 +154,9 @@ final class DuplicateKeyProof {
         return Optional.of(new Change(other, facts.older(other), Reach.ofNewer(other)));
     }
 
-    /** Whether the expression is the column's old value; {@code LAST_INSERT_ID(id)} is that as well. */
+    /**
+     * Whether the expression is the column's old value. {@code LAST_INSERT_ID(id)} returns its argument, so it counts.
+     */
     private boolean keeps(Tokens value, String column) {
         Tokens inner = TermParser.withoutParentheses(value);
         if (inner.is(0, "LAST_INSERT_ID") && inner.is(1, "(")) {

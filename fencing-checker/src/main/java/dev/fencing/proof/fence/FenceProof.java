@@ -11,19 +11,16 @@ import dev.fencing.write.TableReference;
 import dev.fencing.write.Write;
 import java.util.List;
 
-/**
- * Decides whether a write to a fenced table is fenced: whether it can only touch rows of an older epoch, and leaves its
- * own in them.
- */
+/** Proves that a write is fenced: it changes only rows with an older epoch, and stores the claim's epoch in them. */
 public final class FenceProof {
 
     private FenceProof() {}
 
     /**
-     * The verdict on one write.
+     * Returns the verdict on one write.
      *
      * @param table the fenced table that it writes
-     * @param declarations all declared tables, among them the ones that the statement reads
+     * @param declarations all declared tables, including those that the statement reads
      */
     public static Verdict prove(Write.ToTable write, FencedTable table, ProofRules rules, Declarations declarations) {
         if (write instanceof Write.Update update) {
@@ -48,13 +45,13 @@ public final class FenceProof {
         return Scope.of(write, table.epochColumn(), table.sequenceColumn(), others, rules);
     }
 
-    /** The verdict on an update of rows of which these facts are known. */
+    /** Returns the verdict on an update whose condition implies {@code facts}. */
     static Verdict update(Scope scope, EpochBounds facts, List<Assignment> assignments, FencedTable table) {
         PredicateResult fence = PredicateResult.of(facts, table);
         return fence.holds() ? new StoredEpoch(scope, fence).verdict(assignments) : fence.missing();
     }
 
-    /** The verdict on the removal of rows of which these facts are known. */
+    /** Returns the verdict on a delete whose condition implies {@code facts}. */
     static Verdict delete(EpochBounds facts, FencedTable table) {
         PredicateResult fence = PredicateResult.of(facts, table);
         return fence.holds() ? new Verdict.Fenced(fence.uses()) : fence.missing();

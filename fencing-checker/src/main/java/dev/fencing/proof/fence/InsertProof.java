@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The proof for INSERT in all its forms: the rows that it adds, and the rows that it finds in their place. */
+/** Proves an INSERT: both the rows that it adds and, for an upsert, the existing rows that it updates. */
 public final class InsertProof {
 
     private final Write.Insert insert;
@@ -96,7 +96,9 @@ public final class InsertProof {
                 : branches;
     }
 
-    /** {@code SELECT *} of rows that the statement itself makes up gives their columns. */
+    /**
+     * Expands {@code SELECT *} over a derived table with known columns into one row of values per row of that table.
+     */
     private static List<Select> expandStar(Select select, List<TableReference> from) {
         List<TableReference.Column> columns =
                 select.values().isEmpty() && from.size() == 1 ? from.get(0).columns() : List.of();

@@ -21,13 +21,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The rows of an insert, and whether each of them carries an epoch that it may have.
+ * Checks that each inserted row has a valid epoch.
  *
  * @param table the fenced table
- * @param scope what the names in the values stand for
- * @param columns the columns that are given a value
- * @param rows the values; for a query, one row for each of its branches
- * @param fresh whether the rows are new for certain rather than copied from rows that may have a history
+ * @param scope resolves the names in the values
+ * @param columns the inserted columns
+ * @param rows the inserted values; a query has one row per branch
+ * @param fresh whether the rows are certainly new, and not copies of rows that may already have an epoch
  */
 public record InsertedRows(
         FencedTable table,
@@ -56,12 +56,12 @@ public record InsertedRows(
         return Verdicts.gravest(verdicts);
     }
 
-    /** For each column its value in every row, as far as those can be told apart. */
+    /** Returns each column's values across all rows, or an empty map if a row's values are unknown. */
     public Map<String, List<Tokens>> values() {
         return valuesOf(columns);
     }
 
-    /** The same where the statement calls the columns by other names. */
+    /** Like {@link #values()}, but under other column names, such as those of a row alias. */
     Map<String, List<Tokens>> valuesOf(List<String> names) {
         return values(names, rows);
     }
@@ -107,12 +107,15 @@ public record InsertedRows(
                 "it sets " + table.epochColumn() + " to " + value.tokens().asWritten() + ", which is " + value.kind());
     }
 
-    /** The column of a row that the query only reads where it is equal to a token: the arbiter's, of this claim. */
+    /**
+     * Accepts a source column that the query's WHERE requires to equal the claim's epoch, such as that of the claim
+     * table.
+     */
     private Optional<Verdict> pinned(Select row, Term.Column column) {
         if (row.where().isEmpty() || column.qualifiers().size() > 1) {
             return Optional.empty();
         }
-        // Of several tables only one has a column that stands there without a qualifier.
+        // An unqualified column belongs to exactly one source table, so its qualifier is not needed.
         Optional<String> only =
                 scope.others().size() == 1 ? Scope.exposedName(scope.others().get(0)) : Optional.empty();
         Scope reading = new Scope(
@@ -127,7 +130,10 @@ public record InsertedRows(
                 .where(row.where()).equal().values().stream().findFirst().map(Verdict.Fenced::new);
     }
 
-    /** Whether a row's epoch comes along with the rest of it. The arbiter's epoch is nobody's history. */
+    /**
+     * Whether the epoch is copied from the same column of a source row. A claim table's epoch does not count, because
+     * it is not the epoch of the copied data.
+     */
     private boolean isSameColumnOfSource(Term.Column column) {
         return column.name().equals(table.epochColumn())
                 && scope.others().stream()

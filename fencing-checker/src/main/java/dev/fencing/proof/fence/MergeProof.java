@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The proof for MERGE: each of its branches must be fenced on its own. */
+/** Proves a MERGE. Each of its branches must be fenced on its own. */
 public final class MergeProof {
 
     private final Write.Merge merge;
@@ -43,7 +43,7 @@ public final class MergeProof {
                 verdicts.add(FenceProof.update(scope, updated, updates.assignments(), table));
             } else if (branch instanceof Write.Branch.Deletes deletes) {
                 EpochBounds deleted = facts.where(deletes.condition()).and(matched);
-                // Oracle deletes only rows that the branch before has updated.
+                // Oracle deletes only rows that the preceding UPDATE branch has updated.
                 verdicts.add(FenceProof.delete(deletesUpdated() ? deleted.and(updated) : deleted, table));
             } else if (branch instanceof Write.Branch.Inserts inserts) {
                 verdicts.add(inserted(inserts));
@@ -63,7 +63,7 @@ public final class MergeProof {
                 .verdict();
     }
 
-    /** Whether the source's rows are made up by the statement itself. */
+    /** Whether the source reads no table, so that its rows are new. */
     private boolean isFresh() {
         Optional<List<Select>> source = merge.source().query().map(Query::of).flatMap(Query::knownBranches);
         return source.isPresent()
@@ -79,9 +79,7 @@ public final class MergeProof {
         return false;
     }
 
-    /**
-     * Whether there is a branch for rows that the join condition does not hold for, other than one that does nothing.
-     */
+    /** Whether the MERGE has a NOT MATCHED branch other than DO NOTHING. */
     public static boolean hasUnmatched(Tokens statement) {
         for (int i = 0; i + 1 < statement.size(); i++) {
             if (statement.is(i, "NOT") && statement.is(i + 1, "MATCHED")) {

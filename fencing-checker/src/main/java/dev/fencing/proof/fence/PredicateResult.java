@@ -11,11 +11,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * How far a condition fences a write.
+ * Whether a condition is a sufficient epoch predicate for a table.
  *
- * @param table the table that is written
- * @param facts what is known where the condition holds
- * @param proved for each token that proves the fence, the bound that it sets
+ * @param table the written table
+ * @param facts the bounds that the condition implies
+ * @param proved the sufficient bounds, by {@link EpochRef#key()}
  */
 record PredicateResult(FencedTable table, EpochBounds facts, Map<String, Bound> proved) {
 
@@ -29,19 +29,21 @@ record PredicateResult(FencedTable table, EpochBounds facts, Map<String, Bound> 
         return new PredicateResult(table, facts, proved);
     }
 
-    /** Whether only rows of an older epoch are let in. */
+    /** Whether the condition admits only rows that the claim may overwrite. */
     boolean holds() {
         return facts.isNull() || !proved.isEmpty();
     }
 
-    /** The tokens that the proof rests on; one proof is enough. */
+    /**
+     * Returns the occurrences of the claim's epoch in the first sufficient bound. One bound is enough for the proof.
+     */
     List<TokenUse> uses() {
         return facts.isNull() || proved.isEmpty()
                 ? List.of()
                 : proved.values().iterator().next().uses();
     }
 
-    /** What to say if the fence does not hold. */
+    /** Returns the verdict that explains why the predicate is insufficient. */
     Verdict missing() {
         Optional<Bound> bound = facts.anyValue();
         if (bound.isPresent() && bound.get().culprit().isPresent() && suffices(bound.get(), table)) {

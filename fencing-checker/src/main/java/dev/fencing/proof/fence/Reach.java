@@ -11,11 +11,11 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * The rows in which a conditional assignment changes its column, so that it can be told whether the epoch changes in
+ * The set of rows in which a conditional assignment changes its column. It is used to check that the epoch changes in
  * every row in which another column does.
  *
- * @param steps the conditions on the way to the value, as text that is equal for equal conditions
- * @param everyOlderRow whether every row whose epoch is older, and not NULL, is among them
+ * @param steps the enclosing conditions, normalised so that equal conditions have equal text
+ * @param everyOlderRow whether the set includes every row with an older, non-null epoch
  */
 record Reach(List<String> steps, boolean everyOlderRow) {
 
@@ -23,30 +23,30 @@ record Reach(List<String> steps, boolean everyOlderRow) {
         steps = List.copyOf(steps);
     }
 
-    /** All rows. */
+    /** Returns the set of all rows. */
     static Reach everywhere() {
         return new Reach(List.of(), true);
     }
 
-    /** The rows that {@code GREATEST(epoch, value)} changes. */
+    /** Returns the rows that {@code GREATEST(epoch, value)} changes. */
     static Reach ofNewer(Tokens value) {
         return new Reach(List.of("GREATEST " + value.asWritten()), true);
     }
 
-    /** The rows of this reach that the condition holds for. */
+    /** Returns the subset in which the condition is true. */
     Reach where(Tokens condition) {
         return step("", condition);
     }
 
-    /** The rows of this reach that the condition does not hold for, or whose values leave it unknown. */
+    /** Returns the subset in which the condition is false or NULL. */
     Reach whereNot(Tokens condition) {
         return step("NOT ", condition);
     }
 
     /**
-     * Whether every row of {@code other} is among these.
+     * Whether this set includes every row of {@code other}.
      *
-     * @param known what is known of the other's rows, their epoch being older or equal
+     * @param known the facts about the other rows, whose epoch is at most the claim's
      */
     boolean covers(Reach other, EpochBounds known) {
         return steps.equals(other.steps) || steps.isEmpty() || (everyOlderRow && known.isNotNull());
@@ -62,7 +62,7 @@ record Reach(List<String> steps, boolean everyOlderRow) {
         return new Reach(longer, steps.isEmpty() && isOneComparison(inner));
     }
 
-    /** A comparison that proves the fence and has no other part holds for every older epoch. */
+    /** Whether the condition is a single inequality. If that is an epoch predicate, it holds for every older epoch. */
     private static boolean isOneComparison(Tokens condition) {
         List<String> comparisons = List.of("<", "<=", ">", ">=");
         return condition.list().stream()

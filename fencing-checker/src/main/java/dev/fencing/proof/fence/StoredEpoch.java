@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Decides whether a fenced update leaves its own epoch in the row, so that the next stale writer is kept out. */
+/** Checks that an update stores the claim's epoch in the row, so that a later stale write is rejected. */
 public final class StoredEpoch {
 
     private final Scope scope;
@@ -32,12 +32,12 @@ public final class StoredEpoch {
         this.values = new OperandParser(scope);
     }
 
-    /** The verdict on the assignments of an update whose condition proves the fence. */
+    /** Returns the verdict on the assignments of an update whose epoch predicate is already proved. */
     Verdict verdict(List<Assignment> assignments) {
         List<Assignment> epochs =
                 assignments.stream().filter(a -> sets(a, scope.epoch())).toList();
         if (epochs.isEmpty()) {
-            // A row that already has the token was stamped by this execution, so there is nothing to store.
+            // A row that already has the claim's epoch was stamped by this execution, so there is nothing to store.
             Optional<List<TokenUse>> stamped =
                     fence.facts().equal().values().stream().findFirst();
             if (stamped.isPresent()
@@ -48,7 +48,7 @@ public final class StoredEpoch {
             }
             return notAdvanced("it compares " + scope.epoch() + " but does not set it");
         }
-        // Databases that take several assignments to one column differ in which of them counts: all must be right.
+        // If a column is assigned twice, databases differ in which assignment wins, so all must be correct.
         Set<TokenUse> uses = new LinkedHashSet<>();
         for (Assignment epoch : epochs) {
             Verdict verdict = stored(epoch, assignments);
@@ -104,7 +104,10 @@ public final class StoredEpoch {
                 Stream.concat(bound.uses().stream(), stored.stream()).toList());
     }
 
-    /** {@code GREATEST(epoch, :token)} is the token where the row's epoch is known to be at most that, and not NULL. */
+    /**
+     * Reduces {@code GREATEST(epoch, :epoch)} to the claim's epoch if the row's epoch is known to be non-null and not
+     * greater.
+     */
     private Optional<EpochRef> newest(Operand value) {
         if (!(value.term() instanceof Term.Call call)
                 || !call.name().equals("greatest")

@@ -14,17 +14,20 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Tells whether a query reads no table, so that its rows are new: {@code FROM generate_series(1, 100)}, {@code FROM
- * (VALUES …)}, {@code FROM dual}.
+ * Determines whether a query reads no table, so that its rows are new. Examples are {@code FROM generate_series(1,
+ * 100)}, {@code FROM (VALUES …)} and {@code FROM dual}.
  */
 final class TablelessQuery {
 
-    /** Tables of one row that a SELECT names where the grammar wants a FROM. */
+    /** The one-row dummy tables of databases whose SELECT requires a FROM clause. */
     private static final Set<String> DUMMIES = Set.of("dual", "sysdummy1", "rdb$database");
 
     private static final Set<String> SERIES = Set.of("generate_series", "system_range");
 
-    /** Functions that take a value apart: its rows may have a history if it comes from outside. */
+    /**
+     * Functions that unpack a value. Their rows are new only if the value is a literal, because a parameter may carry
+     * copied rows.
+     */
     private static final Set<String> FUNCTIONS = Set.of(
             "unnest",
             "json_array_elements",
@@ -42,15 +45,15 @@ final class TablelessQuery {
             "openjson",
             "string_split");
 
-    /** Queries in queries, deeper than anybody writes them. */
+    /** The nesting limit for subqueries. A deeper query is assumed to read a table. */
     private static final int DEEPEST = 8;
 
     private final List<TableReference> sources;
 
-    /** The queries that have been looked into; one that reads itself adds nothing by that. */
+    /** The results for CTEs. A CTE counts as tableless while it is being checked, because recursion adds no table. */
     private final Map<String, Boolean> queries = new HashMap<>();
 
-    /** @param sources what the statement reads, its WITH queries among them */
+    /** @param sources the tables that the statement reads, including its CTEs */
     TablelessQuery(List<TableReference> sources) {
         this.sources = sources;
     }
@@ -76,7 +79,7 @@ final class TablelessQuery {
         };
     }
 
-    /** Whether only constants stand there, with their types. */
+    /** Whether the arguments consist only of literals, array constructors and casts. */
     private static boolean isConstant(Tokens arguments) {
         for (int i = 0; i < arguments.size(); i++) {
             Token token = arguments.get(i);
@@ -92,7 +95,7 @@ final class TablelessQuery {
         return true;
     }
 
-    /** Whether the name stands for a query that makes its rows up. */
+    /** Whether the name refers to a CTE or derived table that reads no table. */
     private boolean isTablelessCte(String name, int depth) {
         Boolean known = queries.putIfAbsent(name, true);
         if (known == null) {

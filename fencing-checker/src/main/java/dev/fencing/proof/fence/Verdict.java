@@ -8,9 +8,10 @@ import java.util.List;
 public sealed interface Verdict {
 
     /**
-     * The condition proves the fence and the epoch is stored.
+     * The write has an epoch predicate and stores the epoch.
      *
-     * @param uses every token that the proof rests on, so that a caller who knows what is bound to it can check that
+     * @param uses each occurrence of the claim's epoch that the proof depends on, so that a caller can check what is
+     *     bound to it
      */
     record Fenced(List<TokenUse> uses) implements Verdict {
         public Fenced {
@@ -21,10 +22,10 @@ public sealed interface Verdict {
     /** The condition does not imply that the row's epoch is older. {@code why} completes "… because …". */
     record MissingPredicate(String why) implements Verdict {}
 
-    /** The condition would prove the fence, or the epoch would be stored, if only the value were a token. */
+    /** The write would be fenced if {@code value}, which it compares or stores, were the claim's epoch. */
     record NotFromClaim(Tokens value, String why) implements Verdict {}
 
-    /** The predicate is there, and the new epoch is not stored; or an insert leaves it out. */
+    /** An update has the predicate but does not store the new epoch, or an insert omits the epoch. */
     record NotAdvanced(String why, List<TokenUse> uses) implements Verdict {
         public NotAdvanced {
             uses = List.copyOf(uses);
@@ -32,13 +33,13 @@ public sealed interface Verdict {
     }
 
     /**
-     * A parameter or name that stands for the claim's epoch.
+     * An occurrence of a parameter or variable that must hold the claim's epoch.
      *
-     * @param token where it stands in the write's text
+     * @param token its position in the write's SQL
      */
     record TokenUse(Token token, Role role) {
 
-        /** What the statement does with it. */
+        /** How the statement uses the epoch. */
         public enum Role {
             COMPARED,
             STORED

@@ -5,7 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Makes one verdict of several: a write has one finding, and the gravest comes first. */
+/** Combines several verdicts into the most severe one, because a write has only one finding. */
 final class Verdicts {
 
     private Verdicts() {}

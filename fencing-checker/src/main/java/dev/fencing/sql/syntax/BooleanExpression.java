@@ -4,7 +4,7 @@ import dev.fencing.sql.Tokens;
 import java.util.List;
 import java.util.Optional;
 
-/** A condition, taken apart down to the comparisons. Their operands are still text. */
+/** A condition, parsed down to its comparisons. Their operands remain tokens. */
 public sealed interface BooleanExpression {
 
     /**
@@ -24,9 +24,9 @@ public sealed interface BooleanExpression {
     }
 
     /**
-     * All parts hold.
+     * A conjunction.
      *
-     * @param certain whether it is a conjunction in every database ({@code &&} is one in MySQL alone)
+     * @param certain false if it uses {@code &&}, which means AND only in MySQL
      */
     record And(List<BooleanExpression> parts, boolean certain) implements BooleanExpression {
         public And {
@@ -35,9 +35,9 @@ public sealed interface BooleanExpression {
     }
 
     /**
-     * One of the parts holds.
+     * A disjunction.
      *
-     * @param certain whether it is a disjunction in every database ({@code ||} is one in MySQL alone)
+     * @param certain false if it uses {@code ||}, which means OR only in MySQL
      */
     record Or(List<BooleanExpression> parts, boolean certain) implements BooleanExpression {
         public Or {
@@ -47,19 +47,19 @@ public sealed interface BooleanExpression {
 
     record Not(BooleanExpression part) implements BooleanExpression {}
 
-    /** {@code (…) IS TRUE}, {@code (…) IS NOT FALSE}, … */
+    /** A truth test such as {@code (…) IS TRUE} or {@code (…) IS NOT FALSE}. */
     record Is(BooleanExpression part, boolean truth, boolean negated) implements BooleanExpression {}
 
     record Comparison(Tokens left, Operator operator, Tokens right) implements BooleanExpression {}
 
     /**
-     * {@code a IS [NOT] DISTINCT FROM b}: a comparison that is never unknown, and so says nothing of NULL.
+     * The null-safe comparison {@code a IS [NOT] DISTINCT FROM b}, whose result is never NULL.
      *
-     * @param equal whether it asks for the same value ({@code NOT})
+     * @param equal whether it tests for equality ({@code IS NOT DISTINCT})
      */
     record Distinction(Tokens left, Tokens right, boolean equal) implements BooleanExpression {
 
-        /** The comparison that has the same truth where neither side is NULL. */
+        /** Returns the comparison that is equivalent if neither operand is NULL. */
         public Comparison asComparison(boolean same) {
             return new Comparison(left, same ? Operator.EQUAL : Operator.DIFFERENT, right);
         }
@@ -70,13 +70,13 @@ public sealed interface BooleanExpression {
     record Between(Tokens operand, Tokens low, Tokens high, boolean negated) implements BooleanExpression {}
 
     /**
-     * Anything else: all that is known of it is its place.
+     * Any other condition. It proves nothing.
      *
-     * @param why if it is more than a condition of another kind, what is wrong with it
+     * @param why the reason to report if the condition is malformed or unsafe, and not merely unsupported
      */
     record Opaque(Tokens tokens, Optional<String> why) implements BooleanExpression {}
 
-    /** How two values are compared. */
+    /** A comparison operator. */
     enum Operator {
         LESS,
         LESS_OR_EQUAL,
@@ -85,7 +85,7 @@ public sealed interface BooleanExpression {
         GREATER_OR_EQUAL,
         GREATER;
 
-        /** What holds exactly if this one does not, provided that neither side is NULL. */
+        /** Returns the opposite operator, which is exact if neither operand is NULL. */
         public Operator negated() {
             return switch (this) {
                 case LESS -> GREATER_OR_EQUAL;
@@ -97,7 +97,7 @@ public sealed interface BooleanExpression {
             };
         }
 
-        /** The same comparison with its sides exchanged. */
+        /** Returns the operator for swapped operands. */
         public Operator mirrored() {
             return switch (this) {
                 case LESS -> GREATER;

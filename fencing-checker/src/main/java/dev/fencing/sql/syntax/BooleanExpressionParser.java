@@ -162,7 +162,7 @@ final class BooleanExpressionParser {
         return between >= 0 ? between(from, between, to) : distinct(from, to).orElseGet(() -> nullTest(from, to));
     }
 
-    /** {@code a IS [NOT] DISTINCT FROM b} */
+    /** Parses {@code a IS [NOT] DISTINCT FROM b}. */
     private Optional<BooleanExpression> distinct(int from, int to) {
         int distinct = tokens.find(from, to, "DISTINCT");
         boolean negated = tokens.is(distinct - 1, "NOT");
@@ -198,14 +198,14 @@ final class BooleanExpressionParser {
         return opaque(from, to);
     }
 
-    /** Whether the tokens are one pair of parentheses and what lies in it. */
+    /** Whether the range is enclosed in one pair of parentheses. */
     private boolean isGroup(int from, int to) {
         return from < to && tokens.is(from, "(") && tokens.groupEnd(from) == to - 1;
     }
 
     /**
-     * Whether text that is only known at run time may end the operand that it stands in and bring an OR with it. An
-     * operand beside an operator ({@code quantity = }…) is taken for a value.
+     * Whether a hole at this level may add an OR to the condition. A hole next to an operator, as in {@code quantity =
+     * <hole>}, is assumed to be a value.
      */
     private boolean mayInjectOr(int from, int to) {
         int betweens = 0;
@@ -235,7 +235,7 @@ final class BooleanExpressionParser {
         return false;
     }
 
-    /** Whether the token continues the name before it: {@code stock_} and a hole. */
+    /** Whether the token is part of the same name as the previous one, such as a hole after {@code stock_}. */
     private boolean continuesName(int index) {
         Token before = tokens.get(index - 1);
         Token token = tokens.get(index);

@@ -84,7 +84,7 @@ final class NameParser {
         };
     }
 
-    /** A name of holes and words side by side, the first hole at {@code at}. */
+    /** Parses a name made of adjacent placeholders and words, whose first placeholder is at {@code at}. */
     private static Part holes(TokenCursor code, int at, String prefix) {
         Optional<NamePiece> next = NamePiece.at(code, at);
         String middle = "";
@@ -111,8 +111,8 @@ final class NameParser {
     }
 
     /**
-     * Where {@code ${…}}, {@code $(…)}, {@code {0}}, {@code #{…}} or a hole begins within a quoted name; negative if
-     * none does.
+     * Returns the offset of the first hole or placeholder in a quoted name, or -1. Placeholders include {@code ${…}},
+     * {@code $(…)}, {@code {0}} and {@code #{…}}.
      */
     private static int firstHole(String name) {
         for (int i = 0; i < name.length(); i++) {
@@ -141,7 +141,7 @@ final class NameParser {
         return last < 0 ? name.length() : last + 1;
     }
 
-    /** Whether {@code %s} or {@code %1$s} begins there. */
+    /** Whether {@code %s} or {@code %1$s} begins at the offset. */
     private static boolean isFormat(String name, int at) {
         return name.startsWith("%s", at) || name.startsWith("%S", at) || name.startsWith("$s", at + 2);
     }

@@ -5,15 +5,15 @@ import dev.fencing.sql.TokenKind;
 import java.util.Optional;
 
 /**
- * One piece of a table's name that is put together at run time.
+ * One fragment of a name that is assembled at run time.
  *
- * @param open whether it puts text in place that nobody knows yet
- * @param text what is known of it: all of it, or what stands behind the unknown part
- * @param end where it ends
+ * @param open whether it contains a placeholder
+ * @param text the literal text: the whole fragment, or the part after the placeholder
+ * @param end the index after the fragment
  */
 record NamePiece(boolean open, String text, int end) {
 
-    /** The piece that begins at {@code at}, if one does. */
+    /** Parses the fragment that begins at {@code at}. */
     static Optional<NamePiece> at(TokenCursor code, int at) {
         if (ObjectName.isPlaceholder(code, at)) {
             return Optional.of(new NamePiece(true, dotted(code, at), at + 1));
@@ -30,8 +30,8 @@ record NamePiece(boolean open, String text, int end) {
     }
 
     /**
-     * {@code %s} and {@code %1$s} of {@code String.format}, where its pattern is kept to be filled in later. The word
-     * that follows without a space is one with it to the reader of tokens.
+     * Parses {@code %s} or {@code %1$s} in a pattern for {@code String.format}. The lexer joins the {@code s} and any
+     * letters after it into one token.
      */
     private static Optional<NamePiece> format(TokenCursor code, int at) {
         int conversion = at + 1;
@@ -51,7 +51,7 @@ record NamePiece(boolean open, String text, int end) {
                 : Optional.empty();
     }
 
-    /** A template's {@code <name>}. */
+    /** Parses a template placeholder, {@code <name>}. */
     private static Optional<NamePiece> template(TokenCursor code, int at) {
         boolean closes = code.isKind(at + 1, TokenKind.WORD)
                 && code.is(at + 2, ">")
@@ -60,7 +60,7 @@ record NamePiece(boolean open, String text, int end) {
         return closes ? Optional.of(new NamePiece(true, "", at + 3)) : Optional.empty();
     }
 
-    /** psql's {@code :schema.table} reads as one parameter: the table is what follows the last full stop. */
+    /** Returns the table of psql's {@code :schema.table}, which the lexer reads as one parameter. */
     private static String dotted(TokenCursor code, int at) {
         Token token = code.get(at);
         boolean colon = token.kind() == TokenKind.PARAMETER && code.firstCharacter(at) == ':';

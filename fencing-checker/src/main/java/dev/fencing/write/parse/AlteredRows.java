@@ -4,11 +4,11 @@ import dev.fencing.sql.syntax.TokenCursor;
 import java.util.Optional;
 
 /**
- * Reads the actions of an ALTER TABLE that take rows out of a table or bring others in: a partition that is emptied,
- * dropped or changed for another table, and a file that takes the place of the table's own.
+ * Parses the ALTER TABLE actions that remove or replace rows: truncating, dropping or exchanging a partition, and
+ * discarding or importing a tablespace.
  *
- * <p>PostgreSQL's ATTACH and DETACH, and MariaDB's CONVERT, are none of them: the rows stay in their table, which
- * begins or ceases to be a part of another.
+ * <p>PostgreSQL's ATTACH and DETACH and MariaDB's CONVERT are not writes. The rows stay in their table, which only
+ * becomes or stops being a partition.
  */
 final class AlteredRows {
 
@@ -26,7 +26,7 @@ final class AlteredRows {
         this.table = table;
     }
 
-    /** Notes the writes of the ALTER TABLE at {@code verb}; {@code kind} is where TABLE stands. */
+    /** Adds the writes of the ALTER TABLE at {@code verb}. {@code kind} is the index of the keyword TABLE. */
     static void read(ParseContext reading, int verb, int kind, int end) {
         TokenCursor code = reading.code();
         int name = code.is(kind + 1, "IF") ? kind + 3 : kind + 1;
@@ -56,14 +56,14 @@ final class AlteredRows {
         }
     }
 
-    /** {@code PARTITION p}; alone, or in front of what a column's DROP may end with, it is a column's name. */
+    /** Whether {@code PARTITION p} is at {@code at}. Without a name after it, PARTITION is the name of a column. */
     private boolean isPartition(int at) {
         return code.isAny(at, "PARTITION", "PARTITIONS", "SUBPARTITION", "SUBPARTITIONS")
                 && at + 1 < end
                 && !code.isAny(at + 1, ",", ";", "CASCADE", "RESTRICT");
     }
 
-    /** The rows of both tables change places, or those of one go into the other. */
+    /** Adds a write for both tables of an action that swaps their rows or moves rows from one to the other. */
     private void other(int before, String kind) {
         if (before < 0) {
             return;

@@ -11,12 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads what stands behind SET. */
+/** Parses the assignments of a SET clause. */
 final class Assignments {
 
     private Assignments() {}
 
-    /** The assignments between {@code from} and {@code to}; one that nobody can read has the name {@code ""}. */
+    /** Parses the assignments in a range. An assignment that cannot be parsed has the column name {@code ""}. */
     static List<Assignment> read(TokenCursor code, int from, int to) {
         List<Assignment> assignments = new ArrayList<>();
         for (Range range : code.ranges(from, to)) {
@@ -66,7 +66,7 @@ final class Assignments {
         column(code, name, value, to, equals, into);
     }
 
-    /** SQL Server changes a part of a long value by {@code SET column.WRITE(…)}; whether that stands at {@code i}. */
+    /** Whether the token at {@code i} is the WRITE of SQL Server's partial update {@code SET column.WRITE(…)}. */
     static boolean isPartialWrite(TokenCursor code, int i) {
         return code.is(i, "WRITE") && code.is(i + 1, "(") && code.is(i - 1, ".") && code.isName(i - 2);
     }
@@ -81,14 +81,14 @@ final class Assignments {
             column = last;
         }
         boolean readable = code.isName(column) || code.isKind(column, TokenKind.STRING);
-        // A subscript, a field or a compound assignment stores something else than the value alone.
+        // With a subscript, a field or a compound operator, the column's new value is not just the right-hand side.
         boolean whole = !compound(code, equals) && (code.is(column + 1, "=") || code.is(column + 1, ":="));
         Optional<Tokens> added = code.is(equals, "+=") ? Optional.of(code.part(value, to)) : Optional.empty();
         into.add(new Assignment(
                 qualifier, readable ? code.lowerCase(column) : "", code.part(whole ? value : to, to), added));
     }
 
-    /** {@code (a, b) = (x, y)}, {@code = ROW (x, y)} or {@code = (SELECT …)}. */
+    /** Parses {@code (a, b) = (x, y)}, {@code (a, b) = ROW (x, y)} or {@code (a, b) = (SELECT …)}. */
     private static void several(TokenCursor code, int open, int close, int value, int to, List<Assignment> into) {
         int row = code.is(value, "ROW") ? value + 1 : value;
         int rowClose = code.closing(row);

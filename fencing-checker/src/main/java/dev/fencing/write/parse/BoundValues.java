@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The values that code binds to the parameters of a text that it runs: {@code EXECUTE … USING p_sku, p_epoch}.
+ * The arguments that are bound to the parameters of dynamic SQL, as in {@code EXECUTE … USING p_sku, p_epoch}.
  *
- * @param values for each the name of the token that it is; empty if it is none
+ * @param values for each argument, the name of the epoch variable that it passes; empty if it is not an epoch
  */
 record BoundValues(List<Optional<String>> values) {
 
@@ -34,7 +34,7 @@ record BoundValues(List<Optional<String>> values) {
                 .toList());
     }
 
-    /** What the parameters of the text hold. */
+    /** Returns which parameters of the dynamic SQL hold an epoch and which do not. */
     Variables in(Tokens text) {
         if (values.isEmpty()) {
             return Variables.NONE;
@@ -67,7 +67,7 @@ record BoundValues(List<Optional<String>> values) {
         return Variables.bound(bound, others);
     }
 
-    /** PostgreSQL's {@code $2}; every other parameter stands for the next value. */
+    /** Whether the parameter is numbered like PostgreSQL's {@code $2}. All other parameters are bound in order. */
     private static boolean isNumbered(Tokens text, Token parameter) {
         return text.text().chars().charAt(parameter.start()) == '$'
                 && !parameter.value().isEmpty()
@@ -75,7 +75,7 @@ record BoundValues(List<Optional<String>> values) {
                 && parameter.value().chars().allMatch(c -> c >= '0' && c <= '9');
     }
 
-    /** In a block, as opposed to a statement, Oracle binds a name once, however often it stands there. */
+    /** Whether the SQL is a PL/SQL block. There, unlike in a statement, Oracle binds a repeated name only once. */
     private static boolean isBlock(Tokens text) {
         return text.is(0, "BEGIN") || text.is(0, "DECLARE") || text.is(0, "CALL") || text.is(0, "<<");
     }

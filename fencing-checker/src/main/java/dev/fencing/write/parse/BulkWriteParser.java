@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Reads the statements that have no place for a condition: TRUNCATE, COPY, LOAD DATA, BULK INSERT, SELECT … INTO. */
+/** Parses the writes that cannot have a condition, such as TRUNCATE, COPY, LOAD DATA, BULK INSERT and SELECT … INTO. */
 final class BulkWriteParser {
 
     private BulkWriteParser() {}
 
-    /** {@code TRUNCATE [TABLE] a, b}. */
+    /** Parses {@code TRUNCATE [TABLE] a, b}. */
     static boolean truncate(ParseContext reading, int verb, int end) {
         TokenCursor code = reading.code();
         int at = code.is(verb + 1, "TABLE") ? verb + 2 : verb + 1;
@@ -67,8 +67,8 @@ final class BulkWriteParser {
     }
 
     /**
-     * {@code COPY t [(…)] FROM …}; {@code COPY t TO} and {@code COPY (query) TO} write no table themselves, but a
-     * {@code PROGRAM} behind them may.
+     * Parses {@code COPY t [(…)] FROM …}. {@code COPY … TO} writes no table, but the shell command of its
+     * {@code PROGRAM} option may.
      */
     static boolean copy(ParseContext reading, int verb, int end) {
         TokenCursor code = reading.code();
@@ -92,7 +92,7 @@ final class BulkWriteParser {
         return true;
     }
 
-    /** MySQL's {@code LOAD DATA … INTO TABLE t}, also for XML. */
+    /** Parses MySQL's {@code LOAD DATA … INTO TABLE t} and {@code LOAD XML}. */
     static boolean load(ParseContext reading, int verb, int end) {
         TokenCursor code = reading.code();
         int into = code.isAny(verb + 1, "DATA", "XML") ? code.indexOf(verb, end, "INTO") : -1;
@@ -104,7 +104,7 @@ final class BulkWriteParser {
         return table.isPresent();
     }
 
-    /** SQL Server's {@code BULK INSERT t FROM}. */
+    /** Parses SQL Server's {@code BULK INSERT t FROM …}. */
     static boolean bulk(ParseContext reading, int verb, int end) {
         TokenCursor code = reading.code();
         Optional<TableNames.Found> table =
@@ -113,7 +113,7 @@ final class BulkWriteParser {
         return table.isPresent();
     }
 
-    /** {@code INSERT BULK t (sku varchar(40), …) WITH (…)}, by which SQL Server's clients announce rows. */
+    /** Parses {@code INSERT BULK t (sku varchar(40), …)}, which SQL Server clients send to start a bulk load. */
     static boolean insertBulk(ParseContext reading, int verb, int end) {
         TokenCursor code = reading.code();
         Optional<TableNames.Found> table = code.is(verb + 1, "BULK") ? TableNames.at(code, verb + 2) : Optional.empty();
@@ -125,7 +125,8 @@ final class BulkWriteParser {
     }
 
     /**
-     * Oracle's {@code FLASHBACK TABLE a, b TO SCN 5}, which gives back old rows; {@code TO BEFORE DROP} only the table.
+     * Parses Oracle's {@code FLASHBACK TABLE a, b TO SCN 5}, which restores old rows. {@code TO BEFORE DROP} only
+     * undoes a DROP and is not a write.
      */
     static void flashback(ParseContext reading, int verb, int end) {
         TokenCursor code = reading.code();
@@ -138,13 +139,13 @@ final class BulkWriteParser {
                         .ifPresent(table -> never(reading, verb, end, table, "FLASHBACK TABLE")));
     }
 
-    /** SQL Server's {@code WRITETEXT t.column pointer value}. */
+    /** Parses SQL Server's {@code WRITETEXT t.column pointer value} and {@code UPDATETEXT}. */
     static void text(ParseContext reading, int verb, int end) {
         TokenCursor code = reading.code();
         int at = code.is(verb + 1, "BULK") ? verb + 2 : verb + 1;
         TableNames.at(code, at).ifPresent(column -> {
             if (column.name() instanceof Target.Name.Known known) {
-                // The name's last part is the column's, so that what looks like the schema is the table.
+                // The last part of the name is the column, so the part parsed as the schema is the table.
                 Optional<TableName> table = known.table().schema().map(TableName::of);
                 String kind = code.get(verb).value().toUpperCase(Locale.ROOT);
                 table.ifPresent(name -> never(
@@ -159,8 +160,8 @@ final class BulkWriteParser {
     }
 
     /**
-     * SQLite's {@code .import [options] file t}. The rest of the line is no SQL: an option that begins with two dashes
-     * is no comment.
+     * Parses SQLite's {@code .import [options] file t}. The line is split as plain text, because the SQL lexer would
+     * take an option that starts with two dashes for a comment.
      */
     static void imported(ParseContext reading) {
         TokenCursor code = reading.code();
@@ -175,7 +176,7 @@ final class BulkWriteParser {
         });
     }
 
-    /** {@code SELECT … INTO t}, where that creates a table and fills no variable. */
+    /** Parses {@code SELECT … INTO t} where it creates a table instead of assigning a variable. */
     static void selectInto(ParseContext reading, int verb, int end) {
         TokenCursor code = reading.code();
         if (!reading.dialect().selectIntoCreatesTable(reading.procedural())) {
@@ -196,7 +197,7 @@ final class BulkWriteParser {
                 .ifPresent(t -> copies(reading, verb, end, t, new Range(verb, end), "SELECT … INTO"));
     }
 
-    /** {@code CREATE TABLE t AS SELECT …}; {@code kindAt} is where TABLE stands. */
+    /** Parses {@code CREATE TABLE t AS SELECT …}. {@code kindAt} is the index of the keyword TABLE. */
     static void createTableAs(ParseContext reading, int verb, int kindAt, int end) {
         TokenCursor code = reading.code();
         boolean temporary = code.find(verb, kindAt, "TEMP", "TEMPORARY") < kindAt;

@@ -7,10 +7,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** Where statements and their clauses end. */
+/** Detects the start of a new statement where no semicolon precedes it. */
 final class Clauses {
 
-    /** Words that only begin statements, for databases that need no semicolon between two of them. */
+    /** The keywords that always begin a statement, for databases in which semicolons are optional. */
     private static final Set<String> STARTS = Set.of(
             "SELECT",
             "INSERT",
@@ -57,9 +57,7 @@ final class Clauses {
 
 
 
-    /**
-     * Whether the statement at {@code verb} ends before {@code i}, where no CASE is open; {@code verb} stands before.
-     */
+    /** Whether the statement at {@code verb} ends before the word at {@code i}, which is outside any CASE. */
     static boolean endsBefore(TokenCursor code, int verb, int i) {
         if (code.isAny(i, "ELSE", "ELSIF", "ELSEIF")) {
             return !isMultiTable(code, verb);
@@ -67,14 +65,14 @@ final class Clauses {
         return i > verb && (code.dialect().semicolonsAreOptional() ? begins(code, verb, i) : surelyBegins(code, i));
     }
 
-    /** Oracle's {@code INSERT ALL} or {@code INSERT FIRST}, whose branches may have an ELSE. */
+    /** Whether the verb is Oracle's {@code INSERT ALL} or {@code INSERT FIRST}, which may contain an ELSE. */
     static boolean isMultiTable(TokenCursor code, int verb) {
         return code.is(verb, "INSERT") && code.isAny(verb + 1, "ALL", "FIRST") && code.isAny(verb + 2, "INTO", "WHEN");
     }
 
     /**
-     * Whether a write, or text that is run, begins at {@code i} and can be nothing else, whatever stands before it: a
-     * database that wants semicolons would have rejected the text, so it is for one that does not.
+     * Whether a write or an EXEC unambiguously begins at {@code i}, even without a semicolon before it. A database that
+     * requires semicolons would reject such text, so it must be meant for one that does not.
      */
     static boolean surelyBegins(TokenCursor code, int i) {
         if (code.isAny(i - 1, "FOR", "THEN", "ON", ",", "OF", "AFTER", "OR", "EXPLAIN")) {
@@ -95,7 +93,7 @@ final class Clauses {
         return verb && ObjectName.startsAt(code, i + 2);
     }
 
-    /** Whether the word at {@code i} begins another statement than the one at {@code verb}. */
+    /** Whether the word at {@code i} begins a new statement instead of continuing the one at {@code verb}. */
     private static boolean begins(TokenCursor code, int verb, int i) {
         String word = code.get(i).value().toUpperCase(Locale.ROOT);
         boolean merge = code.is(verb, "MERGE");
@@ -121,7 +119,7 @@ final class Clauses {
         return code.isAny(i - 1, "UNION", "ALL", "EXCEPT", "INTERSECT", "MINUS");
     }
 
-    /** Whether an INSERT has come to the rows that it inserts before {@code i}. */
+    /** Whether the INSERT at {@code verb} already has its VALUES, query or EXEC before {@code i}. */
     private static boolean hasSource(TokenCursor code, int verb, int i) {
         int open = code.enclosing(i - 2);
         boolean afterQuery = code.is(open, "(") && code.closing(open) == i - 1 && code.isAny(open + 1, "SELECT", "WITH");

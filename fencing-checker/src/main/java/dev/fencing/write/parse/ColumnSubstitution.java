@@ -10,17 +10,17 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Puts what a column holds in the place of its name: {@code value ->> 'epoch'} over {@code json_each(:rows)} is
- * {@code :rows … ->> 'epoch'}.
+ * Replaces the columns of a derived table in an expression with their values. For example, {@code value ->> 'epoch'}
+ * over {@code json_each(:rows)} becomes an expression over {@code :rows}.
  */
 final class ColumnSubstitution {
 
-    /** No value that a proof can use is longer. */
+    /** The token limit for a result. The proofs do not parse longer values. */
     private static final int LONGEST = 64;
 
     private ColumnSubstitution() {}
 
-    /** The value in each row of the table that the expression reads, as far as it is known. */
+    /** Returns the substituted expression for each row of the table. Unknown columns are left unchanged. */
     static List<Tokens> apply(Tokens expression, TableReference table) {
         int rows = table.columns().get(0).values().size();
         List<Tokens> values = new ArrayList<>();
@@ -58,7 +58,7 @@ final class ColumnSubstitution {
         return token.isName() ? Optional.of(token.value().toLowerCase(Locale.ROOT)) : Optional.empty();
     }
 
-    /** Whether a column may stand there, rather than a function, a type or a part of a longer name. */
+    /** Whether the name may be a column, and not a function, a type or part of a longer name. */
     private static boolean isColumn(Tokens expression, int from, int end) {
         return expression.get(end - 1).isName()
                 && !expression.is(end, "(")

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Reads DELETE in all its forms. */
+/** Parses all forms of DELETE. */
 final class DeleteParser {
 
     private final ParseContext reading;
@@ -29,7 +29,7 @@ final class DeleteParser {
         this.end = end;
     }
 
-    /** Notes the writes of the DELETE at {@code verb}, if it is one; {@code end} is where it ends. */
+    /** Adds the writes of the DELETE from {@code verb} to {@code end}. Returns false if it is not a valid DELETE. */
     static boolean read(ParseContext reading, int verb, int end) {
         return new DeleteParser(reading, verb, end).read();
     }
@@ -84,7 +84,9 @@ final class DeleteParser {
         return true;
     }
 
-    /** Each table that one of the names may stand for, and each name that stands for none of them. */
+    /**
+     * Reports a DELETE with too many tables: every table of its FROM clause, and every target that is not among them.
+     */
     private void tooMany(List<TableNames.Found> list, JoinedTables joined) {
         Set<String> explained = new HashSet<>();
         for (Item item : joined.tables()) {
@@ -98,7 +100,7 @@ final class DeleteParser {
                 .forEach(name -> reading.unreadable(verb, end, name, JoinedTables.TOO_MANY));
     }
 
-    /** MySQL's {@code DELETE a, b FROM …}: each name is explained by the tables behind. */
+    /** Adds the write to one target of MySQL's {@code DELETE a, b FROM …}, resolving the name in the FROM clause. */
     private void named(TableNames.Found name, JoinedTables joined, int where) {
         Optional<Item> item = name.simple().flatMap(joined::named).or(() -> qualified(name, joined));
         List<WriteTarget> written = new ArrayList<>();
@@ -156,7 +158,7 @@ final class DeleteParser {
         return i;
     }
 
-    /** {@code a, b.*, c}: reads the names into {@code into} and says where the list ends. */
+    /** Parses a target list such as {@code a, b.*, c} into {@code into}, and returns the index after it. */
     private int list(int from, List<TableNames.Found> into) {
         int i = from;
         while (i < end) {
@@ -181,7 +183,9 @@ final class DeleteParser {
         return code.find(from, end, "ORDER", "LIMIT", "RETURNING", "RETURN", "OPTION", "LOG", "FETCH");
     }
 
-    /** Whether what follows the table is SQL: prose goes on with words. */
+    /**
+     * Whether the table is followed by SQL. An English sentence such as "Delete the row" continues with other words.
+     */
     private boolean endsWell(int at, boolean from) {
         if (at >= end) {
             return from || !code.get(verb).isCapitalised();

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Finds text that code runs (EXECUTE, EXEC, PREPARE) and reads the writes in it. */
+/** Finds dynamic SQL (EXECUTE, EXEC, PREPARE) and parses the writes in it. */
 final class DynamicSqlParser {
 
     private static final String[] BEHIND_TEXT = {
@@ -39,8 +39,8 @@ final class DynamicSqlParser {
     }
 
     /**
-     * Text that is run in the middle of a statement of a body: {@code FOR r IN EXECUTE …}, {@code RETURN QUERY EXECUTE
-     * …}; false if there is none at {@code at}.
+     * Parses an EXECUTE inside another statement, as in {@code FOR r IN EXECUTE …} or {@code RETURN QUERY EXECUTE …}.
+     * Returns false if there is none at {@code at}.
      */
     boolean at(int at) {
         if (code.is(at, "EXECUTE") && code.isAny(at - 1, "IN", "QUERY", "FOR")) {
@@ -50,7 +50,7 @@ final class DynamicSqlParser {
         return false;
     }
 
-    /** Text that a function runs which is called in whatever statement, if the name at {@code at} is one's. */
+    /** If the word at {@code at} calls a function that executes SQL, such as {@code dblink}, parses that SQL. */
     void call(int at) {
         SqlRunner.called(code, at).ifPresent(function -> {
             int close = code.closing(at + 1);
@@ -58,19 +58,19 @@ final class DynamicSqlParser {
         });
     }
 
-    /** Text that all of the code is an expression for. */
+    /** Treats all tokens as one string expression, and parses the SQL that it evaluates to. */
     void whole() {
         run(0, new Range(0, code.size()), code.size(), BoundValues.NONE);
     }
 
     private void run(int at, SqlRunner runner, List<Range> arguments, int end) {
         for (Range text : runner.textsAmong(arguments, code)) {
-            // Another server or a scheduler runs it, so it does not change the schema here and now.
+            // Another server or a scheduler executes this SQL, so it does not change the current schema.
             read(at, text, end, variables(BoundValues.NONE));
         }
     }
 
-    /** The EXECUTE, EXEC or PREPARE at {@code at}. */
+    /** Parses the EXECUTE, EXEC or PREPARE at {@code at}. */
     void statement(int at) {
         if (code.is(at, "PREPARE")) {
             prepare(at);
@@ -79,7 +79,7 @@ final class DynamicSqlParser {
         }
     }
 
-    /** {@code PREPARE name FROM text} of MySQL, {@code PREPARE name (types) AS statement} of PostgreSQL. */
+    /** Parses MySQL's {@code PREPARE name FROM text} or PostgreSQL's {@code PREPARE name (types) AS statement}. */
     private void prepare(int at) {
         int next = at + 2;
         if (code.is(next, "FROM")) {
@@ -122,7 +122,7 @@ final class DynamicSqlParser {
             return;
         }
         if (code.is(next, "EXECUTE") && code.is(next + 1, "IMMEDIATE")) {
-            // SQL*Plus runs a statement of PL/SQL by EXEC.
+            // In SQL*Plus, EXEC prefixes a PL/SQL statement.
             text(next, next + 2);
             return;
         }
@@ -147,7 +147,7 @@ final class DynamicSqlParser {
         if (code.is(next, "(") && code.closing(next) > 0) {
             List<Range> arguments = code.ranges(next + 1, code.closing(next));
             if (!arguments.isEmpty()) {
-                // Behind the text, EXEC (…) AT server names what its placeholders stand for.
+                // In EXEC ('…', a, b) AT server, the remaining arguments are bound to the placeholders.
                 run(
                         at,
                         arguments.get(0),
@@ -163,7 +163,8 @@ final class DynamicSqlParser {
     }
 
     /**
-     * Only PL/pgSQL runs an expression without a mark; elsewhere a procedure or prepared statement is called by name.
+     * Whether the operand of EXECUTE is a string expression. Only PL/pgSQL allows that without IMMEDIATE or
+     * parentheses; elsewhere the operand names a procedure or prepared statement.
      */
     private boolean runsExpression(int at, int next) {
         if (code.isKind(next, TokenKind.STRING)) {
@@ -197,7 +198,7 @@ final class DynamicSqlParser {
                 && known.table().name().equals(name);
     }
 
-    /** The lines for a shell that the first argument of {@code xp_cmdshell} may be, as far as they are known. */
+    /** Parses the known values of the first argument of {@code xp_cmdshell} as shell commands. */
     private void shell(int from, int end) {
         for (Range line : code.ranges(from, end).stream().limit(1).toList()) {
             StringExpressions.Texts said = texts.of(reading, SqlRunner.value(line, code));
@@ -207,7 +208,8 @@ final class DynamicSqlParser {
     }
 
     /**
-     * {@code sp_executesql N'text', N'@p bigint', @p = value}: the text sees its own parameters and no variable else.
+     * Parses {@code sp_executesql N'sql', N'@p bigint', @p = value}. The SQL sees only its own parameters, not the
+     * caller's variables.
      */
     private void executeSql(int at, int procedure) {
         int from = TableNames.at(code, procedure).map(TableNames.Found::end).orElse(procedure + 1);
@@ -231,7 +233,10 @@ final class DynamicSqlParser {
         run(at, SqlRunner.value(arguments.get(0), code), end, text -> new Variables(tokens, others, Set.of()));
     }
 
-    /** The names in {@code N'@epoch bigint, @sku varchar(40)'}, in their order; none if the string is not constant. */
+    /**
+     * Returns the parameter names in {@code N'@epoch bigint, @sku varchar(40)'}, or none if the string is not a
+     * constant.
+     */
     private List<String> parameters(Range declarations) {
         if (!texts.isConstant(declarations)) {
             return List.of();
@@ -256,7 +261,7 @@ final class DynamicSqlParser {
         return Math.min(code.find(from, endOfStatement(from), BEHIND_TEXT), code.size());
     }
 
-    /** The next semicolon, which no parenthesis holds; it is remembered, as many texts may stand before one. */
+    /** Returns the next semicolon. The result is cached, because many EXECUTE statements may precede one semicolon. */
     private int endOfStatement(int from) {
         if (from < searched || from > semicolon) {
             searched = from;
@@ -278,7 +283,10 @@ final class DynamicSqlParser {
         return text -> around.and(values.in(text));
     }
 
-    /** Reads the texts that the expression may be; {@code variables} says what names stand for in one of them. */
+    /**
+     * Parses each SQL string that the expression may evaluate to. {@code variables} returns the variables in scope for
+     * a given string.
+     */
     private List<ParseContext> read(int at, Range expression, int end, Function<Tokens, Variables> variables) {
         StringExpressions.Texts said = texts.of(reading, expression);
         Tokens statement = code.part(at, Math.min(code.size(), Math.max(end, at + 1)));

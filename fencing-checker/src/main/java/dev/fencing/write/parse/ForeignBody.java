@@ -6,12 +6,14 @@ import dev.fencing.sql.Tokens;
 import dev.fencing.sql.lex.StringContents;
 import dev.fencing.sql.script.Batch;
 
-/** A body in a language that is not SQL (PL/Python, PL/Perl): the SQL in it stands in its strings. */
+/**
+ * Finds writes in a routine written in another language, such as PL/Python or PL/Perl, whose SQL is in string literals.
+ */
 final class ForeignBody {
 
     private ForeignBody() {}
 
-    /** Reads each string of the body as a statement. */
+    /** Parses each string literal of the body as SQL. */
     static void read(ParseContext reading) {
         Tokens body = reading.code().tokens();
         for (int i = 0; i < body.size(); i++) {

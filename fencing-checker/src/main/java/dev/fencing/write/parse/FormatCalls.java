@@ -5,7 +5,7 @@ import dev.fencing.sql.syntax.Range;
 import dev.fencing.sql.syntax.TokenCursor;
 import java.util.List;
 
-/** PostgreSQL's {@code format('… %I … %L … %s', …)} as text (manual, "String Functions", format). */
+/** Evaluates PostgreSQL's {@code format('… %I … %L … %s', …)}, as specified under "String Functions" in its manual. */
 final class FormatCalls {
 
     private final TokenCursor code;
@@ -68,16 +68,16 @@ final class FormatCalls {
                     texts.literal(reading, argument, into, at);
                 }
             }
-            // Names match without their quotes, so that %I says no more than %s.
+            // Table names match regardless of quotes, so %I is treated like %s.
             default -> texts.append(reading, argument, into, depth + 1);
         }
     }
 
     /**
-     * What follows a per cent sign.
+     * A format specifier, after its percent sign.
      *
-     * @param position of the argument, counted from 1; 0 for the next one
-     * @param end behind it
+     * @param position the argument's position from 1, or 0 for the next argument
+     * @param end the offset after the specifier
      */
     private record Specifier(int position, char kind, int end) {
 

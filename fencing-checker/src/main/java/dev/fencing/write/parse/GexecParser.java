@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Reads the statements that a query's rows hold, for a client that runs them: psql's {@code \gexec}. */
+/** Parses a query before psql's {@code \gexec}, which executes each value of the result as SQL. */
 final class GexecParser {
 
     private final ParseContext reading;
@@ -55,7 +55,7 @@ final class GexecParser {
     }
 
 
-    /** What a column holds, if a query in the FROM clause says it. */
+    /** Returns the values of a select item, resolving a column of a derived table to its expressions. */
     private static List<Tokens> valuesOf(SelectItem item, List<TableReference> from) {
         
         List<Tokens> values = new ArrayList<>();

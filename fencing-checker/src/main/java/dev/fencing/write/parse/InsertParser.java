@@ -16,7 +16,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** Reads INSERT in all its forms, and REPLACE. */
+/** Parses all forms of INSERT, REPLACE and UPSERT. */
 final class InsertParser {
 
     private final ParseContext reading;
@@ -31,9 +31,7 @@ final class InsertParser {
         this.end = end;
     }
 
-    /**
-     * Notes the writes of the INSERT, REPLACE or UPSERT at {@code verb}, if it is one; {@code end} is where it ends.
-     */
+    /** Adds the writes of the statement from {@code verb} to {@code end}. Returns false if it is not a valid insert. */
     static boolean read(ParseContext reading, int verb, int end) {
         return new InsertParser(reading, verb, end).read();
     }
@@ -137,13 +135,15 @@ final class InsertParser {
         return true;
     }
 
-    /** MySQL's row alias behind VALUES or SET. */
+    /** Returns where the assignments of MySQL's {@code INSERT … SET} end, before an optional row alias. */
     private int endOfRowAlias(int from, int to) {
         int as = code.indexOf(from, to, "AS");
         return as < 0 ? to : as;
     }
 
-    /** A join's ON inside the source is no upsert. */
+    /**
+     * Returns where the upsert clause or another trailing clause begins, skipping the ON of joins in the source query.
+     */
     private int upsertAt(int from) {
         for (int i = from; i < end; i = code.next(i)) {
             if ((code.is(i, "ON") && code.isAny(i + 1, "CONFLICT", "DUPLICATE"))
@@ -171,7 +171,7 @@ final class InsertParser {
 
     private boolean beginsSource(int i, boolean hasColumns, boolean into) {
         if (i >= end) {
-            // Oracle's and MyBatis' fragments may end here; prose does so without a column list.
+            // An Oracle or MyBatis fragment may end after the column list. Without one, this is an English sentence.
             return hasColumns && into;
         }
         if (code.isAny(i, "VALUES", "VALUE", "SELECT", "WITH", "TABLE", "EXEC", "EXECUTE", "(", "RECORD")) {
@@ -186,7 +186,7 @@ final class InsertParser {
         return code.isKind(i, TokenKind.HOLE) || (code.isKind(i, TokenKind.PARAMETER) && code.firstCharacter(i) == '$');
     }
 
-    /** Oracle's {@code INSERT INTO (SELECT … FROM t) VALUES …}. */
+    /** Parses Oracle's insert through an inline view: {@code INSERT INTO (SELECT … FROM t) VALUES …}. */
     private boolean inlineView(int open, boolean replaces, boolean ignores) {
         JoinedTables view = reading.from(open, end);
         if (view.items().isEmpty() || view.items().get(0).subquery().isEmpty()) {

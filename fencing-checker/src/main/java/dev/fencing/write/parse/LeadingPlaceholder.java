@@ -7,10 +7,10 @@ import dev.fencing.write.Target;
 import java.util.Optional;
 
 /**
- * A placeholder between a verb and its table, where some dialects limit a statement: {@code UPDATE ${top} jobs j SET},
+ * Skips a placeholder for a row limit between a verb and its table, as in {@code UPDATE ${top} jobs j SET} or
  * {@code DELETE ${top} FROM jobs}.
  *
- * <p>It stands for the table itself unless what follows can only be the table.
+ * <p>The placeholder is taken to be the table name, unless the tokens after it can only be the table.
  */
 final class LeadingPlaceholder {
 
@@ -22,7 +22,7 @@ final class LeadingPlaceholder {
         this.end = end;
     }
 
-    /** Where the table of an UPDATE or DELETE is, if nothing but placeholders may stand between it and {@code at}. */
+    /** Returns the index of the target table, skipping placeholders at {@code at} that cannot be the table. */
     static int skip(ParseContext reading, int at, int end) {
         LeadingPlaceholder reader = new LeadingPlaceholder(reading.code(), end);
         int table = at;
@@ -45,7 +45,7 @@ final class LeadingPlaceholder {
             return false;
         }
         if (name.get().simple().isEmpty()) {
-            // An alias is one word, with no hole and no full stop.
+            // A qualified name, or one that contains a placeholder, cannot be an alias.
             return !(name.get().name() instanceof Target.Name.Partial partial)
                     || !partial.prefix().isEmpty()
                     || !partial.middle().isEmpty()
@@ -59,7 +59,9 @@ final class LeadingPlaceholder {
         return hasAlias || isAliasBehind(reading, name.get().simple().get(), next);
     }
 
-    /** {@code DELETE x FROM jobs}: whatever {@code x} is, it can only name the one table there is. */
+    /**
+     * Whether the FROM clause has only one table. In {@code DELETE ${x} FROM jobs}, the target must then be that table.
+     */
     private boolean isOnlyTable(ParseContext reading, int from) {
         int behind = tablesEnd(from);
         JoinedTables tables = reading.from(from, behind);
@@ -68,7 +70,7 @@ final class LeadingPlaceholder {
                 && !hasQualifyingPlaceholder(behind);
     }
 
-    /** SQL Server's {@code UPDATE j SET … FROM jobs j}. */
+    /** Whether the FROM clause defines the name as an alias, as in SQL Server's {@code UPDATE j SET … FROM jobs j}. */
     private boolean isAliasBehind(ParseContext reading, String alias, int next) {
         int set = code.indexOf(next, end, "SET");
         int from = set < 0 ? -1 : code.indexOf(set, end, "FROM");
@@ -81,7 +83,7 @@ final class LeadingPlaceholder {
         return where < 0 ? end : where;
     }
 
-    /** {@code ${table}.id}: then a placeholder does name a table. */
+    /** Whether a placeholder qualifies a column, as in {@code ${table}.id}, and therefore names a table. */
     private boolean hasQualifyingPlaceholder(int from) {
         for (int i = from; i + 1 < end; i++) {
             if (ObjectName.isPlaceholder(code, i) && code.is(i + 1, ".") && code.touches(i, i + 1)) {

@@ -7,15 +7,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What the variables of a loop hold: {@code FOR r IN SELECT id, epoch FROM unnest(ids, epochs) t (id, epoch) LOOP}. */
+/**
+ * Finds the values of loop variables, as in {@code FOR r IN SELECT id, epoch FROM unnest(ids, epochs) t (id, epoch)
+ * LOOP}.
+ */
 final class LoopRows {
 
-    /** Tokens of the query of a loop; a longer one makes nobody's epochs up. */
+    /** The token limit for a loop's query. Real queries that only unpack parameters are shorter. */
     private static final int LONGEST = 400;
 
     private LoopRows() {}
 
-    /** Notes the rows of the loop that begins at {@code at}, if it goes through a query whose columns are known. */
+    /**
+     * Adds the variables of the FOR loop at {@code at} to the scope, if it iterates over a query with known columns.
+     */
     static void read(ParseContext reading, int at) {
         TokenCursor code = reading.code();
         List<String> variables = new ArrayList<>();

@@ -4,8 +4,8 @@ import dev.fencing.sql.syntax.TokenCursor;
 import java.util.Optional;
 
 /**
- * Reads what begins like a write and goes on like none: {@code UPDATE t quantity = 0}. A database would refuse it, or
- * knows a grammar that is not known here; either way nobody can say that it is fenced.
+ * Reports a statement that starts like a write but has unknown syntax, such as {@code UPDATE t quantity = 0}. It is
+ * either invalid or uses a grammar that is not supported, so it cannot be proved fenced.
  */
 final class MalformedWrites {
 
@@ -13,7 +13,7 @@ final class MalformedWrites {
 
     private MalformedWrites() {}
 
-    /** Notes the write whose verb stands at {@code verb}, if a table's name follows. */
+    /** Adds an unparsable write if the verb at {@code verb} is followed by a table name. */
     static boolean read(ParseContext reading, int verb, int end) {
         TokenCursor code = reading.code();
         if (!code.isAny(verb, "UPDATE", "DELETE", "INSERT", "REPLACE", "UPSERT", "MERGE", "TRUNCATE")) {
@@ -31,7 +31,10 @@ final class MalformedWrites {
         return table.isPresent();
     }
 
-    /** {@code merge inventory%ROWTYPE}: the word is the name of a variable. */
+    /**
+     * Whether this is a declaration such as {@code merge inventory%ROWTYPE}, where the apparent verb is a variable
+     * name.
+     */
     private static boolean isType(TokenCursor code, int behindName) {
         return code.is(behindName, "%") && code.isAny(behindName + 1, "ROWTYPE", "TYPE");
     }

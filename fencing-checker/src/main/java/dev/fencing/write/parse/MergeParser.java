@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Reads MERGE in all its forms. */
+/** Parses all forms of MERGE. */
 final class MergeParser {
 
     private final ParseContext reading;
@@ -26,7 +26,7 @@ final class MergeParser {
         this.end = end;
     }
 
-    /** Notes the write of the MERGE at {@code verb}, if it is one; {@code end} is where it ends. */
+    /** Adds the write of the MERGE from {@code verb} to {@code end}. Returns false if it is not a valid MERGE. */
     static boolean read(ParseContext reading, int verb, int end) {
         return new MergeParser(reading, verb, end).read();
     }
@@ -72,7 +72,7 @@ final class MergeParser {
         return true;
     }
 
-    /** H2: {@code MERGE INTO t (…) KEY (…) VALUES (…)}. */
+    /** Parses H2's {@code MERGE INTO t (…) KEY (…) VALUES (…)}. */
     private boolean byKey(TableNames.Found table) {
         int source = code.find(table.end(), end, "KEY", "VALUES", "SELECT", "WHEN", "THEN");
         if (source == end || code.isAny(source, "WHEN", "THEN")) {
@@ -84,9 +84,9 @@ final class MergeParser {
     }
 
     /**
-     * The branches that write.
+     * The WHEN branches that write.
      *
-     * @param bySource whether one of them writes rows for which the ON condition does not hold, so that it proves
+     * @param bySource whether a NOT MATCHED BY SOURCE branch writes rows that fail the ON condition, which then proves
      *     nothing
      */
     private record Branches(List<Write.Branch> branches, boolean bySource) {}
@@ -144,7 +144,10 @@ final class MergeParser {
         return end;
     }
 
-    /** {@code UPDATE SET … [WHERE …] [DELETE WHERE …]}: Oracle deletes only rows that the update has just written. */
+    /**
+     * Parses {@code UPDATE SET … [WHERE …] [DELETE WHERE …]}. Oracle deletes only rows that it has just updated, so the
+     * delete has the update's condition.
+     */
     private void update(int action, int next, List<Tokens> parts, List<Write.Branch> into) {
         int limit = code.find(action, next, "OUTPUT", "RETURNING", "OPTION", "LOG");
         int delete = code.find(action, limit, "DELETE");

@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Reads Oracle's {@code INSERT ALL WHEN … THEN INTO a … INTO b … SELECT …}: one insert for each table, all with the
- * rows of one query.
+ * Parses Oracle's {@code INSERT ALL WHEN … THEN INTO a … INTO b … SELECT …} as one insert per table. All inserts share
+ * the source query.
  */
 final class MultiTableInsert {
 
@@ -33,7 +33,7 @@ final class MultiTableInsert {
         
     }
 
-    /** Notes the writes of the INSERT at {@code verb}; false if it fills no table. */
+    /** Adds the writes of the INSERT at {@code verb}. Returns false if it names no table. */
     static boolean read(ParseContext reading, int verb, int end) {
         Range query = new Range(reading.code().find(verb, end, "SELECT"), end);
         return new MultiTableInsert(reading, query).branches(verb + 1);
@@ -74,14 +74,15 @@ final class MultiTableInsert {
                 new Write.OnExisting.Fails()));
     }
 
-    /** The values of a branch, with what the query selects under a name in the place of that name. */
+    /** Replaces each value that names a column of the source query with that column's expression. */
     private List<Tokens> fromQuery(List<Tokens> values) {
         return values.stream()
                 .map(value -> {
                     if (value.size() != 1 || !value.get(0).isName()) {
                         return value;
                     }
-                    // Of several queries each may give another value, so that only the whole says what it is.
+                    // The branches of a set operation may select different values, so the whole query represents the
+                    // value.
                     return parsed.hasSetOperator()
                             ? code.part(query)
                             : selected.getOrDefault(value.get(0).value().toLowerCase(Locale.ROOT), value);

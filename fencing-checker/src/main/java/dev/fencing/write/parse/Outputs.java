@@ -7,12 +7,12 @@ import dev.fencing.write.Write;
 import java.util.List;
 import java.util.Optional;
 
-/** SQL Server's {@code OUTPUT … INTO table}: an insert that hangs on another write. */
+/** Parses SQL Server's {@code OUTPUT … INTO table}, which adds an insert to another write. */
 final class Outputs {
 
     private Outputs() {}
 
-    /** Notes the insert, if the statement at {@code verb} has one between the two places. */
+    /** Adds the insert of the statement at {@code verb} if it has an OUTPUT … INTO clause in the range. */
     static void read(ParseContext reading, int verb, int from, int to) {
         TokenCursor code = reading.code();
         int output = code.indexOf(from, to, "OUTPUT");

@@ -24,7 +24,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** One pass over one piece of code: what is known at the place that is being read, and the writes found so far. */
+/**
+ * The state of one pass over a statement, routine body or dynamic SQL string: the current scope and the writes found so
+ * far.
+ */
 final class ParseContext {
 
     private final TokenCursor code;
@@ -139,18 +142,18 @@ final class ParseContext {
         return surroundings;
     }
 
-    /** Goes on inside the body of a routine or block. */
+    /** Enters the body of a routine or block. */
     void enter(WriteScope inner) {
         surroundings = inner;
         procedural = true;
     }
 
-    /** Goes on in surroundings that have no variables of their own. */
+    /** Changes the scope without entering procedural code. */
     void surround(WriteScope other) {
         surroundings = other;
     }
 
-    /** The queries of the WITH clause of the current statement, by the names that hide tables. */
+    /** Returns the common table expressions in scope, by name. */
     Map<String, CommonTable> ctes() {
         return ctes;
     }
@@ -170,7 +173,7 @@ final class ParseContext {
         return with.filter(statement -> write.start() >= statement.start() && write.start() < statement.end());
     }
 
-    /** The statement at {@code verb} cannot be read. */
+    /** Adds a write whose statement cannot be parsed. */
     void unreadable(int verb, int end, TableNames.Found table, String why) {
         found(new Write.Unreadable(code.part(verb, end), surroundings, target(table, Optional.empty()), why));
     }
@@ -180,8 +183,8 @@ final class ParseContext {
     }
 
     /**
-     * The tables that a statement joins, and the queries of its WITH clause that its subqueries may read. One that is
-     * called as the target is not among them: there, its name means the target.
+     * Returns the joined tables plus the CTEs that subqueries may read. A CTE with the target's name is left out,
+     * because that name refers to the target.
      */
     List<TableReference> andQueries(List<TableReference> joined, Target target) {
         List<TableReference> all = new ArrayList<>(joined);
@@ -246,8 +249,8 @@ final class ParseContext {
     }
 
     /**
-     * Whether a string, name, comment or parenthesis that begins in the statement at {@code verb} never ends, so that
-     * nobody can say where its clauses do; then it is noted as unreadable.
+     * Whether the statement contains an unterminated string, name, comment or parenthesis. Its clauses cannot be found
+     * then, so it is added as unparsable.
      */
     boolean breaksOff(int verb, int end, TableNames.Found table) {
         if (end == code.size() && end > verb && code.isKind(end - 1, TokenKind.UNTERMINATED)) {
@@ -262,7 +265,7 @@ final class ParseContext {
             open = code.next(open);
         }
         if (open >= end || hasHole(open, end)) {
-            // Text that is not known may close what the text before it has opened.
+            // A hole may contain the closing parenthesis.
             return false;
         }
         unreadable(verb, end, table, "it has an unclosed parenthesis");

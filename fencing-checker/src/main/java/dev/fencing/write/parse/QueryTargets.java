@@ -15,17 +15,17 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** Finds the tables behind a query that is written through: SQL Server's updatable CTEs, Oracle's inline views. */
+/** Finds the base tables of a write through a query: an updatable CTE in SQL Server, or an inline view in Oracle. */
 final class QueryTargets {
 
     private QueryTargets() {}
 
     /**
-     * Notes the tables that a write through the query writes.
+     * Adds the base tables of the query to {@code into}.
      *
-     * @param alias what the statement calls the query
-     * @param assigned the columns of the query that it assigns; empty if it writes whole rows
-     * @param conditions what is known of the query's rows
+     * @param alias the statement's name for the query
+     * @param assigned the query columns that the statement assigns; empty if it writes whole rows
+     * @param conditions the conditions that hold for the query's rows
      */
     static void behind(
             ParseContext reading,
@@ -73,7 +73,7 @@ final class QueryTargets {
             }
             List<TableReference> read = new ArrayList<>(others);
             read.addAll(tables.referencesExcept(item));
-            // Behind a star of several tables nobody knows whose column an outer condition means.
+            // With a star over several tables, a column in the outer condition may belong to any of them.
             boolean speaks = outer && (candidates.size() == 1 || !select.hasStar());
             Set<String> foreign = new HashSet<>(names);
             select.items().stream()
@@ -94,7 +94,7 @@ final class QueryTargets {
         }
     }
 
-    /** With several tables, those whose columns the query shows, and of these the ones that are assigned. */
+    /** Whether a table is written. In a join, that requires the query to select one of its assigned columns. */
     private static boolean isWritten(Select select, Item item, List<Item> candidates, Set<String> assigned) {
         if (candidates.size() == 1 || (assigned.isEmpty() && select.hasStar())) {
             return true;
@@ -102,12 +102,12 @@ final class QueryTargets {
         List<SelectItem> stored = select.items().stream()
                 .filter(i -> i.name().map(assigned::contains).orElse(false))
                 .toList();
-        // What is assigned may also be shown by a star.
+        // An assigned column that is not listed may come from a star, so then all items count.
         List<SelectItem> shown = stored.size() == assigned.size() && !stored.isEmpty() ? stored : select.items();
         return shown.stream().anyMatch(i -> i.value().size() < 3 || isOf(item, i));
     }
 
-    /** Whether the query shows that very table's column. */
+    /** Whether the select item is qualified by the table's name or alias. */
     private static boolean isOf(Item item, SelectItem shown) {
         return shown.value().size() >= 3
                 && item.isNamed(shown.value().get(0).value().toLowerCase(Locale.ROOT));

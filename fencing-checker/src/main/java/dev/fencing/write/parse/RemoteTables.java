@@ -10,9 +10,9 @@ import dev.fencing.write.parse.TableNames.Found;
 import java.util.Optional;
 
 /**
- * Reads what SQL Server calls a table of another server: {@code OPENQUERY(server, 'SELECT … FROM t')},
- * {@code OPENROWSET('provider', 'connection', t)}, {@code OPENDATASOURCE('provider', 'connection').app.dbo.t}. A write
- * to what a query gives writes the table that it reads.
+ * Parses SQL Server's references to a table on another server: {@code OPENQUERY(server, 'SELECT … FROM t')},
+ * {@code OPENROWSET('provider', 'connection', t)} and {@code OPENDATASOURCE('provider', 'connection').app.dbo.t}. A
+ * write to a remote query writes the table that the query reads.
  */
 final class RemoteTables {
 
@@ -22,7 +22,7 @@ final class RemoteTables {
         return code.isAny(at, "OPENQUERY", "OPENROWSET", "OPENDATASOURCE") && code.closing(at + 1) > 0;
     }
 
-    /** The table whose call stands at {@code at}; empty for a file, and for a query that reads none. */
+    /** Returns the table of the call at {@code at}. It is empty if the call reads a file or a query without a table. */
     static Optional<Found> at(TokenCursor code, int at) {
         int close = code.closing(at + 1);
         if (code.is(at, "OPENDATASOURCE")) {

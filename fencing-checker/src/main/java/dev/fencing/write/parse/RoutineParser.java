@@ -15,13 +15,16 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 
-/** Reads CREATE and ALTER: finds the bodies of functions, procedures, packages, triggers and rules, and of blocks. */
+/**
+ * Parses CREATE and ALTER statements and anonymous blocks to find the bodies of functions, procedures, packages,
+ * triggers and rules.
+ */
 final class RoutineParser {
 
-    /** How many words may stand before the one that says what is created. */
+    /** How many tokens after CREATE are searched for the object type, such as PROCEDURE. */
     private static final int LONGEST_HEAD = 24;
 
-    /** {@code CREATE OR REPLACE EDITIONABLE PROCEDURE}. */
+    /** Enough tokens to cover {@code CREATE OR REPLACE EDITIONABLE PROCEDURE}. */
     private static final int SHORTEST_HEAD = 5;
 
     private final ParseContext reading;
@@ -34,14 +37,14 @@ final class RoutineParser {
     }
 
     /**
-     * What has been read.
+     * The progress made by parsing a statement.
      *
-     * @param statementEnd up to where the tokens belong to a statement that has been read
-     * @param goOn where to go on
+     * @param statementEnd the end of the tokens that belong to the parsed statement
+     * @param resumeAt the index at which the caller continues
      */
     record Result(int statementEnd, int goOn) {}
 
-    /** Reads the CREATE or ALTER at {@code at}; empty if it creates nothing that writes. */
+    /** Parses the CREATE or ALTER statement at {@code at}. */
     Optional<Result> read(int at) {
         int last = Math.min(code.size(), at + LONGEST_HEAD);
         for (int i = at + 1; i < last; i++) {
@@ -86,7 +89,7 @@ final class RoutineParser {
         return Optional.of(new Result(reading.endOf(at), at));
     }
 
-    /** H2's {@code CREATE ALIAS name AS $$ Java $$}: a function whose source stands there. */
+    /** Parses H2's {@code CREATE ALIAS name AS $$ … $$}, a function with a Java body. */
     private Optional<Result> alias(int at, int kind) {
         int source = bodyString(kind);
         if (source >= 0) {
@@ -131,7 +134,7 @@ final class RoutineParser {
         return new Result(behindAs, Math.max(at + 1, behindAs));
     }
 
-    /** Another routine that is created has variables of its own. */
+    /** Returns where the next routine is created, which ends the scope of this routine's variables. */
     private int endOfRoutine(int body) {
         for (int i = body; i < code.size(); i++) {
             int last = Math.min(code.size(), i + SHORTEST_HEAD);
@@ -142,7 +145,7 @@ final class RoutineParser {
         return code.size();
     }
 
-    /** SQL Server names the parameters without parentheses, up to AS. */
+    /** Returns the index after AS, which ends the parameter list in SQL Server. */
     private int behindAs(int from) {
         for (int i = from; i < code.size(); i = code.next(i)) {
             if (code.is(i, "AS") && !code.isKind(i - 1, TokenKind.PARAMETER)) {
@@ -157,7 +160,7 @@ final class RoutineParser {
         return code.is(returns + 1, "TRIGGER") && returns < code.size();
     }
 
-    /** Where the string stands that holds the body; negative if the body is no string. */
+    /** Returns the index of the string literal that contains the body, or -1 if the body is not a string. */
     private int bodyString(int from) {
         for (int i = from; i < code.size() && !code.is(i, ";"); i = code.next(i)) {
             if (code.is(i, "AS") && code.isKind(i + 1, TokenKind.STRING)) {
@@ -177,7 +180,7 @@ final class RoutineParser {
                 : "";
     }
 
-    /** Reads a string that holds code. */
+    /** Parses a routine body that is a string literal. */
     private void text(int string, WriteScope head, Set<String> parameters, String language) {
         if (language.equals("c") || language.equals("internal")) {
             return;
@@ -201,7 +204,7 @@ final class RoutineParser {
         });
     }
 
-    /** The names of the parameters behind the name of a routine, without those that only carry something out. */
+    /** Returns the names of the IN and INOUT parameters of the list at {@code at}. */
     private Set<String> parameters(int at) {
         Set<String> names = new HashSet<>();
         int close = code.closing(at);
@@ -224,14 +227,16 @@ final class RoutineParser {
         if (!named) {
             return;
         }
-        // Oracle writes the mode behind the name.
+        // Oracle puts the mode after the name.
         out |= code.is(i + 1, "OUT");
         if (!out) {
             into.add(code.tokens().nameOf(code.get(i)));
         }
     }
 
-    /** A procedure or function inside a package or another routine: its own parameters, and those around it. */
+    /**
+     * Enters a routine nested in a package or another routine. It sees its own parameters and the enclosing variables.
+     */
     void inner(int at) {
         if (!reading.procedural() || !code.isName(at + 1)) {
             return;
@@ -272,7 +277,7 @@ final class RoutineParser {
         return table.name() instanceof Target.Name.Known known ? Optional.of(known.table()) : Optional.empty();
     }
 
-    /** {@code CREATE RULE … AS ON event TO table [WHERE …] DO [ALSO | INSTEAD] …}. */
+    /** Parses {@code CREATE RULE … AS ON event TO table [WHERE …] DO [ALSO | INSTEAD] …}. */
     private Result rule(int at, int kind) {
         int to = code.find(kind, code.size(), "TO");
         Optional<TableNames.Found> table = TableNames.at(code, to + 1);
@@ -283,7 +288,7 @@ final class RoutineParser {
         return new Result(Math.min(action, code.size()), Math.max(at + 1, Math.min(action, code.size())));
     }
 
-    /** {@code DO [LANGUAGE x] 'body'}; where to go on. */
+    /** Parses {@code DO [LANGUAGE x] 'body'}, and returns the index at which to continue. */
     int block(int at) {
         int string = at + 1;
         String language = "plpgsql";
@@ -301,7 +306,7 @@ final class RoutineParser {
         return reading.endOf(at);
     }
 
-    /** A block without a name: a script with variables. */
+    /** Enters an anonymous block, which is treated as a script with variables. */
     void anonymous(int at) {
         boolean first = at == 0 || code.is(at - 1, ">>");
         if (!first || reading.procedural()) {
@@ -314,7 +319,7 @@ final class RoutineParser {
         }
     }
 
-    /** Whether DECLARE stands before a variable of a block, not of a batch. */
+    /** Whether DECLARE starts a PL/SQL block, as opposed to declaring a T-SQL batch variable. */
     private boolean isDeclared(int name) {
         Token token = code.has(name) ? code.get(name) : code.get(name - 1);
         return token.isName() && code.indexOf(name, code.size(), "BEGIN") > 0;

@@ -13,12 +13,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What is known of the columns of functions that make rows of a value: {@code unnest(:a, :b) s (x, y)},
- * {@code jsonb_to_recordset(:rows) s (x bigint, y bigint)}, {@code JSON_TABLE(:rows, '$[*]' COLUMNS (…)) s}.
+ * Finds the columns of table functions that unpack a value, such as {@code unnest(:a, :b) s (x, y)},
+ * {@code jsonb_to_recordset(:rows) s (x bigint, y bigint)} and {@code JSON_TABLE(:rows, '$[*]' COLUMNS (…)) s}.
  */
 final class RowFunctions {
 
-    /** How functions call what they take out of their first argument, where the statement gives no other names. */
+    /** The default column names of the functions that unpack their first argument. */
     private static final Map<String, List<String>> PARTS = Map.ofEntries(
             Map.entry("json_array_elements", List.of("value")),
             Map.entry("json_array_elements_text", List.of("value")),
@@ -69,19 +69,19 @@ final class RowFunctions {
             Tokens part = Parts.of(arguments.get(0), usual.get(i));
             found.add(new TableReference.Column(i < names.size() ? names.get(i) : usual.get(i), List.of(part)));
             if (usual.size() == 1 && names.isEmpty()) {
-                // Rows of one value may be called by the name of the rows.
+                // The alias of a single-column function also names that column.
                 alias.ifPresent(name -> found.add(new TableReference.Column(name, List.of(part))));
             }
         }
         return found;
     }
 
-    /** A column for whatever the rows may have: those of a table that a routine is given, or of a type. */
+    /** Returns a wildcard column for rows whose column names are unknown, such as those of a table parameter. */
     static TableReference.Column every(Tokens whole) {
         return new TableReference.Column(Parts.EVERY, List.of(whole));
     }
 
-    /** Arrays side by side: each row has the next member of each. */
+    /** Returns the columns of {@code unnest(a, b) t (x, y)}, where each array is one column. */
     private static List<TableReference.Column> parallelArrays(List<Tokens> arrays, List<String> names) {
         List<TableReference.Column> found = new ArrayList<>();
         for (int i = 0; i < Math.min(arrays.size(), names.size()); i++) {
@@ -90,14 +90,14 @@ final class RowFunctions {
         return found;
     }
 
-    /** The members of {@code ARRAY[:a, :b]}; of any other array, the array stands for each. */
+    /** Returns the elements of {@code ARRAY[:a, :b]}. Any other array expression represents its own elements. */
     private static List<Tokens> members(Tokens array) {
         TokenCursor code = TokenCursor.of(array);
         List<Tokens> listed = code.is(0, "ARRAY") && code.is(1, "[") ? code.split(2, code.closing(1)) : List.of();
         return listed.isEmpty() ? List.of(array) : listed;
     }
 
-    /** One array without names for its columns: of plain values, or of rows. */
+    /** Returns the columns of {@code unnest(a)} without a column list. The elements may be scalars or rows. */
     private static List<TableReference.Column> elements(List<Tokens> arrays, Optional<String> alias) {
         if (arrays.size() > 1) {
             return List.of();
@@ -113,7 +113,10 @@ final class RowFunctions {
                 .toList();
     }
 
-    /** The names in {@code COLUMNS (id bigint PATH '$.id', NESTED PATH '$.a' COLUMNS (…), n FOR ORDINALITY)}. */
+    /**
+     * Returns the names in {@code COLUMNS (id bigint PATH '$.id', NESTED PATH '$.a' COLUMNS (…))}, except ordinality
+     * columns.
+     */
     private static List<String> declaredColumns(TokenCursor code) {
         List<String> names = new ArrayList<>();
         for (int i = 0; i < code.size(); i++) {

@@ -12,17 +12,17 @@ import dev.fencing.write.Write;
 import java.util.Optional;
 
 /**
- * A line for the operating system's shell: psql's {@code \!}, SQL*Plus's {@code HOST}, {@code xp_cmdshell}. A client
- * that it starts is given SQL in quotes: {@code \! psql -c "UPDATE …"}.
+ * Finds writes in a shell command started by psql's {@code \!}, SQL*Plus's {@code HOST} or {@code xp_cmdshell}. The
+ * command may pass quoted SQL to a database client, as in {@code \! psql -c "UPDATE …"}.
  */
 final class ShellLine {
 
-    /** How client programs mark such a line, in lower case. */
+    /** The prefixes by which database clients mark a shell command, in lower case. */
     private static final String[] MARKS = {"\\!", "!", ":!!", ".shell ", ".system ", "host ", "ho ", "system "};
 
     private ShellLine() {}
 
-    /** Whether the whole statement is such a line. */
+    /** Whether the statement is a shell command. */
     static boolean is(TokenCursor code) {
         if (code.size() < 2 || code.isKind(0, TokenKind.STRING)) {
             return false;
@@ -37,7 +37,7 @@ final class ShellLine {
         return false;
     }
 
-    /** Notes the writes in all that is quoted in the line. */
+    /** Adds the writes in each quoted argument of the command. */
     static void read(ParseContext reading, Tokens line) {
         bulkCopy(reading, line);
         for (int i = 0; i < line.size(); i++) {
@@ -61,7 +61,7 @@ final class ShellLine {
                 });
     }
 
-    /** SQL Server's {@code bcp shop.dbo.inventory in stock.csv} fills a table. */
+    /** Parses SQL Server's bulk load command, {@code bcp shop.dbo.inventory in stock.csv}. */
     private static void bulkCopy(ParseContext reading, Tokens line) {
         if (!line.is(0, "BCP")) {
             return;

@@ -12,15 +12,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * A function or procedure of a database that runs the text which it is given.
+ * A built-in function or procedure that executes SQL passed as an argument.
  *
- * @param owner the extension's schema or the package that the name stands behind; empty if the name says enough
+ * @param owner the schema or package that must qualify the name; empty if the name alone identifies it
  * @param name in lower case
- * @param place of the text among the arguments, counted from 0
- * @param mayBeEarlier whether the argument in front of it, a connection's name, may be left out
- * @param names by which the arguments that hold text can be given instead
- * @param kinds if the argument in front of it says what kind of text it is, those that are SQL; empty if it is always
- * @param onlyConstant whether what is no constant in its place is no text
+ * @param place the index of the SQL argument, from 0
+ * @param mayBeEarlier whether the preceding argument, a connection or job name, is optional
+ * @param names the parameter names under which SQL can be passed
+ * @param kinds the values of the preceding type argument that mean SQL; empty if there is no such argument
+ * @param onlyConstant whether only a string literal counts as SQL
  */
 record SqlRunner(
         Optional<String> owner,
@@ -31,11 +31,11 @@ record SqlRunner(
         Set<String> kinds,
         boolean onlyConstant) {
 
-    /** The names of arguments that say what kind of text another one is. */
+    /** The parameters that specify whether another argument is SQL. */
     private static final Set<String> KINDS = Set.of("job_type", "program_type", "attribute");
 
     private static final Map<String, List<SqlRunner>> FUNCTIONS = byName(
-            // PostgreSQL: dblink, and pg_cron's jobs. Its query_to_xml refuses to write.
+            // PostgreSQL's dblink and pg_cron. query_to_xml is not listed because it is read-only.
             of("", "dblink", 1, "sql").orEarlier(),
             of("", "dblink_exec", 1, "sql").orEarlier(),
             of("", "dblink_open", 2, "sql").orEarlier(),
@@ -43,7 +43,7 @@ record SqlRunner(
             of("cron", "schedule", 2, "command").orEarlier(),
             of("cron", "schedule_in_database", 2, "command"),
             of("cron", "alter_job", 2, "command"),
-            // Oracle: PL/SQL Packages and Types Reference.
+            // Oracle, from the "PL/SQL Packages and Types Reference".
             of("dbms_sql", "parse", 1, "statement"),
             of("dbms_utility", "exec_ddl_statement", 0, "parse_string"),
             of("dbms_job", "submit", 1, "what"),
@@ -54,7 +54,7 @@ record SqlRunner(
             of("dbms_scheduler", "create_job", 2, "job_action").onlyFor("plsql_block", "sql_script"),
             of("dbms_scheduler", "create_program", 2, "program_action").onlyFor("plsql_block", "sql_script"),
             of("dbms_scheduler", "set_attribute", 2, "value").onlyFor("job_action", "program_action"),
-            // SQL Server: a query that another server runs.
+            // SQL Server's queries on a linked server.
             of("", "openquery", 1, "query"),
             of("", "openrowset", 2, "query").withConstant());
 
@@ -87,7 +87,7 @@ record SqlRunner(
         return List.of(all).stream().collect(Collectors.groupingBy(SqlRunner::name));
     }
 
-    /** The function whose name stands at {@code at}, if it is called there and not defined. */
+    /** Returns the function that is called at {@code at}. A definition of the function is not a call. */
     static Optional<SqlRunner> called(TokenCursor code, int at) {
         if (!code.is(at + 1, "(") || code.closing(at + 1) < 0 || !code.isName(at)) {
             return Optional.empty();
@@ -104,7 +104,7 @@ record SqlRunner(
         return Optional.empty();
     }
 
-    /** The procedure of SQL Server of that name. */
+    /** Returns the SQL Server procedure with the given name. */
     static Optional<SqlRunner> procedure(Target.Name name) {
         return name instanceof Target.Name.Known known
                 ? PROCEDURES.getOrDefault(known.table().name(), List.of()).stream()
@@ -112,7 +112,7 @@ record SqlRunner(
                 : Optional.empty();
     }
 
-    /** Those of the arguments that hold text which is run, without their names. */
+    /** Returns the arguments that contain SQL, without their parameter names. */
     List<Range> textsAmong(List<Range> arguments, TokenCursor code) {
         if (!kinds.isEmpty() && !mayBeSql(arguments, code)) {
             return List.of();
@@ -139,7 +139,7 @@ record SqlRunner(
         return !onlyConstant || code.isKind(argument.from(), TokenKind.STRING);
     }
 
-    /** Whether the argument that names the kind of text names SQL, or what it names is only known at run time. */
+    /** Whether the type argument specifies SQL or is only known at run time. */
     private boolean mayBeSql(List<Range> arguments, TokenCursor code) {
         Optional<Range> kind = arguments.stream()
                 .filter(a -> isNamed(a, code) && KINDS.contains(code.tokens().nameOf(code.get(a.from()))))
@@ -151,7 +151,7 @@ record SqlRunner(
                 .isPresent();
     }
 
-    /** {@code sql => …}, {@code sql := …}, {@code @command = …}. */
+    /** Whether the argument is passed by name: {@code sql => …}, {@code sql := …} or {@code @command = …}. */
     static boolean isNamed(Range argument, TokenCursor code) {
         return code.isAny(argument.from() + 1, "=", "=>", ":=");
     }

@@ -11,12 +11,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Goes through code from its first token to its last and reads each statement that begins on the way, also those that
- * stand in parentheses inside another.
+ * Scans tokens for the start of each statement, including statements nested in parentheses, and passes it to the parser
+ * for its kind.
  */
 final class StatementDispatcher {
 
-    /** Words behind which a statement begins in the body of a routine, and elsewhere. */
+    /** The keywords after which a statement may begin. */
     private static final Set<String> BEHIND = Set.of(
             "BEGIN",
             "THEN",
@@ -38,15 +38,15 @@ final class StatementDispatcher {
             "TRAN",
             "TRANSACTION");
 
-    /** Words behind which the name of a write verb is no verb. */
+    /** The keywords after which a word such as UPDATE names a privilege, event or lock, and begins no statement. */
     private static final Set<String> NOT_BEHIND = Set.of("FOR", "OF", "AFTER", "BEFORE", "GRANT", "REVOKE", "DENY");
 
-    /** Verbs of the statements that write; no other word's statement need be followed to its end. */
+    /** The verbs of statements that write. */
     private static final Set<String> WRITES =
             Set.of("UPDATE", "DELETE", "INSERT", "REPLACE", "UPSERT", "MERGE", "TRUNCATE", "COPY", "LOAD", "BULK");
 
-    /** Words that begin statements which may go on with another one without a semicolon. */
-    /** What a statement begins with, whatever is put before it. */
+    
+    /** The keywords that identify text as a SQL statement. */
     static final Set<String> VERBS = Set.of(
             "SELECT",
             "WITH",
@@ -91,7 +91,7 @@ final class StatementDispatcher {
         this.dynamic = new DynamicSqlParser(reading);
     }
 
-    /** Notes all writes in the code. */
+    /** Adds all writes in the context's tokens. */
     static void read(ParseContext reading) {
         StatementDispatcher reader = new StatementDispatcher(reading);
         reader.readAll();
@@ -114,7 +114,10 @@ final class StatementDispatcher {
         }
     }
 
-    /** {@code \copy} and {@code .import} write; their verb stands behind a mark. */
+    /**
+     * Handles client commands that write, such as {@code \copy} and {@code .import}. Returns the index at which to
+     * continue.
+     */
     private int clientCommand() {
         if (code.is(0, "\\") && code.is(1, "copy")) {
             if (code.is(2, "(")) {
@@ -138,8 +141,7 @@ final class StatementDispatcher {
     }
 
     /**
-     * Whether the statement is the text of a variable, psql's {@code :statement;}, or its verb is what is put in place
-     * of a {@code ${…}}.
+     * Whether the statement comes from a variable: psql's {@code :statement;}, or {@code ${…}} in place of the verb.
      */
     private boolean isVariable() {
         if (reading.level() > 0 || !code.isKind(0, TokenKind.PARAMETER)) {
@@ -152,7 +154,7 @@ final class StatementDispatcher {
         };
     }
 
-    /** Whether no word behind the placeholders at the beginning says what is done. */
+    /** Whether the leading placeholders are followed by something other than a SQL verb. */
     private boolean beginsUnknown() {
         int i = 0;
         while (isTextPlaceholder(i)) {
@@ -161,7 +163,10 @@ final class StatementDispatcher {
         return i >= code.size() || !(code.isKind(i, TokenKind.WORD) && VERBS.contains(upper(i)));
     }
 
-    /** Reads the statement that the word at {@code i} begins, if it does; where to go on if not behind the word. */
+    /**
+     * Parses the statement that begins at the word {@code i}, if any. Returns the index to skip to, or {@code i} to
+     * continue with the next token.
+     */
     private int word(int i) {
         dynamic.call(i);
         if (reading.procedural() && i >= statementEnd && dynamic.at(i)) {
@@ -185,7 +190,7 @@ final class StatementDispatcher {
         return statement(i);
     }
 
-    /** Oracle's {@code FORALL i IN … UPDATE …}: where the statement begins that it runs; {@code i} if there is none. */
+    /** Returns the start of the statement in Oracle's {@code FORALL i IN … UPDATE …}, or {@code i} if there is none. */
     private int behindForAll(int i) {
         int verb = code.find(i + 1, code.size(), ";", "FORALL", "INSERT", "UPDATE", "DELETE", "MERGE", "EXECUTE");
         return verb < code.size() && !code.isAny(verb, ";", "FORALL") ? verb : i;
@@ -225,7 +230,10 @@ final class StatementDispatcher {
         return code.dialect().semicolonsAreOptional() || (control && Clauses.surelyBegins(code, i));
     }
 
-    /** Reads the statement at {@code i}; where to go on, if its inside need not be looked at. */
+    /**
+     * Parses the statement at {@code i}. Returns the index to skip to, or {@code i} if its tokens must still be
+     * scanned.
+     */
     private int statement(int i) {
         Token verb = code.get(i);
         char first = Character.toUpperCase(verb.value().charAt(0));
@@ -271,7 +279,7 @@ final class StatementDispatcher {
             return false;
         }
         int end = reading.endOf(i);
-        // A limit reached in an earlier query hid no write.
+        // Discard a limit exceeded by an earlier query, because it hid no write.
         reading.takeExceeded();
         boolean found = switch (upper(i)) {
             case "UPDATE" -> UpdateParser.read(reading, i, end);
@@ -295,7 +303,7 @@ final class StatementDispatcher {
         return false;
     }
 
-    /** SQL Server's {@code INSERT t EXEC ('…')} inserts what the text gives that it runs. */
+    /** Parses the dynamic SQL in SQL Server's {@code INSERT t EXEC ('…')}. */
     private void rowsOf(int insert, int end) {
         int runs = code.find(insert, end, "EXEC", "EXECUTE");
         boolean text = code.dialect().semicolonsAreOptional() || code.isAny(runs + 1, "(", "SP_EXECUTESQL");
@@ -304,10 +312,7 @@ final class StatementDispatcher {
         }
     }
 
-    /**
-     * Whether nothing stands before the word that would make something else of it: behind DECLARE, it may be the name
-     * of a variable whose type is a table's row.
-     */
+    /** Whether the word is certainly the verb of a statement. After DECLARE, for example, it may be a variable name. */
     private boolean beginsAlone(int i) {
         return i == 0
                 || i == runByForAll
@@ -360,7 +365,7 @@ final class StatementDispatcher {
         };
     }
 
-    /** MariaDB's {@code SET STATEMENT setting = value FOR DELETE …}. */
+    /** Parses MariaDB's {@code SET STATEMENT setting = value FOR DELETE …}. */
     private void withSettings(int i) {
         int verb = code.is(i + 1, "STATEMENT") ? code.find(i, code.size(), "FOR", ";") + 1 : code.size();
         if (verb < code.size() && code.isKind(verb, TokenKind.WORD)) {
@@ -372,7 +377,10 @@ final class StatementDispatcher {
         }
     }
 
-    /** EXPLAIN runs a statement only if it analyses it; MariaDB's ANALYZE does. */
+    /**
+     * Skips the statement after EXPLAIN, unless it is executed: by {@code EXPLAIN ANALYZE} or by MariaDB's
+     * {@code ANALYZE}.
+     */
     private int explain(int i) {
         boolean analyses = code.is(i, "ANALYZE") || code.is(i, "ANALYSE");
         boolean explains = code.is(i, "EXPLAIN");
@@ -410,7 +418,7 @@ final class StatementDispatcher {
             return endOfExplained(at);
         }
         if (code.is(at, "EXPLAIN")) {
-            // Nothing explains an explanation.
+            // EXPLAIN cannot be nested, so the second one begins a new statement.
             return at;
         }
         if (code.isKind(at, TokenKind.WORD)) {
@@ -419,12 +427,12 @@ final class StatementDispatcher {
         return i;
     }
 
-    /** A WITH clause is explained together with the statement behind it. */
+    /** Returns the end of an explained statement, which may begin with a WITH clause. */
     private int endOfExplained(int at) {
         return reading.endOf(WithClause.at(code, at, code.size()).map(WithClause::end).orElse(Math.min(at, code.size())));
     }
 
-    /** {@code (ANALYZE, BUFFERS)}, {@code (ANALYZE true)}, not {@code (ANALYZE false)}. */
+    /** Whether the options enable ANALYZE, as {@code (ANALYZE, BUFFERS)} does and {@code (ANALYZE false)} does not. */
     private boolean analyses(int open) {
         for (int i = open + 1; i < code.closing(open); i++) {
             if (code.isAny(i, "ANALYZE", "ANALYSE") && (code.is(i - 1, ",") || i == open + 1)) {

@@ -7,8 +7,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Where the statements of a code end. What has been looked through for one verb is not looked through again for another
- * that stands in it: words that only look like verbs, and parentheses that never close, may be many.
+ * Finds where statements end. Scanned ranges are cached, because input with many apparent verbs or unclosed parentheses
+ * would otherwise take quadratic time.
  */
 final class StatementEnds {
 
@@ -20,21 +20,21 @@ final class StatementEnds {
     }
 
     /**
-     * Verbs that end alike.
+     * Identifies verbs whose statements end at the same tokens.
      *
-     * @param parenthesis the closed parenthesis around them
-     * @param verb the word itself, as what may follow in a statement depends on it
+     * @param parenthesis the index of the enclosing bracket
+     * @param verb the keyword, which determines what the statement may contain
      */
     private record Key(int parenthesis, String verb) {}
 
     /**
-     * A part that has been looked through.
+     * A range that has been scanned.
      *
-     * @param plain up to where a verb of the same key ends where this one does
+     * @param plain a verb with the same key before this index has the same end
      */
     private record Seen(int from, int plain, int end) {}
 
-    /** Where the statement whose verb stands at {@code verb} ends. */
+    /** Returns the end of the statement whose verb is at {@code verb}. */
     int of(int verb) {
         Key key = new Key(
                 code.enclosing(verb),
@@ -74,7 +74,7 @@ final class StatementEnds {
         return new Seen(verb, plain < 0 ? end : plain, end);
     }
 
-    /** Behind the rows that an INSERT inserts, or as another kind of INSERT, other words end it. */
+    /** Whether the word begins an INSERT's source or makes it a multi-table insert. Both change which words end it. */
     private boolean isSource(int verb, int i) {
         return code.is(verb, "INSERT") && code.isAny(i, "SELECT", "VALUES", "EXEC", "EXECUTE", "ALL", "FIRST");
     }

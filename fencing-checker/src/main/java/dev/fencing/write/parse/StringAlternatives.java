@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The expressions one of which an expression is: the branches of a CASE, the arguments of {@code COALESCE} and
- * {@code IF}, the one item of a scalar subquery.
+ * Splits a conditional expression into its possible results: the branches of CASE and {@code IF}, the arguments of
+ * {@code COALESCE}, or the item of a scalar subquery.
  */
 final class StringAlternatives {
 
@@ -26,8 +26,8 @@ final class StringAlternatives {
     }
 
     /**
-     * The choices that are no choice themselves; the expression alone if it is none, or if there are too many. A NULL
-     * is no text.
+     * Returns the possible results, flattening nested conditionals and omitting NULL. Returns the expression itself if
+     * it is not conditional or has too many results.
      */
     static List<Range> of(TokenCursor code, Range expression, Consumer<Limit> exceeded) {
         StringAlternatives choices = new StringAlternatives(code, exceeded);

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What an expression in a routine may say as text: constants, what is put together from them by {@code ||}, {@code +},
- * {@code CONCAT} and {@code format}, and variables that hold such text. What nobody knows is a hole.
+ * Evaluates a string expression in a routine to its possible values. It handles literals, {@code ||}, {@code +},
+ * {@code CONCAT}, {@code format} and variables. Each unknown part becomes a hole.
  */
 final class StringExpressions {
 
@@ -24,7 +24,7 @@ final class StringExpressions {
     private static final int MOST_ALTERNATIVES = Limit.DYNAMIC_ALTERNATIVES.value();
     private static final int DEEPEST = Limit.DYNAMIC_DEPTH.value();
 
-    /** Where no variable is tried out. */
+    /** The value of {@code alternative} while no variable's alternatives are being enumerated. */
     private static final int ONE_WAY = -1;
 
     private final TokenCursor code;
@@ -40,7 +40,9 @@ final class StringExpressions {
         this(code, Integer.MAX_VALUE, Optional.empty(), 0);
     }
 
-    /** For the value of an assignment, which sees what was assigned before the place. */
+    /**
+     * Creates an evaluator for the right-hand side of an assignment. It sees only assignments before {@code before}.
+     */
     private StringExpressions(TokenCursor code, int before, Optional<AssignedValues> own, int pieces) {
         this.code = code;
         this.before = before;
@@ -49,10 +51,10 @@ final class StringExpressions {
     }
 
     /**
-     * What an expression may say.
+     * The possible values of an expression.
      *
-     * @param known the texts of which at least the beginning is known
-     * @param complete whether it can be no other
+     * @param known the values whose beginning, at least, is known
+     * @param complete whether there are no other values
      * @param unread what was skipped at a limit
      */
     record Texts(List<SqlText> known, boolean complete, UnreadParts unread) {
@@ -62,7 +64,7 @@ final class StringExpressions {
         }
     }
 
-    /** The texts that the expression may be. */
+    /** Returns the possible values of the expression. */
     Texts of(ParseContext reading, Range expression) {
         pieces = 0;
         unread = new UnreadParts();
@@ -72,7 +74,7 @@ final class StringExpressions {
         }
         List<SqlText> texts = new ArrayList<>();
         collect(reading, expression, 0, texts);
-        // To run no text at all, as where nothing was added to one, does nothing.
+        // Executing an empty string does nothing, so drop it if there are other values.
         texts.removeIf(text -> texts.size() > 1 && text.text().isBlank());
         List<SqlText> known =
                 texts.stream().filter(StringExpressions::saysSomething).toList();
@@ -93,7 +95,10 @@ final class StringExpressions {
         }
     }
 
-    /** The text with each value that one variable in it may hold; what another may hold besides stays open. */
+    /**
+     * Evaluates the expression once per possible value of its first multi-valued variable. Other multi-valued variables
+     * become holes.
+     */
     private void eachWay(ParseContext reading, Range expression, int depth, List<SqlText> into) {
         varying = Optional.empty();
         ways = 1;
@@ -105,7 +110,7 @@ final class StringExpressions {
         way = ONE_WAY;
     }
 
-    /** The value of a variable that may hold several, if it is the one that is tried out. */
+    /** Returns the current value of a multi-valued variable, if it is the one being enumerated. */
     private Optional<AssignedValues.Text> tried(String name, List<AssignedValues.Text> held) {
         if (way == ONE_WAY
                 || held.size() > MOST_ALTERNATIVES
@@ -120,7 +125,7 @@ final class StringExpressions {
         return Optional.of(held.get(way));
     }
 
-    /** What a variable holds may be a choice again, if nothing is added to it. */
+    /** Adds the values of a variable. If nothing is appended to it, its expression may have alternatives of its own. */
     private void collect(ParseContext reading, AssignedValues.Text held, int place, int depth, List<SqlText> into) {
         AssignedValues.Value first = held.parts().get(0);
         if (held.parts().size() == 1 && !held.mayGoOn() && first.expression().isPresent()) {
@@ -168,13 +173,13 @@ final class StringExpressions {
         return code.tokens().text().sourceOffset(start);
     }
 
-    /** Text that begins with a hole may begin with anything. */
+    /** Whether the string has a known beginning. One that starts with a hole may be any statement. */
     private static boolean saysSomething(SqlText text) {
         String stripped = text.text().strip();
         return !stripped.isEmpty() && stripped.charAt(0) != SqlText.HOLE;
     }
 
-    /** Appends what the expression says; several ones, separated by commas, one behind the other. */
+    /** Appends the value of an expression. Comma-separated expressions are concatenated. */
     void append(ParseContext reading, Range range, SqlText.Builder into, int depth) {
         Range bare = code.withoutParentheses(range);
         int start = bare.from();
@@ -236,7 +241,7 @@ final class StringExpressions {
         }
     }
 
-    /** A quoted value: the name of the token that it holds, otherwise a hole. */
+    /** Appends a quoted value: the variable's name if it holds an epoch, otherwise a hole. */
     void literal(ParseContext reading, Range argument, SqlText.Builder into, int place) {
         boolean token = argument.to() - argument.from() == 1
                 && code.isKind(argument.from(), TokenKind.WORD)
@@ -248,7 +253,7 @@ final class StringExpressions {
         }
     }
 
-    /** Constants side by side are one. */
+    /** Whether the range consists of adjacent string literals, which SQL concatenates. */
     private boolean isStrings(Range range) {
         for (int i = range.from(); i < range.to(); i++) {
             boolean doubleQuoted =
@@ -297,7 +302,10 @@ final class StringExpressions {
         }
     }
 
-    /** {@code :'epoch'}, which is filled in before the text is run; where a name is wanted, it is read as a hole. */
+    /**
+     * Whether the range is a psql variable such as {@code :'epoch'}, which is substituted before the SQL runs. In a
+     * table name it is later parsed as a placeholder.
+     */
     private boolean isPlaceholder(ParseContext reading, Range range) {
         return range.to() - range.from() == 1
                 && code.isKind(range.from(), TokenKind.PARAMETER)
@@ -306,8 +314,8 @@ final class StringExpressions {
     }
 
     /**
-     * The texts that the variable which is all of the range may hold, none if that is not known; empty if the range is
-     * no variable that is assigned a value.
+     * Returns the possible values of the variable that makes up the range; an empty list means they are unknown.
+     * Returns no list if the range is not an assigned variable.
      */
     private Optional<List<AssignedValues.Text>> variable(ParseContext reading, Range range) {
         if (range.to() - range.from() != 1 || isOverwritten(reading, range)) {
@@ -330,12 +338,12 @@ final class StringExpressions {
         return isShared ? Optional.of(shared.anywhere(name, unread::add)) : Optional.empty();
     }
 
-    /** Whether the code is the batch's own, and not that of a text that it runs. */
+    /** Whether the context is a top-level statement of the batch, and not dynamic SQL. */
     private static boolean isOfBatch(ParseContext reading) {
         return reading.level() == 0;
     }
 
-    /** A parameter that the code assigns holds what the caller gave, or that. */
+    /** Whether the variable is a reassigned parameter, which may still hold the caller's unknown value. */
     private boolean isOverwritten(ParseContext reading, Range range) {
         return reading.surroundings().variables().overwritten().contains(name(range.from()));
     }

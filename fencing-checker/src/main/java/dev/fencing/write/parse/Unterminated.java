@@ -13,8 +13,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Looks into the rest of a text whose string, name or comment never ends: what was swallowed may hold statements, so
- * each write verb beside a name in it is a write that cannot be read.
+ * Searches the text after an unterminated string, quoted name or comment. That text may contain statements, so each
+ * write verb followed by a name is reported as an unparsable write.
  */
 final class Unterminated {
 
@@ -23,7 +23,10 @@ final class Unterminated {
                     + "\\s{1,40}(?:[\"`\\[]?(\\w{1,128})[\"`\\]]?\\.)?[\"`\\[]?(\\w{1,128})",
             Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CHARACTER_CLASS);
 
-    /** {@code DELETE FROM ONLY schema . "table}: what stands before the name. */
+    /**
+     * The most tokens that a verb and qualifier take before a table name, as in {@code DELETE FROM ONLY schema .
+     * "table}.
+     */
     private static final int WORDS_BEFORE_NAME = 5;
 
     private static final int LONGEST_NAME = 130;
@@ -38,7 +41,7 @@ final class Unterminated {
         }
         search(reading, code.get(last));
         beginning(reading, last);
-        // Where a quote is missing, strings and what stands between them have changed places.
+        // After a missing quote, the lexer takes SQL for strings and strings for SQL, so search the strings too.
         for (int i = 0; i < last; i++) {
             if (code.isKind(i, TokenKind.STRING)) {
                 search(reading, code.get(i));
@@ -46,7 +49,7 @@ final class Unterminated {
         }
     }
 
-    /** Where it is the table's name that never ends, the verb stands before it. */
+    /** Handles an unterminated table name, whose verb precedes the unterminated token. */
     private static void beginning(ParseContext reading, int last) {
         TokenCursor code = reading.code();
         int name = code.get(last).start();

@@ -10,7 +10,7 @@ import dev.fencing.write.Write;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads UPDATE in all its forms. */
+/** Parses all forms of UPDATE. */
 final class UpdateParser {
 
     private final ParseContext reading;
@@ -25,7 +25,7 @@ final class UpdateParser {
         this.end = end;
     }
 
-    /** Notes the writes of the UPDATE at {@code verb}, if it is one; {@code end} is where it ends. */
+    /** Adds the writes of the UPDATE from {@code verb} to {@code end}. Returns false if it is not a valid UPDATE. */
     static boolean read(ParseContext reading, int verb, int end) {
         return new UpdateParser(reading, verb, end).read();
     }
@@ -113,7 +113,7 @@ final class UpdateParser {
         return i;
     }
 
-    /** Behind ONLY, with or without parentheses. */
+    /** Returns the index of the table name, skipping {@code ONLY} or {@code ONLY (}. */
     private int tableAt(int from) {
         int i = code.is(from, "ONLY") && !code.is(from + 1, "SET") ? from + 1 : from;
         return code.is(i, "(") && i > from ? i + 1 : i;
@@ -153,7 +153,9 @@ final class UpdateParser {
         return false;
     }
 
-    /** An UPDATE without SET: prose, unless a hole or the end of a string hides the rest. */
+    /**
+     * Handles an UPDATE without SET. It is an English sentence unless a hole or an unterminated string hides the rest.
+     */
     private boolean incomplete(TableNames.Found table, int nameAt) {
         if (reading.breaksOff(verb, end, table)) {
             return true;

@@ -10,16 +10,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads {@code ON CONFLICT} and {@code ON DUPLICATE KEY UPDATE}. */
+/** Parses {@code ON CONFLICT} and {@code ON DUPLICATE KEY UPDATE}. */
 final class UpsertClauseParser {
 
     private UpsertClauseParser() {}
 
     /**
-     * What the insert does with rows that are there already, one value for each clause (SQLite allows several).
+     * Returns the action on an existing row for each clause. SQLite allows several clauses.
      *
-     * @param whole the rows of the insert and all that follows
-     * @param from where the clauses begin
+     * @param whole the insert's source and everything after it
+     * @param from the index of the first clause
      */
     static List<Write.OnExisting> read(ParseContext reading, Range whole, int from, boolean ignores) {
         TokenCursor code = reading.code();
@@ -68,7 +68,7 @@ final class UpsertClauseParser {
         return new Write.OnExisting.Updates("excluded", assignments, condition);
     }
 
-    /** MySQL's name for the incoming row: {@code VALUES (…) AS new ON DUPLICATE KEY …}. */
+    /** Parses MySQL's alias for the incoming row: {@code VALUES (…) AS new ON DUPLICATE KEY …}. */
     private static Optional<Write.RowAlias> rowAlias(TokenCursor code, int from, int to) {
         int as = -1;
         for (int i = from; i < to; i = code.next(i)) {

@@ -14,12 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Finds every write in a statement: its own, and those in the CTEs, bodies and texts that it holds. */
+/** Finds every write in a statement, including those in its CTEs, routine bodies and dynamic SQL. */
 public final class WriteFinder {
 
     private WriteFinder() {}
 
-    /** The writes in a statement that stands alone in the given surroundings. */
+    /** Returns the writes of a single statement in the given scope. */
     public static List<Write> writesIn(Tokens statement, WriteScope surroundings, Dialect dialect) {
         ParseContext reading =
                 new ParseContext(TokenCursor.of(statement, dialect), surroundings, Batch.alone(statement.text()));
@@ -27,7 +27,7 @@ public final class WriteFinder {
         return reading.result().writes();
     }
 
-    /** The writes in a statement. Takes time linear in the statement's length and never throws. */
+    /** Returns the writes of a statement. Takes linear time and never throws. */
     public static List<Write> writesIn(Statement statement, Dialect dialect) {
         return parse(statement, dialect).writes();
     }

@@ -18,14 +18,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * One of the tables that an UPDATE or DELETE writes, with what the statement's joins say of its rows.
+ * One table that an UPDATE or DELETE writes, with the join conditions that apply to it.
  *
- * @param conditions the conditions that hold of each of its rows beside WHERE
+ * @param conditions the conditions other than the statement's WHERE that hold for each written row
  * @param others the tables that are read
- * @param hidden names of columns that mean something else than a column of the table, because a query renames them
- * @param outer whether WHERE speaks of this table's columns at all
- * @param only the names by which assignments to it are qualified; empty for all assignments
- * @param query what the statement calls the query through which it writes the table
+ * @param hidden names that do not refer to this table's columns, because an intermediate query redefines them
+ * @param outer whether the statement's WHERE can refer to this table's columns
+ * @param only the qualifiers of the assignments to this table; empty if all assignments apply
+ * @param query the alias of the query through which the table is written
  */
 record WriteTarget(
         Target target,
@@ -36,7 +36,7 @@ record WriteTarget(
         Set<String> only,
         Optional<String> query) {
 
-    /** A table that is written by its own name. */
+    /** Creates a target that is written directly, not through a query. */
     WriteTarget(
             Target target,
             List<Tokens> conditions,
@@ -54,7 +54,9 @@ record WriteTarget(
         only = Set.copyOf(only);
     }
 
-    /** What holds of each of its rows, of which the statement's WHERE may be taken as said of this table's columns. */
+    /**
+     * Returns the condition of the written rows: the join conditions, and the parts of WHERE that apply to this table.
+     */
     Condition condition(Optional<Tokens> where) {
         List<Tokens> parts = new ArrayList<>(conditions);
         if (outer && where.isPresent()) {
@@ -83,7 +85,7 @@ record WriteTarget(
                 assignment.added().map(this::ofTable));
     }
 
-    /** An expression without the query's name, which nothing in the query itself is called by. */
+    /** Removes the query's alias from qualified columns, because it is not in scope inside the query. */
     private Tokens ofTable(Tokens expression) {
         if (query.isEmpty()) {
             return expression;
@@ -104,7 +106,7 @@ record WriteTarget(
         return token.isName() && query.equals(Optional.of(token.value().toLowerCase(Locale.ROOT)));
     }
 
-    /** Those of the statement's assignments that may store something in this table. */
+    /** Returns the assignments that may apply to this table. */
     List<Assignment> assignments(List<Assignment> all) {
         if (query.isPresent()) {
             return all.stream().map(this::ofTable).toList();
@@ -117,7 +119,7 @@ record WriteTarget(
                 .toList();
     }
 
-    /** The tables that an UPDATE writes: those of its list that it assigns to. */
+    /** Returns the tables that an UPDATE writes: the listed tables that have an assignment. */
     static List<WriteTarget> by(
             ParseContext reading, JoinedTables targets, JoinedTables joined, List<Assignment> assignments) {
         List<Item> tables = targets.tables();
@@ -127,7 +129,7 @@ record WriteTarget(
             single(reading, tables.get(0), joined, assigned, written);
             return written;
         }
-        // No database that takes several tables in front of SET writes through a query.
+        // No database with multi-table UPDATE can write through a derived table.
         boolean anyTable = tables.stream().anyMatch(item -> isTable(reading, item));
         for (Item item : tables) {
             if (anyTable && !isTable(reading, item)) {
@@ -152,9 +154,9 @@ record WriteTarget(
     }
 
     /**
-     * The one table that an UPDATE or DELETE names, which its FROM clause may explain.
+     * Resolves the single target of an UPDATE or DELETE, which may be an alias from its FROM clause.
      *
-     * @param assigned the columns that it assigns; none for a DELETE
+     * @param assigned the assigned columns; none for a DELETE
      */
     static void single(
             ParseContext reading, Item target, JoinedTables joined, Set<String> assigned, List<WriteTarget> into) {
@@ -170,7 +172,10 @@ record WriteTarget(
         }
     }
 
-    /** SQL Server: {@code UPDATE dbo.t … FROM dbo.t AS a} writes the rows that {@code a} stands for. */
+    /**
+     * Finds the target in the FROM clause by table name. In SQL Server, {@code UPDATE dbo.t … FROM dbo.t AS a} writes
+     * the rows of {@code a}.
+     */
     private static Optional<Item> byTable(ParseContext reading, Item target, JoinedTables joined) {
         if (!reading.dialect().fromExplainsTarget()
                 || target.alias().isPresent()
@@ -208,7 +213,9 @@ record WriteTarget(
         return names;
     }
 
-    /** Notes the item, or the tables behind it if it is a query; of these the ones whose columns are assigned. */
+    /**
+     * Adds the item's table to {@code into}. If the item is a query, adds its base tables that have assigned columns.
+     */
     static void resolve(
             ParseContext reading,
             Item item,
