@@ -24,7 +24,7 @@ public final class EpochBoundsInference {
     /** Functions that return their first argument unless it is NULL. */
     private static final Set<String> NULL_REPLACING = Set.of("coalesce", "ifnull", "nvl", "isnull");
 
-    private static final Set<String> WIDEST = Set.of("bigint", "int8", "pg_catalog.int8", "signed", "signed integer");
+    private static final Set<String> BIGINT_TYPES = Set.of("bigint", "int8", "pg_catalog.int8", "signed", "signed integer");
 
     private final Scope scope;
     private final OperandParser values;
@@ -55,10 +55,10 @@ public final class EpochBoundsInference {
      * comparison means that the row's epoch is NULL.
      */
     public EpochBounds whereNot(Tokens condition) {
-        BooleanExpression logic =
+        BooleanExpression expression =
                 BooleanExpression.of(condition, scope.tokens().rules().pipesMayBeOr());
-        return logic instanceof BooleanExpression.Comparison
-                ? known(logic, false).orUnknown()
+        return expression instanceof BooleanExpression.Comparison
+                ? known(expression, false).orUnknown()
                 : EpochBounds.nothing();
     }
 
@@ -68,37 +68,37 @@ public final class EpochBoundsInference {
     }
 
     /** Returns the facts that hold if the condition has the given truth value. */
-    public EpochBounds known(BooleanExpression logic, boolean truth) {
-        if (logic instanceof BooleanExpression.And and) {
+    public EpochBounds known(BooleanExpression expression, boolean truth) {
+        if (expression instanceof BooleanExpression.And and) {
             return truth ? all(and.parts(), true) : and.certain() ? any(and.parts(), false) : EpochBounds.nothing();
         }
-        if (logic instanceof BooleanExpression.Or or) {
+        if (expression instanceof BooleanExpression.Or or) {
             return truth ? any(or.parts(), true) : or.certain() ? all(or.parts(), false) : EpochBounds.nothing();
         }
-        if (logic instanceof BooleanExpression.Not not) {
+        if (expression instanceof BooleanExpression.Not not) {
             return known(not.part(), !truth);
         }
-        if (logic instanceof BooleanExpression.Is is) {
+        if (expression instanceof BooleanExpression.Is is) {
             // "x IS NOT TRUE" is also true if x is NULL.
             return is.negated() == truth ? EpochBounds.nothing() : known(is.part(), is.truth());
         }
-        if (logic instanceof BooleanExpression.Comparison comparison) {
+        if (expression instanceof BooleanExpression.Comparison comparison) {
             return compared(comparison, truth);
         }
-        if (logic instanceof BooleanExpression.Distinction distinction) {
+        if (expression instanceof BooleanExpression.Distinction distinction) {
             // A value that is not distinct from the claim's epoch is not NULL. A distinct one may be NULL.
             return distinction.equal() == truth
                     ? compared(distinction.asComparison(true), true)
                     : EpochBounds.nothing();
         }
-        if (logic instanceof BooleanExpression.NullTest test) {
+        if (expression instanceof BooleanExpression.NullTest test) {
             return nullTested(test, truth);
         }
-        if (logic instanceof BooleanExpression.Between between) {
+        if (expression instanceof BooleanExpression.Between between) {
             return between.negated() == truth ? EpochBounds.nothing() : between(between);
         }
-        return logic instanceof BooleanExpression.Opaque opaque
-                ? (truth ? listed(opaque.tokens()) : Optional.<EpochBounds>empty()).orElseGet(() -> opaque(opaque))
+        return expression instanceof BooleanExpression.Opaque opaque
+                ? (truth ? inList(opaque.tokens()) : Optional.<EpochBounds>empty()).orElseGet(() -> opaque(opaque))
                 : EpochBounds.nothing();
     }
 
@@ -106,7 +106,7 @@ public final class EpochBoundsInference {
      * Analyses {@code (id, epoch) IN ((:a, :x), (:b, :y))}, which pairs each row with its own claim's epoch. A plain
      * {@code epoch IN (…)} proves nothing, because a row may match the epoch of another claim.
      */
-    private Optional<EpochBounds> listed(Tokens condition) {
+    private Optional<EpochBounds> inList(Tokens condition) {
         TokenCursor cursor = TokenCursor.of(condition);
         if (!condition.is(0, "(") || !cursor.isBalanced() || !condition.is(cursor.next(0), "IN")) {
             return Optional.empty();
@@ -296,7 +296,7 @@ public final class EpochBoundsInference {
     /** Removes casts to BIGINT. A cast to a narrower type may change the epoch. */
     private static Term withoutCast(Term value) {
         Term term = value;
-        while (term instanceof Term.Cast cast && WIDEST.contains(cast.type())) {
+        while (term instanceof Term.Cast cast && BIGINT_TYPES.contains(cast.type())) {
             term = cast.value();
         }
         return term;

@@ -18,7 +18,7 @@ public final class OperandParser {
      * How many derived rows are followed. The longest real chain is an upsert's incoming row taken from a derived
      * table.
      */
-    private static final int FARTHEST = 3;
+    private static final int MAX_DISTANCE = 3;
 
     private final Scope scope;
 
@@ -63,7 +63,7 @@ public final class OperandParser {
             return Optional.empty();
         }
         List<Tokens> values = rows.stream().map(row -> row.get(column)).toList();
-        return made(Optional.of(values), "listed at " + list.start(), 0)
+        return derivedEpoch(Optional.of(values), "listed at " + list.start(), 0)
                 .map(token -> new Operand(list, new Term.Other(), Optional.of(token)));
     }
 
@@ -80,7 +80,7 @@ public final class OperandParser {
 
     private Optional<EpochRef> token(Term term, Tokens tokens, int distance) {
         Optional<EpochRef> token = scope.tokens().token(term, tokens);
-        if (token.isPresent() || distance == FARTHEST) {
+        if (token.isPresent() || distance == MAX_DISTANCE) {
             return token;
         }
         if (term instanceof Term.Part part) {
@@ -96,14 +96,14 @@ public final class OperandParser {
             return EpochNames.keepsEpoch(cast.type()) ? token(cast.value(), tokens, distance) : Optional.empty();
         }
         if (term instanceof Term.Incoming incoming) {
-            return made(
+            return derivedEpoch(
                     scope.derivedValues(Scope.INCOMING, incoming.column()), "incoming " + incoming.column(), distance);
         }
         if (term instanceof Term.Column column && !scope.isEpoch(column)) {
             String name = column.qualifiers() + column.name();
-            return made(scope.derivedValues(column), name, distance);
+            return derivedEpoch(scope.derivedValues(column), name, distance);
         }
-        return term instanceof Term.Query ? selected(tokens, distance) : Optional.empty();
+        return term instanceof Term.Query ? selectedEpoch(tokens, distance) : Optional.empty();
     }
 
     /** Removes all casts, such as those to a JSON, array or text type. */
@@ -116,7 +116,7 @@ public final class OperandParser {
     }
 
     /** Resolves {@code (SELECT epoch FROM params)}, where {@code params} is a derived table or CTE of the statement. */
-    private Optional<EpochRef> selected(Tokens query, int distance) {
+    private Optional<EpochRef> selectedEpoch(Tokens query, int distance) {
         Optional<Select> select = Query.of(query)
                 .onlyBranch()
                 .filter(one -> one.values().size() == 1
@@ -129,13 +129,13 @@ public final class OperandParser {
             return Optional.empty();
         }
         String row = source.get().table().orElseThrow().name();
-        String called = source.get().alias().orElse(row);
-        boolean own = column.qualifiers().isEmpty() || column.qualifiers().equals(List.of(called));
-        return own ? made(scope.derivedValues(row, column.name()), row + column.name(), distance) : Optional.empty();
+        String alias = source.get().alias().orElse(row);
+        boolean own = column.qualifiers().isEmpty() || column.qualifiers().equals(List.of(alias));
+        return own ? derivedEpoch(scope.derivedValues(row, column.name()), row + column.name(), distance) : Optional.empty();
     }
 
     /** Resolves a column of a derived table. It is a claim's epoch only if its value in every row is one. */
-    private Optional<EpochRef> made(Optional<List<Tokens>> rows, String name, int distance) {
+    private Optional<EpochRef> derivedEpoch(Optional<List<Tokens>> rows, String name, int distance) {
         if (rows.isEmpty() || rows.get().isEmpty()) {
             return Optional.empty();
         }

@@ -20,11 +20,11 @@ public final class Placeholder {
      * No real epoch expression is longer or deeper. Within 64 tokens and 4 levels, the slowest measured parse took 64
      * ms.
      */
-    private static final int LONGEST = 64;
+    private static final int MAX_TOKENS = 64;
 
-    private static final int LONGEST_TEXT = 2_000;
-    private static final int DEEPEST = 4;
-    private static final Set<String> NO_PART_OF_A_VALUE =
+    private static final int MAX_LENGTH = 2_000;
+    private static final int MAX_DEPTH = 4;
+    private static final Set<String> UNSUPPORTED =
             Set.of("CASE", "AND", "OR", "NOT", "<", "<=", "=", "<>", "!=", ">=", ">", "LIKE", "OVER", "ESCAPE");
 
     private static final Pattern NAME = Pattern.compile("[phvqo]\\d{1,9}");
@@ -48,13 +48,13 @@ public final class Placeholder {
         int depth = 0;
         int i = 0;
         while (i < tokens.size()) {
-            if (++pieces > LONGEST || text.length() > LONGEST_TEXT || isUseless(tokens, i)) {
+            if (++pieces > MAX_TOKENS || text.length() > MAX_LENGTH || isUnsupported(tokens, i)) {
                 return null;
             }
             if (isIncoming(tokens, i)) {
                 append(text, "v", i);
                 i += 4;
-            } else if (cursor.groupEnd(i) > 0 && (Query.startsAt(cursor, i + 1) || depth == DEEPEST)) {
+            } else if (cursor.groupEnd(i) > 0 && (Query.startsAt(cursor, i + 1) || depth == MAX_DEPTH)) {
                 text.append('(');
                 append(text, Query.startsAt(cursor, i + 1) ? "q" : "o", i);
                 text.append(')');
@@ -122,9 +122,9 @@ public final class Placeholder {
      * Whether the token rules the value out. Either no proof uses such a value, or JSqlParser would misread it, as with
      * Oracle's outer join mark {@code (+)} and a stray colon.
      */
-    private static boolean isUseless(Tokens tokens, int i) {
+    private static boolean isUnsupported(Tokens tokens, int i) {
         Token token = tokens.get(i);
-        if (NO_PART_OF_A_VALUE.contains(token.value().toUpperCase(Locale.ROOT)) && token.kind() != TokenKind.STRING) {
+        if (UNSUPPORTED.contains(token.value().toUpperCase(Locale.ROOT)) && token.kind() != TokenKind.STRING) {
             return true;
         }
         boolean outerJoin = tokens.is(i, "(") && tokens.is(i + 1, "+") && tokens.is(i + 2, ")");

@@ -167,17 +167,17 @@ public final class TermParser {
 
     /** Whether two strings are equal, ignoring white space and case. */
     private static boolean same(String one, String other) {
-        return squeezed(one).equals(squeezed(other));
+        return normalised(one).equals(normalised(other));
     }
 
-    private static String squeezed(String text) {
-        StringBuilder squeezed = new StringBuilder(text.length());
+    private static String normalised(String text) {
+        StringBuilder normalised = new StringBuilder(text.length());
         for (int i = 0; i < text.length(); i++) {
             if (text.charAt(i) > ' ') {
-                squeezed.append(Character.toLowerCase(text.charAt(i)));
+                normalised.append(Character.toLowerCase(text.charAt(i)));
             }
         }
-        return squeezed.toString();
+        return normalised.toString();
     }
 
     private static Term term(@Nullable Expression expression, Placeholder text) {

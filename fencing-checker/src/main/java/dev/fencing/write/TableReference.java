@@ -22,15 +22,15 @@ public record TableReference(
     }
 
     /** Returns a column's expression in each row, or empty if the column is unknown. */
-    public Optional<List<Tokens>> column(String called) {
+    public Optional<List<Tokens>> column(String columnName) {
         Optional<List<Tokens>> every = Optional.empty();
         for (Column column : columns) {
-            if (column.name().equals(called)) {
+            if (column.name().equals(columnName)) {
                 return Optional.of(column.values());
             }
             if (column.name().equals(Parts.EVERY)) {
                 every = Optional.of(column.values().stream()
-                        .map(whole -> Parts.of(whole, called))
+                        .map(whole -> Parts.of(whole, columnName))
                         .toList());
             }
         }

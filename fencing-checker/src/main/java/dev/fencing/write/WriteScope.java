@@ -30,7 +30,7 @@ public record WriteScope(
     }
 
     /** The limit on tracked loops. Beyond it, the oldest are forgotten. */
-    private static final int MOST_LOOPS = 8;
+    private static final int MAX_LOOPS = 8;
 
     /** Creates a scope without variables. */
     public WriteScope(Kind kind, Optional<TableName> firesOn, Optional<String> routine) {
@@ -59,7 +59,7 @@ public record WriteScope(
         List<TableReference> all = new ArrayList<>(loops);
         all.removeIf(other -> other.alias().equals(rows.alias()));
         all.add(rows);
-        List<TableReference> last = all.subList(Math.max(0, all.size() - MOST_LOOPS), all.size());
+        List<TableReference> last = all.subList(Math.max(0, all.size() - MAX_LOOPS), all.size());
         return new WriteScope(kind, variables, firesOn, routine, last, boundElsewhere);
     }
 

@@ -9,14 +9,14 @@ import net.jqwik.api.Tuple;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A generated condition: its text, and its value in SQL's three-valued logic for a given row and given parameters.
+ * A generated condition, with its SQL and its three-valued result for a row and parameters.
  *
- * @param binds how tightly its outermost operator binds: 0 for OR up to 3 for what needs no parentheses
+ * @param binds the precedence of its outermost operator, from 0 for OR to 3 for what needs no parentheses
  * @param value TRUE, FALSE, or null for unknown
  */
 record Condition3(String text, int binds, Function<Situation, @Nullable Boolean> value) {
 
-    /** A row's columns, NULL among them, and the values bound to the parameters. */
+    /** The nullable column values of a row, and the bound parameters. */
     record Situation(
             @Nullable Integer epoch,
             @Nullable Integer seq,
@@ -25,7 +25,7 @@ record Condition3(String text, int binds, Function<Situation, @Nullable Boolean>
             int other,
             int step) {}
 
-    /** A value: its text and what it comes to. */
+    /** An operand with its SQL and its value. */
     record Operand(String text, Function<Situation, @Nullable Integer> value) {}
 
     private static final List<String> OPERATORS = List.of("<", "<=", "=", "<>", ">=", ">");
@@ -46,7 +46,7 @@ record Condition3(String text, int binds, Function<Situation, @Nullable Boolean>
         return nested(4);
     }
 
-    /** Conditions of at most so many levels: left to chance, they would nest without end. */
+    /** Generates conditions up to a maximum depth, because unbounded random nesting would not terminate. */
     private static Arbitrary<Condition3> nested(int levels) {
         Arbitrary<Condition3> atoms = Arbitraries.oneOf(
                 comparison(epochs(), bounds()),
@@ -185,7 +185,7 @@ record Condition3(String text, int binds, Function<Situation, @Nullable Boolean>
                 s -> not(and(compare(s.epoch, "<>", 1), compare(s.epoch, "<>", bound.value.apply(s))))));
     }
 
-    // SQL's logic, from the standard.
+    // Three-valued AND, as defined by the SQL standard.
 
     private static @Nullable Boolean and(@Nullable Boolean a, @Nullable Boolean b) {
         if (Boolean.FALSE.equals(a) || Boolean.FALSE.equals(b)) {

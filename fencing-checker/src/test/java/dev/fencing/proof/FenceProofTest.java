@@ -48,7 +48,7 @@ class FenceProofTest {
                 "writer_epoch < :epoch AND writer_epoch < 42",
                 "note LIKE '%a OR b%' AND writer_epoch < :epoch"
             })
-    void aConditionThatImpliesAnOlderEpochProves(String condition) {
+    void conditionThatImpliesAnOlderEpochIsFenced(String condition) {
         fenced(Given.STRICT, FENCED + condition);
     }
 
@@ -86,7 +86,7 @@ class FenceProofTest {
                 "(quantity, writer_epoch) < (1, :epoch)",
                 "((writer_epoch < :epoch)"
             })
-    void aConditionThatDoesNotImplyItProvesNothing(String condition) {
+    void conditionThatAdmitsANewerEpochIsNotFenced(String condition) {
         assertThat(Given.STRICT.verdict(FENCED + condition)).isInstanceOf(Verdict.MissingPredicate.class);
     }
 
@@ -102,7 +102,7 @@ class FenceProofTest {
                 "(writer_epoch, quantity) < (:epoch, 5)",
                 "(:epoch, 5) >= (writer_epoch, quantity)"
             })
-    void reentrantTablesLetTheSameEpochIn(String condition) {
+    void reentrantTablesAcceptAnEqualEpoch(String condition) {
         fenced(Given.REENTRANT, FENCED + condition);
         assertThat(Given.STRICT.verdict(FENCED + condition)).isInstanceOf(Verdict.MissingPredicate.class);
     }
@@ -149,7 +149,7 @@ class FenceProofTest {
                 "ALL (SELECT lease_epoch FROM jobs)",
                 "CASE WHEN true THEN :epoch END"
             })
-    void whatIsNoTokenIsSaidToBeNone(String value) {
+    void valueThatIsNotTheClaimsEpochIsReported(String value) {
         assertThat(Given.STRICT.verdict("DELETE FROM inventory WHERE sku = :sku AND writer_epoch < " + value))
                 .isInstanceOf(Verdict.NotFromClaim.class);
         assertThat(Given.STRICT.verdict("DELETE FROM inventory WHERE sku = :sku OR writer_epoch < " + value))
@@ -178,14 +178,14 @@ class FenceProofTest {
                 "current_setting('fencing.epoch')::bigint",
                 "current_setting('fencing.epoch', true)::bigint"
             })
-    void aTokenMayBeBoundInAnyStyle(String token) {
+    void epochMayUseAnyParameterStyle(String token) {
         fenced(
                 Given.STRICT.in("auto"),
                 "UPDATE inventory SET writer_epoch = " + token + " WHERE sku = 'x' AND writer_epoch < " + token);
     }
 
     @Test
-    void whatIsStoredMustBeWhatIsCompared() {
+    void storedEpochMustBeTheComparedOne() {
         String where = " WHERE writer_epoch < :epoch";
         notAdvanced("UPDATE inventory SET quantity = 0" + where);
         notAdvanced("UPDATE inventory SET writer_epoch = :attempt" + where);
@@ -209,7 +209,7 @@ class FenceProofTest {
     }
 
     @Test
-    void aRowThatNoClaimHasWrittenMayBeBackFilled() {
+    void rowWithNullEpochMayBeBackfilled() {
         fenced(Given.STRICT, "UPDATE inventory SET writer_epoch = 0 WHERE writer_epoch IS NULL");
         fenced(Given.STRICT, "UPDATE inventory SET writer_epoch = :epoch WHERE writer_epoch IS NULL");
         fenced(Given.STRICT, "DELETE FROM inventory WHERE writer_epoch IS NULL");
@@ -219,7 +219,7 @@ class FenceProofTest {
     }
 
     @Test
-    void theEpochMustBeThatOfTheRowWritten() {
+    void comparedEpochMustBelongToTheWrittenRow() {
         String update = "UPDATE inventory i SET quantity = 0, writer_epoch = :epoch FROM report_line l WHERE ";
         fenced(Given.STRICT, update + "i.writer_epoch < :epoch");
         missing(update + "l.writer_epoch < :epoch");
@@ -230,7 +230,7 @@ class FenceProofTest {
     }
 
     @Test
-    void aRowMadeUpByTheStatementCarriesATokenIfItsValueIsOne() {
+    void derivedTableMayCarryTheEpoch() {
         fenced(
                 Given.STRICT,
                 "UPDATE inventory i SET quantity = v.n, writer_epoch = v.epoch"
@@ -247,7 +247,7 @@ class FenceProofTest {
     }
 
     @Test
-    void textKnownAtRunTimeNarrowsOnlyWhereItCannotBringAnOr() {
+    void dynamicPartIsSafeOnlyWhereItCannotAddAnOr() {
         holes("fenced", "UPDATE inventory SET quantity = ", ", writer_epoch = ? WHERE writer_epoch < ?");
         holes("fenced", "DELETE FROM inventory WHERE writer_epoch < ? AND sku IN (", ")");
         holes("fenced", "DELETE FROM inventory WHERE (", ") AND writer_epoch < ?");
@@ -264,7 +264,7 @@ class FenceProofTest {
     }
 
     @Test
-    void inARoutineItsParametersAreTheTokens() {
+    void routineParametersCountAsEpochs() {
         String head = "CREATE FUNCTION take(p_sku text, p_epoch bigint) RETURNS void LANGUAGE plpgsql AS $$ BEGIN ";
         fenced(Given.STRICT, head + "DELETE FROM inventory WHERE writer_epoch < p_epoch; END $$");
         fenced(Given.STRICT, head + "DELETE FROM inventory WHERE writer_epoch < take.p_epoch; END $$");
@@ -279,7 +279,7 @@ class FenceProofTest {
     }
 
     @Test
-    void aPlaceholderIsOneTokenUnlessEachOfThemIsLookedAt() {
+    void positionalParametersAreOneEpochUnlessBindingsAreChecked() {
         String update = "UPDATE inventory SET writer_epoch = ? WHERE writer_epoch < ?";
         fenced(Given.STRICT, update);
         assertThat(Given.STRICT.under(new ProofRules(true, false)).verdict(update))

@@ -17,7 +17,7 @@ import dev.fencing.write.WriteScope;
 import dev.fencing.write.parse.WriteFinder;
 import java.util.List;
 
-/** Tables, a dialect and rules, and what the proofs say of a statement under them. */
+/** A test fixture that runs the proofs on a statement with given tables, dialect and rules. */
 record Given(Declarations declarations, Dialect dialect, ProofRules rules) {
 
     static final Given STRICT = tables("inventory:writer_epoch:STRICT", "jobs");
@@ -46,7 +46,7 @@ record Given(Declarations declarations, Dialect dialect, ProofRules rules) {
         return ClaimProof.judge(write, declarations.claim(table(write)).orElseThrow(), rulesAt(write));
     }
 
-    /** The one write in the text that concerns a declared table. */
+    /** Returns the statement's only write to a declared table. */
     Write.ToTable write(String sql) {
         List<Write.ToTable> writes = Statements.split(SqlText.of(sql), dialect).stream()
                 .flatMap((Statement statement) -> WriteFinder.writesIn(statement, dialect).stream())

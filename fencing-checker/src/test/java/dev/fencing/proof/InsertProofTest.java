@@ -12,7 +12,7 @@ class InsertProofTest {
             "INSERT INTO inventory (sku, quantity, writer_epoch) VALUES (:sku, :n, :epoch) ";
 
     @Test
-    void aNewRowCarriesTheToken() {
+    void newRowMustStoreTheEpoch() {
         fenced(Given.STRICT.under(ProofRules.CODE), "INSERT INTO inventory (sku, writer_epoch) VALUES (?, ?), (?, ?)");
         fenced(MYSQL, "INSERT INTO inventory SET sku = ?, writer_epoch = ?");
         fenced("INSERT INTO inventory (sku, writer_epoch) SELECT sku, :epoch::bigint AS writer_epoch FROM reservation");
@@ -41,7 +41,7 @@ class InsertProofTest {
     }
 
     @Test
-    void rowsThatAreCopiedBringTheirEpochAlong() {
+    void copiedRowsKeepTheirEpoch() {
         String insert = "INSERT INTO inventory (sku, writer_epoch) SELECT ";
         fenced(insert + "sku, writer_epoch FROM inventory_archive");
         fenced(insert + "a.sku, a.writer_epoch FROM inventory_archive AS a");
@@ -54,7 +54,7 @@ class InsertProofTest {
     }
 
     @Test
-    void anInsertMayBeFencedByTheArbiter() {
+    void insertMayTakeItsEpochFromTheClaimTable() {
         Given code = Given.STRICT.under(ProofRules.CODE);
         fenced(
                 code,
@@ -70,7 +70,7 @@ class InsertProofTest {
     }
 
     @Test
-    void anUpsertProvesTheFenceForTheRowThatItFinds() {
+    void upsertMustFenceTheExistingRow() {
         String update = "ON CONFLICT (sku) DO UPDATE SET quantity = EXCLUDED.quantity, writer_epoch = ";
         fenced(UPSERT + update + "EXCLUDED.writer_epoch WHERE inventory.writer_epoch < EXCLUDED.writer_epoch");
         fenced(UPSERT + update + ":epoch WHERE EXCLUDED.writer_epoch > inventory.writer_epoch");
@@ -149,7 +149,7 @@ class InsertProofTest {
             assertThat(MYSQL.verdict(unfenced)).as(unfenced).isInstanceOf(Verdict.MissingPredicate.class);
         }
         assertThat(MYSQL.verdict(guarded)).isInstanceOf(Verdict.NotAdvanced.class);
-        // A row without an epoch would change and, under GREATEST, stay without one.
+        // A row with a NULL epoch would be changed, and GREATEST would leave its epoch NULL.
         assertThat(MYSQL.verdict(UPSERT
                         + "ON DUPLICATE KEY UPDATE quantity = IF(writer_epoch >= VALUES(writer_epoch), quantity, VALUES(quantity)),"
                         + " writer_epoch = GREATEST(VALUES(writer_epoch), writer_epoch)"))

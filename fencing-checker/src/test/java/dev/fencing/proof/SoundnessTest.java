@@ -18,8 +18,8 @@ import net.jqwik.api.Provide;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is called fenced is fenced: for generated conditions, every row and every token of a small world is tried, and
- * the condition is worked out in SQL's three-valued logic.
+ * Checks the soundness of the proofs: each generated condition that is proved fenced is evaluated in three-valued logic
+ * for every row and epoch of a small domain.
  */
 class SoundnessTest {
 
@@ -47,7 +47,7 @@ class SoundnessTest {
     }
 
     @Property(tries = TRIES, edgeCases = EdgeCasesMode.NONE)
-    void aFencedDeleteReachesOnlyOlderRows(@ForAll("conditions") Condition3 condition) {
+    void fencedDeleteMatchesOnlyOlderRows(@ForAll("conditions") Condition3 condition) {
         String sql = "DELETE FROM inventory WHERE " + condition;
         if (Given.STRICT.verdict(sql) instanceof Verdict.Fenced fenced) {
             each(
@@ -89,8 +89,8 @@ class SoundnessTest {
     }
 
     @Property(tries = TRIES, edgeCases = EdgeCasesMode.NONE)
-    void textThatIsOnlyKnownAtRunTimeNarrowsOrProvesNothing(@ForAll("conditions") Condition3 condition) {
-        // Whatever is said of a condition, it is still true if something is added with AND and parentheses.
+    void dynamicSqlNeverWidensAProvedCondition(@ForAll("conditions") Condition3 condition) {
+        // A proof must still hold after a parenthesised part is added with AND.
         String sql = "DELETE FROM inventory WHERE ";
         boolean alone = Given.STRICT.verdict(sql + condition) instanceof Verdict.Fenced;
         boolean narrowed =
@@ -110,20 +110,20 @@ class SoundnessTest {
 
     private static boolean isOlder(Situation s, Verdict.Fenced fenced) {
         return s.epoch() == null
-                || (tokens(fenced).stream().allMatch(t -> s.epoch() < value(t, s)) && rests(s, fenced));
+                || (tokens(fenced).stream().allMatch(t -> s.epoch() < value(t, s)) && reliesOnNullEpoch(s, fenced));
     }
 
     private static boolean isAtMost(Situation s, Verdict.Fenced fenced) {
         return s.epoch() == null
-                || (tokens(fenced).stream().allMatch(t -> s.epoch() <= value(t, s)) && rests(s, fenced));
+                || (tokens(fenced).stream().allMatch(t -> s.epoch() <= value(t, s)) && reliesOnNullEpoch(s, fenced));
     }
 
     private static boolean isInSequence(Situation s, Verdict.Fenced fenced) {
         return s.seq() != null && s.seq() < s.step() && isAtMost(s, fenced);
     }
 
-    /** Without a token the proof rests on the epoch's being NULL. */
-    private static boolean rests(Situation s, Verdict.Fenced fenced) {
+    /** A proof that uses no claim epoch relies on the row's epoch being NULL. */
+    private static boolean reliesOnNullEpoch(Situation s, Verdict.Fenced fenced) {
         return s.epoch() == null || !fenced.uses().isEmpty();
     }
 
@@ -148,7 +148,7 @@ class SoundnessTest {
     }
 
     private static @Nullable Integer greatest(@Nullable Integer epoch, int token) {
-        // As MySQL and MariaDB have it; PostgreSQL passes over NULL.
+        // MySQL and MariaDB return NULL here, whereas PostgreSQL ignores NULL arguments.
         return epoch == null ? null : Integer.valueOf(Math.max(epoch, token));
     }
 

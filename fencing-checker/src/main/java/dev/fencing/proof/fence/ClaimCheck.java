@@ -103,14 +103,14 @@ public final class ClaimCheck {
         return condition(BooleanExpression.of(condition, rules.pipesMayBeOr()));
     }
 
-    private Result condition(BooleanExpression logic) {
-        if (logic instanceof BooleanExpression.And and) {
+    private Result condition(BooleanExpression expression) {
+        if (expression instanceof BooleanExpression.And and) {
             return any(and.parts().stream().map(this::condition));
         }
-        if (logic instanceof BooleanExpression.Or or) {
+        if (expression instanceof BooleanExpression.Or or) {
             return all(or.parts().stream().map(this::condition));
         }
-        return logic instanceof BooleanExpression.Opaque opaque ? exists(opaque.tokens()) : new Absent();
+        return expression instanceof BooleanExpression.Opaque opaque ? exists(opaque.tokens()) : new Absent();
     }
 
     private Result exists(Tokens tokens) {
@@ -166,11 +166,11 @@ public final class ClaimCheck {
     }
 
     /** Whether the condition holds for only one value of the column. */
-    private static boolean requiresOneValue(BooleanExpression logic, Scope scope, String column) {
-        if (logic instanceof BooleanExpression.And and) {
+    private static boolean requiresOneValue(BooleanExpression expression, Scope scope, String column) {
+        if (expression instanceof BooleanExpression.And and) {
             return and.parts().stream().anyMatch(part -> requiresOneValue(part, scope, column));
         }
-        if (!(logic instanceof BooleanExpression.Comparison comparison)
+        if (!(expression instanceof BooleanExpression.Comparison comparison)
                 || comparison.operator() != BooleanExpression.Operator.EQUAL) {
             return false;
         }

@@ -22,7 +22,7 @@ import java.util.Optional;
  */
 final class DuplicateKeyProof {
 
-    private static final int DEEPEST = 8;
+    private static final int MAX_DEPTH = 8;
 
     private final Scope scope;
     private final FencedTable table;
@@ -45,7 +45,7 @@ final class DuplicateKeyProof {
                 return missing("the table of the assigned column " + assignment.column() + " cannot be determined");
             }
             List<Change> own = changes(
-                    assignment.value(), assignment.column(), new Known(EpochBounds.nothing(), Reach.everywhere()), 0);
+                    assignment.value(), assignment.column(), new Path(EpochBounds.nothing(), Reach.everywhere()), 0);
             if (!own.isEmpty() && !epoch.isEmpty()) {
                 return missing("it assigns " + assignment.column() + " after " + table.epochColumn()
                         + ", and MySQL assigns from left to right: the comparison already sees the new epoch");
@@ -70,7 +70,7 @@ final class DuplicateKeyProof {
                 .map(PredicateResult::missing)
                 .toList();
         if (!unfenced.isEmpty()) {
-            return Verdicts.gravest(unfenced);
+            return Verdicts.mostSevere(unfenced);
         }
         Map<String, EpochBounds.Bound> common =
                 new LinkedHashMap<>(fences.get(0).proved());
@@ -91,7 +91,7 @@ final class DuplicateKeyProof {
         }
         return stored.isEmpty()
                 ? new StoredEpoch(scope, new PredicateResult(table, EpochBounds.nothing(), common)).verdict(List.of())
-                : Verdicts.gravest(stored);
+                : Verdicts.mostSevere(stored);
     }
 
     private static boolean isCovered(Change change, List<Change> epoch) {
@@ -99,42 +99,42 @@ final class DuplicateKeyProof {
     }
 
     /** The facts and conditions accumulated from the enclosing CASE branches. */
-    private record Known(EpochBounds facts, Reach reach) {}
+    private record Path(EpochBounds facts, Reach reach) {}
 
     /** Returns the possible results of the expression, other than the column's old value. */
-    private List<Change> changes(Tokens value, String column, Known known, int depth) {
+    private List<Change> changes(Tokens value, String column, Path known, int depth) {
         Tokens inner = TermParser.withoutParentheses(value);
         if (keeps(inner, column)) {
             return List.of();
         }
         Optional<List<CaseExpression.Branch>> choices =
-                depth < DEEPEST ? CaseExpression.exhaustiveBranches(inner) : Optional.empty();
+                depth < MAX_DEPTH ? CaseExpression.exhaustiveBranches(inner) : Optional.empty();
         if (choices.isEmpty()) {
-            return List.of(newest(inner, column).orElse(new Change(inner, known.facts(), known.reach())));
+            return List.of(greatest(inner, column).orElse(new Change(inner, known.facts(), known.reach())));
         }
         List<Change> changes = new ArrayList<>();
-        Known otherwise = known;
+        Path otherwise = known;
         for (CaseExpression.Branch choice : choices.get()) {
-            Known here = otherwise;
-            Known chosen = choice.condition().map(c -> where(here, c)).orElse(here);
+            Path here = otherwise;
+            Path chosen = choice.condition().map(c -> where(here, c)).orElse(here);
             changes.addAll(changes(choice.value(), column, chosen, depth + 1));
             otherwise = choice.condition().map(c -> whereNot(here, c)).orElse(here);
         }
         return changes;
     }
 
-    private Known where(Known known, Tokens condition) {
-        return new Known(
+    private Path where(Path known, Tokens condition) {
+        return new Path(
                 known.facts().and(facts.where(condition)), known.reach().where(condition));
     }
 
-    private Known whereNot(Known known, Tokens condition) {
-        return new Known(
+    private Path whereNot(Path known, Tokens condition) {
+        return new Path(
                 known.facts().and(facts.whereNot(condition)), known.reach().whereNot(condition));
     }
 
     /** Recognises {@code GREATEST(epoch, :epoch)}, which stores the claim's epoch only in rows with an older one. */
-    private Optional<Change> newest(Tokens value, String column) {
+    private Optional<Change> greatest(Tokens value, String column) {
         TokenCursor cursor = TokenCursor.of(value);
         if (!column.equals(table.epochColumn())
                 || !value.is(0, "GREATEST")

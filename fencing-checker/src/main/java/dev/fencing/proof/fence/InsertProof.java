@@ -44,16 +44,16 @@ public final class InsertProof {
             return new Verdict.NotAdvanced(
                     "the value that its query stores in " + table.epochColumn() + " cannot be determined", List.of());
         }
-        Scope reading = FenceProof.scope(insert, table, rules, sources());
+        Scope sourceScope = FenceProof.scope(insert, table, rules, sources());
         InsertedRows inserted = new InsertedRows(
                 table,
-                reading,
+                sourceScope,
                 insert.columns().orElse(List.of()),
                 rows.get(),
                 isFresh(rows.get()),
                 rules,
                 declarations);
-        return Verdicts.gravest(List.of(inserted.verdict(), existing(inserted)));
+        return Verdicts.mostSevere(List.of(inserted.verdict(), existing(inserted)));
     }
 
     private Verdict existing(InsertedRows inserted) {

@@ -49,11 +49,11 @@ public record InsertedRows(
         for (Select row : rows) {
             verdicts.add(
                     row.values().size() == columns.size()
-                            ? carried(row, row.values().get(epoch))
+                            ? verdictOnEpoch(row, row.values().get(epoch))
                             : notAdvanced(
                                     "the value that it stores in " + table.epochColumn() + " cannot be determined"));
         }
-        return Verdicts.gravest(verdicts);
+        return Verdicts.mostSevere(verdicts);
     }
 
     /** Returns each column's values across all rows, or an empty map if a row's values are unknown. */
@@ -80,7 +80,7 @@ public record InsertedRows(
         return values;
     }
 
-    private Verdict carried(Select row, Tokens item) {
+    private Verdict verdictOnEpoch(Select row, Tokens item) {
         Operand value = new OperandParser(scope).read(item);
         if (value.token().isPresent()) {
             return new Verdict.Fenced(value.token().get().uses(Verdict.TokenUse.Role.STORED));
@@ -93,9 +93,9 @@ public record InsertedRows(
             return notAdvanced("it uses the default for " + table.epochColumn());
         }
         if (term instanceof Term.Column column) {
-            Optional<Verdict> pinned = pinned(row, column);
-            if (pinned.isPresent()) {
-                return pinned.get();
+            Optional<Verdict> requiredEqual = requiredEqual(row, column);
+            if (requiredEqual.isPresent()) {
+                return requiredEqual.get();
             }
             boolean reads = !fresh || !scope.others().isEmpty();
             if (rules.newRowsStartAtZero() && reads && isSameColumnOfSource(column)) {
@@ -111,14 +111,14 @@ public record InsertedRows(
      * Accepts a source column that the query's WHERE requires to equal the claim's epoch, such as that of the claim
      * table.
      */
-    private Optional<Verdict> pinned(Select row, Term.Column column) {
+    private Optional<Verdict> requiredEqual(Select row, Term.Column column) {
         if (row.where().isEmpty() || column.qualifiers().size() > 1) {
             return Optional.empty();
         }
         // An unqualified column belongs to exactly one source table, so its qualifier is not needed.
         Optional<String> only =
                 scope.others().size() == 1 ? Scope.exposedName(scope.others().get(0)) : Optional.empty();
-        Scope reading = new Scope(
+        Scope sourceScope = new Scope(
                 column.qualifiers().stream().findFirst().or(() -> only).orElse(""),
                 Optional.empty(),
                 column.name(),
@@ -126,7 +126,7 @@ public record InsertedRows(
                 List.of(),
                 scope.derived(),
                 scope.tokens());
-        return new EpochBoundsInference(reading)
+        return new EpochBoundsInference(sourceScope)
                 .where(row.where()).equal().values().stream().findFirst().map(Verdict.Fenced::new);
     }
 

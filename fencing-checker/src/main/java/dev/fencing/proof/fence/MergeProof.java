@@ -49,7 +49,7 @@ public final class MergeProof {
                 verdicts.add(inserted(inserts));
             }
         }
-        return Verdicts.gravest(verdicts);
+        return Verdicts.mostSevere(verdicts);
     }
 
     private Verdict inserted(Write.Branch.Inserts inserts) {

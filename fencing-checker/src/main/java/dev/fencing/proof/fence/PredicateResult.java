@@ -22,7 +22,7 @@ record PredicateResult(FencedTable table, EpochBounds facts, Map<String, Bound> 
     static PredicateResult of(EpochBounds facts, FencedTable table) {
         Map<String, Bound> proved = new LinkedHashMap<>();
         facts.bounds().forEach((token, bound) -> {
-            if (suffices(bound, table)) {
+            if (isSufficient(bound, table)) {
                 proved.put(token, bound);
             }
         });
@@ -46,14 +46,14 @@ record PredicateResult(FencedTable table, EpochBounds facts, Map<String, Bound> 
     /** Returns the verdict that explains why the predicate is insufficient. */
     Verdict missing() {
         Optional<Bound> bound = facts.anyValue();
-        if (bound.isPresent() && bound.get().culprit().isPresent() && suffices(bound.get(), table)) {
+        if (bound.isPresent() && bound.get().culprit().isPresent() && isSufficient(bound.get(), table)) {
             EpochBounds.Culprit culprit = bound.get().culprit().get();
             return new Verdict.NotFromClaim(
                     culprit.value(),
                     "it compares " + table.epochColumn() + " with "
                             + culprit.value().asWritten() + ", which is " + culprit.why());
         }
-        if (bound.isPresent() && !suffices(bound.get(), table)) {
+        if (bound.isPresent() && !isSufficient(bound.get(), table)) {
             return new Verdict.MissingPredicate("its condition also matches an equal epoch, and " + table.name()
                     + " is strict (one write per row and epoch)");
         }
@@ -65,7 +65,7 @@ record PredicateResult(FencedTable table, EpochBounds facts, Map<String, Bound> 
                 .orElse("its condition does not compare " + table.epochColumn() + " with the claim's epoch"));
     }
 
-    private static boolean suffices(Bound bound, FencedTable table) {
+    private static boolean isSufficient(Bound bound, FencedTable table) {
         return switch (bound.strength()) {
             case OLDER -> true;
             case IN_SEQUENCE -> table.sequenceColumn().isPresent() || table.comparison() == Comparison.REENTRANT;

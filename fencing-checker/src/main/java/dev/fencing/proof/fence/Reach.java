@@ -69,10 +69,10 @@ record Reach(List<String> steps, boolean everyOlderRow) {
                                 .filter(t -> comparisons.stream().anyMatch(t::is))
                                 .count()
                         == 1
-                && condition.list().stream().noneMatch(Reach::connects);
+                && condition.list().stream().noneMatch(Reach::isConnective);
     }
 
-    private static boolean connects(Token token) {
+    private static boolean isConnective(Token token) {
         List<String> connectives = List.of("AND", "OR", "NOT", "XOR", "&&", "||", "!", "CASE", "IF", "BETWEEN", "IS");
         return token.kind() == TokenKind.HOLE || connectives.stream().anyMatch(token::is);
     }

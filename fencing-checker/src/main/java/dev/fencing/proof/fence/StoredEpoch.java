@@ -70,7 +70,7 @@ public final class StoredEpoch {
             return notAdvanced("the value that it stores in " + scope.epoch() + " cannot be determined");
         }
         Operand value = values.read(assignment.value());
-        Optional<EpochRef> token = value.token().or(() -> newest(value));
+        Optional<EpochRef> token = value.token().or(() -> greatest(value));
         if (token.isPresent()) {
             return stored(token.get(), all);
         }
@@ -108,7 +108,7 @@ public final class StoredEpoch {
      * Reduces {@code GREATEST(epoch, :epoch)} to the claim's epoch if the row's epoch is known to be non-null and not
      * greater.
      */
-    private Optional<EpochRef> newest(Operand value) {
+    private Optional<EpochRef> greatest(Operand value) {
         if (!(value.term() instanceof Term.Call call)
                 || !call.name().equals("greatest")
                 || call.arguments().size() != 2

@@ -46,7 +46,7 @@ final class TablelessQuery {
             "string_split");
 
     /** The nesting limit for subqueries. A deeper query is assumed to read a table. */
-    private static final int DEEPEST = 8;
+    private static final int MAX_DEPTH = 8;
 
     private final List<TableReference> sources;
 
@@ -64,7 +64,7 @@ final class TablelessQuery {
     }
 
     private boolean readsNoTable(FromClause from, int depth) {
-        return depth < DEEPEST && from.sources().stream().allMatch(source -> readsNoTable(source, depth));
+        return depth < MAX_DEPTH && from.sources().stream().allMatch(source -> readsNoTable(source, depth));
     }
 
     private boolean readsNoTable(TableSource source, int depth) {

@@ -10,21 +10,21 @@ final class Verdicts {
 
     private Verdicts() {}
 
-    static Verdict gravest(List<Verdict> verdicts) {
-        Verdict gravest = new Verdict.Fenced(List.of());
+    static Verdict mostSevere(List<Verdict> verdicts) {
+        Verdict mostSevere = new Verdict.Fenced(List.of());
         Set<TokenUse> uses = new LinkedHashSet<>();
         for (Verdict verdict : verdicts) {
-            if (gravity(verdict) > gravity(gravest)) {
-                gravest = verdict;
+            if (severity(verdict) > severity(mostSevere)) {
+                mostSevere = verdict;
             }
             if (verdict instanceof Verdict.Fenced fenced) {
                 uses.addAll(fenced.uses());
             }
         }
-        return gravest instanceof Verdict.Fenced ? new Verdict.Fenced(List.copyOf(uses)) : gravest;
+        return mostSevere instanceof Verdict.Fenced ? new Verdict.Fenced(List.copyOf(uses)) : mostSevere;
     }
 
-    private static int gravity(Verdict verdict) {
+    private static int severity(Verdict verdict) {
         if (verdict instanceof Verdict.Fenced) {
             return 0;
         }

@@ -12,29 +12,29 @@ import java.util.Optional;
  */
 final class AlteredRows {
 
-    private final ParseContext reading;
+    private final ParseContext context;
     private final TokenCursor code;
     private final int verb;
     private final int end;
     private final TableNames.Found table;
 
-    private AlteredRows(ParseContext reading, int verb, int end, TableNames.Found table) {
-        this.reading = reading;
-        this.code = reading.code();
+    private AlteredRows(ParseContext context, int verb, int end, TableNames.Found table) {
+        this.context = context;
+        this.code = context.code();
         this.verb = verb;
         this.end = end;
         this.table = table;
     }
 
     /** Adds the writes of the ALTER TABLE at {@code verb}. {@code kind} is the index of the keyword TABLE. */
-    static void read(ParseContext reading, int verb, int kind, int end) {
-        TokenCursor code = reading.code();
+    static void parse(ParseContext context, int verb, int kind, int end) {
+        TokenCursor code = context.code();
         int name = code.is(kind + 1, "IF") ? kind + 3 : kind + 1;
         Optional<TableNames.Found> table = TableNames.at(code, name);
         if (table.isEmpty()) {
             return;
         }
-        AlteredRows rows = new AlteredRows(reading, verb, end, table.get());
+        AlteredRows rows = new AlteredRows(context, verb, end, table.get());
         for (int i = table.get().end(); i < end; i = code.next(i)) {
             if (i == table.get().end() || code.is(i - 1, ",")) {
                 rows.action(i);
@@ -44,15 +44,15 @@ final class AlteredRows {
 
     private void action(int at) {
         if (code.is(at, "TRUNCATE") && isPartition(at + 1)) {
-            never(table, "TRUNCATE");
+            addNeverFenced(table, "TRUNCATE");
         } else if (code.is(at, "DROP") && isPartition(at + 1)) {
-            never(table, "DROP PARTITION");
+            addNeverFenced(table, "DROP PARTITION");
         } else if (code.is(at, "EXCHANGE") && isPartition(at + 1)) {
-            other(code.indexOf(at, end, "WITH"), "EXCHANGE PARTITION");
+            addBothTables(code.indexOf(at, end, "WITH"), "EXCHANGE PARTITION");
         } else if (code.isAny(at, "DISCARD", "IMPORT") && code.indexOf(at, end, "TABLESPACE") > 0) {
-            never(table, code.is(at, "IMPORT") ? "IMPORT TABLESPACE" : "DISCARD TABLESPACE");
+            addNeverFenced(table, code.is(at, "IMPORT") ? "IMPORT TABLESPACE" : "DISCARD TABLESPACE");
         } else if (code.is(at, "SWITCH") && code.isAny(at + 1, "TO", "PARTITION")) {
-            other(code.indexOf(at, end, "TO"), "SWITCH");
+            addBothTables(code.indexOf(at, end, "TO"), "SWITCH");
         }
     }
 
@@ -64,16 +64,16 @@ final class AlteredRows {
     }
 
     /** Adds a write for both tables of an action that swaps their rows or moves rows from one to the other. */
-    private void other(int before, String kind) {
+    private void addBothTables(int before, String kind) {
         if (before < 0) {
             return;
         }
         int name = code.is(before + 1, "TABLE") ? before + 2 : before + 1;
-        never(table, kind);
-        TableNames.at(code, name).ifPresent(other -> never(other, kind));
+        addNeverFenced(table, kind);
+        TableNames.at(code, name).ifPresent(other -> addNeverFenced(other, kind));
     }
 
-    private void never(TableNames.Found written, String kind) {
-        BulkWriteParser.never(reading, verb, end, written, kind);
+    private void addNeverFenced(TableNames.Found written, String kind) {
+        BulkWriteParser.addNeverFenced(context, verb, end, written, kind);
     }
 }

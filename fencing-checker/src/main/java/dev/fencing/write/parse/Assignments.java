@@ -17,15 +17,15 @@ final class Assignments {
     private Assignments() {}
 
     /** Parses the assignments in a range. An assignment that cannot be parsed has the column name {@code ""}. */
-    static List<Assignment> read(TokenCursor code, int from, int to) {
+    static List<Assignment> parse(TokenCursor code, int from, int to) {
         List<Assignment> assignments = new ArrayList<>();
         for (Range range : code.ranges(from, to)) {
-            one(code, range.from(), range.to(), assignments);
+            parseAssignment(code, range.from(), range.to(), assignments);
         }
         return assignments;
     }
 
-    private static void one(TokenCursor code, int from, int to, List<Assignment> into) {
+    private static void parseAssignment(TokenCursor code, int from, int to, List<Assignment> into) {
         int equals = equalsSign(code, from, to);
         if (equals < 0) {
             int write = from;
@@ -43,7 +43,7 @@ final class Assignments {
         }
         int close = code.closing(from);
         if (close > from && close < equals) {
-            several(code, from, close, equals + 1, to, into);
+            parseRowAssignment(code, from, close, equals + 1, to, into);
             return;
         }
         int name = from;
@@ -63,7 +63,7 @@ final class Assignments {
             // SQL Server: column = @variable = value
             value += 2;
         }
-        column(code, name, value, to, equals, into);
+        parseColumn(code, name, value, to, equals, into);
     }
 
     /** Whether the token at {@code i} is the WRITE of SQL Server's partial update {@code SET column.WRITE(…)}. */
@@ -71,7 +71,7 @@ final class Assignments {
         return code.is(i, "WRITE") && code.is(i + 1, "(") && code.is(i - 1, ".") && code.isName(i - 2);
     }
 
-    private static void column(TokenCursor code, int name, int value, int to, int equals, List<Assignment> into) {
+    private static void parseColumn(TokenCursor code, int name, int value, int to, int equals, List<Assignment> into) {
         Optional<String> qualifier = Optional.empty();
         int column = name;
         int last = name;
@@ -82,14 +82,14 @@ final class Assignments {
         }
         boolean readable = code.isName(column) || code.isKind(column, TokenKind.STRING);
         // With a subscript, a field or a compound operator, the column's new value is not just the right-hand side.
-        boolean whole = !compound(code, equals) && (code.is(column + 1, "=") || code.is(column + 1, ":="));
+        boolean whole = !isCompoundOperator(code, equals) && (code.is(column + 1, "=") || code.is(column + 1, ":="));
         Optional<Tokens> added = code.is(equals, "+=") ? Optional.of(code.part(value, to)) : Optional.empty();
         into.add(new Assignment(
                 qualifier, readable ? code.lowerCase(column) : "", code.part(whole ? value : to, to), added));
     }
 
     /** Parses {@code (a, b) = (x, y)}, {@code (a, b) = ROW (x, y)} or {@code (a, b) = (SELECT …)}. */
-    private static void several(TokenCursor code, int open, int close, int value, int to, List<Assignment> into) {
+    private static void parseRowAssignment(TokenCursor code, int open, int close, int value, int to, List<Assignment> into) {
         int row = code.is(value, "ROW") ? value + 1 : value;
         int rowClose = code.closing(row);
         List<Tokens> values =
@@ -117,14 +117,14 @@ final class Assignments {
 
     private static int equalsSign(TokenCursor code, int from, int to) {
         for (int i = from; i < to; i = code.next(i)) {
-            if (code.is(i, "=") || code.is(i, ":=") || compound(code, i)) {
+            if (code.is(i, "=") || code.is(i, ":=") || isCompoundOperator(code, i)) {
                 return i;
             }
         }
         return -1;
     }
 
-    private static boolean compound(TokenCursor code, int i) {
+    private static boolean isCompoundOperator(TokenCursor code, int i) {
         return code.isAny(i, "+=", "-=", "*=", "/=", "%=", "&=", "|=", "^=");
     }
 }

@@ -26,11 +26,11 @@ record BoundValues(List<Optional<String>> values) {
         values = List.copyOf(values);
     }
 
-    static BoundValues of(ParseContext reading, List<Range> expressions) {
-        TokenCursor code = reading.code();
+    static BoundValues of(ParseContext context, List<Range> expressions) {
+        TokenCursor code = context.code();
         return new BoundValues(expressions.stream()
                 .map(each -> new Range(each.from() + (code.isAny(each.from(), "IN", "OUT") ? 1 : 0), each.to()))
-                .map(each -> reading.surroundings().variables().token(code.part(each)))
+                .map(each -> context.surroundings().variables().token(code.part(each)))
                 .toList());
     }
 
@@ -41,25 +41,25 @@ record BoundValues(List<Optional<String>> values) {
         }
         Map<String, String> bound = new HashMap<>();
         Set<String> others = new HashSet<>();
-        Map<String, Integer> places = new HashMap<>();
-        int place = 0;
+        Map<String, Integer> positions = new HashMap<>();
+        int position = 0;
         for (int i = 0; i < text.size(); i++) {
             Token parameter = text.get(i);
             if (parameter.kind() != TokenKind.PARAMETER) {
                 continue;
             }
             String name = text.nameOf(parameter);
-            if (!isBlock(text) || !places.containsKey(name)) {
-                places.put(name, place++);
+            if (!isBlock(text) || !positions.containsKey(name)) {
+                positions.put(name, position++);
             }
             int at = isNumbered(text, parameter)
                     ? Integer.parseInt(parameter.value()) - 1
-                    : places.getOrDefault(name, 0);
+                    : positions.getOrDefault(name, 0);
             if (at < 0 || at >= values.size()) {
                 continue;
             }
             Optional<String> value = values.get(at);
-            value.ifPresent(held -> bound.putIfAbsent(name, held));
+            value.ifPresent(epoch -> bound.putIfAbsent(name, epoch));
             if (value.isEmpty() || !value.equals(Optional.ofNullable(bound.get(name)))) {
                 others.add(name);
             }

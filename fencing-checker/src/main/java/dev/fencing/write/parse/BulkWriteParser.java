@@ -19,8 +19,8 @@ final class BulkWriteParser {
     private BulkWriteParser() {}
 
     /** Parses {@code TRUNCATE [TABLE] a, b}. */
-    static boolean truncate(ParseContext reading, int verb, int end) {
-        TokenCursor code = reading.code();
+    static boolean truncate(ParseContext context, int verb, int end) {
+        TokenCursor code = context.code();
         int at = code.is(verb + 1, "TABLE") ? verb + 2 : verb + 1;
         boolean found = false;
         while (at < end) {
@@ -36,7 +36,7 @@ final class BulkWriteParser {
             if (!found && !endsTruncate(code, next, end)) {
                 return false;
             }
-            never(reading, verb, end, table.get(), "TRUNCATE");
+            addNeverFenced(context, verb, end, table.get(), "TRUNCATE");
             found = true;
             if (!code.is(next, ",")) {
                 return true;
@@ -70,11 +70,11 @@ final class BulkWriteParser {
      * Parses {@code COPY t [(…)] FROM …}. {@code COPY … TO} writes no table, but the shell command of its
      * {@code PROGRAM} option may.
      */
-    static boolean copy(ParseContext reading, int verb, int end) {
-        TokenCursor code = reading.code();
+    static boolean copy(ParseContext context, int verb, int end) {
+        TokenCursor code = context.code();
         int program = code.find(verb, end, "PROGRAM");
         if (program + 1 < end && code.isKind(program + 1, TokenKind.STRING)) {
-            ShellLine.read(reading, code.part(program + 1, program + 2));
+            ShellLine.parse(context, code.part(program + 1, program + 2));
         }
         int at = code.is(verb + 1, "BINARY") ? verb + 2 : verb + 1;
         Optional<TableNames.Found> table = TableNames.at(code, at);
@@ -88,68 +88,68 @@ final class BulkWriteParser {
         if (!code.is(next, "FROM")) {
             return false;
         }
-        never(reading, verb, end, table.get(), code.is(verb - 1, "\\") ? "\\copy … FROM" : "COPY … FROM");
+        addNeverFenced(context, verb, end, table.get(), code.is(verb - 1, "\\") ? "\\copy … FROM" : "COPY … FROM");
         return true;
     }
 
     /** Parses MySQL's {@code LOAD DATA … INTO TABLE t} and {@code LOAD XML}. */
-    static boolean load(ParseContext reading, int verb, int end) {
-        TokenCursor code = reading.code();
+    static boolean load(ParseContext context, int verb, int end) {
+        TokenCursor code = context.code();
         int into = code.isAny(verb + 1, "DATA", "XML") ? code.indexOf(verb, end, "INTO") : -1;
         if (into < 0) {
             return false;
         }
         Optional<TableNames.Found> table = TableNames.at(code, code.is(into + 1, "TABLE") ? into + 2 : into + 1);
-        table.ifPresent(t -> never(reading, verb, end, t, code.is(verb + 1, "XML") ? "LOAD XML" : "LOAD DATA"));
+        table.ifPresent(t -> addNeverFenced(context, verb, end, t, code.is(verb + 1, "XML") ? "LOAD XML" : "LOAD DATA"));
         return table.isPresent();
     }
 
     /** Parses SQL Server's {@code BULK INSERT t FROM …}. */
-    static boolean bulk(ParseContext reading, int verb, int end) {
-        TokenCursor code = reading.code();
+    static boolean bulkInsert(ParseContext context, int verb, int end) {
+        TokenCursor code = context.code();
         Optional<TableNames.Found> table =
                 code.is(verb + 1, "INSERT") ? TableNames.at(code, verb + 2) : Optional.empty();
-        table.ifPresent(t -> never(reading, verb, end, t, "BULK INSERT"));
+        table.ifPresent(t -> addNeverFenced(context, verb, end, t, "BULK INSERT"));
         return table.isPresent();
     }
 
     /** Parses {@code INSERT BULK t (sku varchar(40), …)}, which SQL Server clients send to start a bulk load. */
-    static boolean insertBulk(ParseContext reading, int verb, int end) {
-        TokenCursor code = reading.code();
+    static boolean insertBulk(ParseContext context, int verb, int end) {
+        TokenCursor code = context.code();
         Optional<TableNames.Found> table = code.is(verb + 1, "BULK") ? TableNames.at(code, verb + 2) : Optional.empty();
-        boolean announces = table.isPresent() && code.closing(table.get().end()) > 0;
-        if (announces) {
-            never(reading, verb, end, table.get(), "INSERT BULK");
+        boolean isBulkLoad = table.isPresent() && code.closing(table.get().end()) > 0;
+        if (isBulkLoad) {
+            addNeverFenced(context, verb, end, table.get(), "INSERT BULK");
         }
-        return announces;
+        return isBulkLoad;
     }
 
     /**
      * Parses Oracle's {@code FLASHBACK TABLE a, b TO SCN 5}, which restores old rows. {@code TO BEFORE DROP} only
      * undoes a DROP and is not a write.
      */
-    static void flashback(ParseContext reading, int verb, int end) {
-        TokenCursor code = reading.code();
+    static void flashback(ParseContext context, int verb, int end) {
+        TokenCursor code = context.code();
         int to = code.indexOf(verb, end, "TO");
         if (!code.is(verb + 1, "TABLE") || to < 0 || code.is(to + 1, "BEFORE")) {
             return;
         }
         code.ranges(verb + 2, to)
                 .forEach(name -> TableNames.at(code, name.from())
-                        .ifPresent(table -> never(reading, verb, end, table, "FLASHBACK TABLE")));
+                        .ifPresent(table -> addNeverFenced(context, verb, end, table, "FLASHBACK TABLE")));
     }
 
     /** Parses SQL Server's {@code WRITETEXT t.column pointer value} and {@code UPDATETEXT}. */
-    static void text(ParseContext reading, int verb, int end) {
-        TokenCursor code = reading.code();
+    static void text(ParseContext context, int verb, int end) {
+        TokenCursor code = context.code();
         int at = code.is(verb + 1, "BULK") ? verb + 2 : verb + 1;
         TableNames.at(code, at).ifPresent(column -> {
             if (column.name() instanceof Target.Name.Known known) {
                 // The last part of the name is the column, so the part parsed as the schema is the table.
                 Optional<TableName> table = known.table().schema().map(TableName::of);
                 String kind = code.get(verb).value().toUpperCase(Locale.ROOT);
-                table.ifPresent(name -> never(
-                        reading,
+                table.ifPresent(name -> addNeverFenced(
+                        context,
                         verb,
                         end,
                         new TableNames.Found(
@@ -163,8 +163,8 @@ final class BulkWriteParser {
      * Parses SQLite's {@code .import [options] file t}. The line is split as plain text, because the SQL lexer would
      * take an option that starts with two dashes for a comment.
      */
-    static void imported(ParseContext reading) {
-        TokenCursor code = reading.code();
+    static void sqliteImport(ParseContext context) {
+        TokenCursor code = context.code();
         Tokens tokens = code.tokens();
         String line = tokens.text().chars().substring(code.get(1).end(), tokens.end());
         String[] words = line.strip().split("\\s+", -1);
@@ -172,14 +172,14 @@ final class BulkWriteParser {
                 words.length < 2 ? Optional.empty() : TableName.parse(words[words.length - 1].replace("'", "\""));
         table.ifPresent(name -> {
             Target target = new Target(new Target.Name.Known(name), Optional.empty(), tokens);
-            reading.found(new Write.NeverFenced(tokens, reading.surroundings(), target, ".import"));
+            context.add(new Write.NeverFenced(tokens, context.surroundings(), target, ".import"));
         });
     }
 
     /** Parses {@code SELECT … INTO t} where it creates a table instead of assigning a variable. */
-    static void selectInto(ParseContext reading, int verb, int end) {
-        TokenCursor code = reading.code();
-        if (!reading.dialect().selectIntoCreatesTable(reading.procedural())) {
+    static void selectInto(ParseContext context, int verb, int end) {
+        TokenCursor code = context.code();
+        if (!context.dialect().selectIntoCreatesTable(context.procedural())) {
             return;
         }
         // In a UNION, only the first query may have an INTO.
@@ -194,12 +194,12 @@ final class BulkWriteParser {
         Optional<TableNames.Found> table = TableNames.at(code, at);
         boolean several = table.isPresent() && code.is(table.get().end(), ",");
         table.filter(t -> !several && !isTemporary(t))
-                .ifPresent(t -> copies(reading, verb, end, t, new Range(verb, end), "SELECT … INTO"));
+                .ifPresent(t -> addCreatedTable(context, verb, end, t, new Range(verb, end), "SELECT … INTO"));
     }
 
     /** Parses {@code CREATE TABLE t AS SELECT …}. {@code kindAt} is the index of the keyword TABLE. */
-    static void createTableAs(ParseContext reading, int verb, int kindAt, int end) {
-        TokenCursor code = reading.code();
+    static void createTableAs(ParseContext context, int verb, int kindAt, int end) {
+        TokenCursor code = context.code();
         boolean temporary = code.find(verb, kindAt, "TEMP", "TEMPORARY") < kindAt;
         int at = kindAt + 1;
         if (code.is(at, "IF")) {
@@ -214,15 +214,15 @@ final class BulkWriteParser {
                 || (code.is(query, "AS") && code.isAny(query + 1, "SELECT", "WITH", "VALUES", "TABLE", "EXECUTE", "("));
         if (selects) {
             Range source = new Range(code.is(query, "AS") ? query + 1 : query, end);
-            copies(reading, verb, end, table.get(), source, "CREATE TABLE … AS");
+            addCreatedTable(context, verb, end, table.get(), source, "CREATE TABLE … AS");
         }
     }
 
-    private static void copies(
-            ParseContext reading, int verb, int end, TableNames.Found table, Range source, String kind) {
-        TokenCursor code = reading.code();
+    private static void addCreatedTable(
+            ParseContext context, int verb, int end, TableNames.Found table, Range source, String kind) {
+        TokenCursor code = context.code();
         Tokens whole = code.part(verb, end);
-        Target target = reading.target(table, Optional.empty());
+        Target target = context.target(table, Optional.empty());
         Range query = code.withoutParentheses(source);
         Select select = Query.of(code.part(query)).first();
         Optional<List<String>> columns = select.hasStar()
@@ -234,12 +234,12 @@ final class BulkWriteParser {
                 .filter(q -> code.is(q.from(), "SELECT"))
                 .map(q -> new Write.Insert(
                         whole,
-                        reading.surroundings(),
+                        context.surroundings(),
                         target,
                         columns,
-                        InsertSources.read(reading, q),
+                        InsertSources.parse(context, q),
                         new Write.OnExisting.Fails()));
-        reading.found(new Write.NeverFenced(whole, reading.surroundings(), target, kind, copy));
+        context.add(new Write.NeverFenced(whole, context.surroundings(), target, kind, copy));
     }
 
     private static boolean isTemporary(TableNames.Found table) {
@@ -247,8 +247,8 @@ final class BulkWriteParser {
                 && known.table().name().startsWith("#");
     }
 
-    static void never(ParseContext reading, int verb, int end, TableNames.Found table, String kind) {
-        reading.found(new Write.NeverFenced(
-                reading.code().part(verb, end), reading.surroundings(), reading.target(table, Optional.empty()), kind));
+    static void addNeverFenced(ParseContext context, int verb, int end, TableNames.Found table, String kind) {
+        context.add(new Write.NeverFenced(
+                context.code().part(verb, end), context.surroundings(), context.target(table, Optional.empty()), kind));
     }
 }

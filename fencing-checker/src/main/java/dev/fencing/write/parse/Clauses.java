@@ -62,7 +62,7 @@ final class Clauses {
         if (code.isAny(i, "ELSE", "ELSIF", "ELSEIF")) {
             return !isMultiTable(code, verb);
         }
-        return i > verb && (code.dialect().semicolonsAreOptional() ? begins(code, verb, i) : surelyBegins(code, i));
+        return i > verb && (code.dialect().semicolonsAreOptional() ? begins(code, verb, i) : unambiguouslyBegins(code, i));
     }
 
     /** Whether the verb is Oracle's {@code INSERT ALL} or {@code INSERT FIRST}, which may contain an ELSE. */
@@ -74,7 +74,7 @@ final class Clauses {
      * Whether a write or an EXEC unambiguously begins at {@code i}, even without a semicolon before it. A database that
      * requires semicolons would reject such text, so it must be meant for one that does not.
      */
-    static boolean surelyBegins(TokenCursor code, int i) {
+    static boolean unambiguouslyBegins(TokenCursor code, int i) {
         if (code.isAny(i - 1, "FOR", "THEN", "ON", ",", "OF", "AFTER", "OR", "EXPLAIN")) {
             return false;
         }

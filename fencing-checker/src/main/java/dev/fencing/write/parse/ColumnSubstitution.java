@@ -16,7 +16,7 @@ import java.util.Optional;
 final class ColumnSubstitution {
 
     /** The token limit for a result. The proofs do not parse longer values. */
-    private static final int LONGEST = 64;
+    private static final int MAX_TOKENS = 64;
 
     private ColumnSubstitution() {}
 
@@ -31,26 +31,26 @@ final class ColumnSubstitution {
     }
 
     private static Tokens apply(Tokens expression, TableReference table, int row) {
-        List<Token> put = new ArrayList<>();
+        List<Token> result = new ArrayList<>();
         int i = 0;
-        while (i < expression.size() && put.size() <= LONGEST) {
+        while (i < expression.size() && result.size() <= MAX_TOKENS) {
             boolean qualified = expression.is(i + 1, ".")
                     && i + 2 < expression.size()
                     && name(expression, i).equals(table.alias());
             int end = qualified ? i + 3 : i + 1;
-            Optional<Tokens> held =
-                    isColumn(expression, i, end) ? held(expression.get(end - 1), table, row) : Optional.empty();
-            if (held.isPresent() && expression.size() == end - i) {
-                return held.get();
+            Optional<Tokens> value =
+                    isColumn(expression, i, end) ? value(expression.get(end - 1), table, row) : Optional.empty();
+            if (value.isPresent() && expression.size() == end - i) {
+                return value.get();
             }
-            if (held.isPresent()) {
-                put.addAll(Parts.enclosed(held.get()));
+            if (value.isPresent()) {
+                result.addAll(Parts.enclosed(value.get()));
             } else {
-                put.addAll(expression.list().subList(i, end));
+                result.addAll(expression.list().subList(i, end));
             }
             i = end;
         }
-        return put.size() > LONGEST ? expression : expression.standingFor(put);
+        return result.size() > MAX_TOKENS ? expression : expression.standingFor(result);
     }
 
     private static Optional<String> name(Tokens expression, int i) {
@@ -68,7 +68,7 @@ final class ColumnSubstitution {
                 && !expression.is(from - 1, "AS");
     }
 
-    private static Optional<Tokens> held(Token column, TableReference table, int row) {
+    private static Optional<Tokens> value(Token column, TableReference table, int row) {
         String name = column.value().toLowerCase(Locale.ROOT);
         return table.column(name).filter(values -> row < values.size()).map(values -> values.get(row));
     }

@@ -17,25 +17,25 @@ import java.util.Set;
 /** Parses all forms of DELETE. */
 final class DeleteParser {
 
-    private final ParseContext reading;
+    private final ParseContext context;
     private final TokenCursor code;
     private final int verb;
     private final int end;
 
-    private DeleteParser(ParseContext reading, int verb, int end) {
-        this.reading = reading;
-        this.code = reading.code();
+    private DeleteParser(ParseContext context, int verb, int end) {
+        this.context = context;
+        this.code = context.code();
         this.verb = verb;
         this.end = end;
     }
 
     /** Adds the writes of the DELETE from {@code verb} to {@code end}. Returns false if it is not a valid DELETE. */
-    static boolean read(ParseContext reading, int verb, int end) {
-        return new DeleteParser(reading, verb, end).read();
+    static boolean parse(ParseContext context, int verb, int end) {
+        return new DeleteParser(context, verb, end).parse();
     }
 
-    private boolean read() {
-        int at = LeadingPlaceholder.skip(reading, modifiers(verb + 1), end);
+    private boolean parse() {
+        int at = LeadingPlaceholder.skip(context, afterModifiers(verb + 1), end);
         boolean from = code.is(at, "FROM");
         at += from ? 1 : 0;
         if (code.is(at, "ONLY")) {
@@ -46,11 +46,11 @@ final class DeleteParser {
         }
         int inner = code.is(at, "(") && code.is(at - 1, "ONLY") ? at + 1 : at;
         Optional<TableNames.Found> first = TableNames.at(code, inner);
-        if (first.isPresent() && reading.breaksOff(verb, end, first.get())) {
+        if (first.isPresent() && context.isUnterminated(verb, end, first.get())) {
             return true;
         }
         List<TableNames.Found> list = new ArrayList<>();
-        int afterList = list(inner, list);
+        int afterList = parseTargets(inner, list);
         if (inner > at) {
             afterList++;
         }
@@ -60,44 +60,44 @@ final class DeleteParser {
                 afterList, where < 0 ? end : where, from ? new String[] {"USING", "FROM"} : new String[] {"FROM"});
         int endOfTables = where < 0 ? endOfTables(afterList) : where;
         boolean hasRefs = refs < endOfTables;
-        JoinedTables joined = hasRefs ? reading.from(refs + 1, endOfTables) : new JoinedTables(List.of(), at);
+        JoinedTables joined = hasRefs ? context.from(refs + 1, endOfTables) : new JoinedTables(List.of(), at);
         if (several) {
             if (!hasRefs) {
                 return false;
             }
             if (Math.max(list.size(), joined.tables().size()) > JoinedTables.MAX_TARGETS) {
-                tooMany(list, joined);
+                reportTooMany(list, joined);
             } else {
                 list.forEach(name -> named(name, joined, where));
             }
             return true;
         }
-        JoinedTables target = reading.from(at, hasRefs ? refs : endOfTables);
-        if (target.items().isEmpty() || !endsWell(target.end(), from)) {
+        JoinedTables target = context.from(at, hasRefs ? refs : endOfTables);
+        if (target.items().isEmpty() || !isFollowedBySql(target.end(), from)) {
             return false;
         }
         List<WriteTarget> written = new ArrayList<>();
         Item item = target.tables().get(0);
-        WriteTarget.single(reading, item, joined, Set.of(), written);
-        written.forEach(w -> write(w, where));
-        Outputs.read(reading, verb, at, end);
+        WriteTarget.single(context, item, joined, Set.of(), written);
+        written.forEach(w -> addWrite(w, where));
+        Outputs.parse(context, verb, at, end);
         return true;
     }
 
     /**
      * Reports a DELETE with too many tables: every table of its FROM clause, and every target that is not among them.
      */
-    private void tooMany(List<TableNames.Found> list, JoinedTables joined) {
-        Set<String> explained = new HashSet<>();
+    private void reportTooMany(List<TableNames.Found> list, JoinedTables joined) {
+        Set<String> resolved = new HashSet<>();
         for (Item item : joined.tables()) {
             item.alias()
                     .or(() -> item.table().flatMap(TableNames.Found::simple))
-                    .ifPresent(explained::add);
-            item.table().ifPresent(table -> reading.unreadable(verb, end, table, JoinedTables.TOO_MANY));
+                    .ifPresent(resolved::add);
+            item.table().ifPresent(table -> context.unreadable(verb, end, table, JoinedTables.TOO_MANY));
         }
         list.stream()
-                .filter(name -> name.simple().filter(explained::contains).isEmpty())
-                .forEach(name -> reading.unreadable(verb, end, name, JoinedTables.TOO_MANY));
+                .filter(name -> name.simple().filter(resolved::contains).isEmpty())
+                .forEach(name -> context.unreadable(verb, end, name, JoinedTables.TOO_MANY));
     }
 
     /** Adds the write to one target of MySQL's {@code DELETE a, b FROM …}, resolving the name in the FROM clause. */
@@ -107,7 +107,7 @@ final class DeleteParser {
         if (item.isPresent()) {
             Item found = item.get();
             WriteTarget.resolve(
-                    reading,
+                    context,
                     found,
                     Set.of(),
                     joined.conditionsFor(found),
@@ -115,10 +115,10 @@ final class DeleteParser {
                     Set.of(),
                     written);
         } else {
-            Target target = reading.target(name, Optional.empty());
+            Target target = context.target(name, Optional.empty());
             written.add(new WriteTarget(target, List.of(), joined.references(), Set.of(), true, Set.of()));
         }
-        written.forEach(w -> write(w, where));
+        written.forEach(w -> addWrite(w, where));
     }
 
     private static Optional<Item> qualified(TableNames.Found name, JoinedTables joined) {
@@ -127,24 +127,24 @@ final class DeleteParser {
                 .findFirst();
     }
 
-    private void write(WriteTarget written, int where) {
+    private void addWrite(WriteTarget written, int where) {
         Optional<Tokens> condition = where < 0
                 ? Optional.empty()
                 : Optional.of(code.part(where + 1, Keywords.endOfCondition(code, where + 1, end)));
         Tokens at = code.part(verb, end);
         if (condition.isPresent() && UpdateParser.isCursor(condition.get())) {
-            reading.found(new Write.NeverFenced(at, reading.surroundings(), written.target(), "WHERE CURRENT OF"));
+            context.add(new Write.NeverFenced(at, context.surroundings(), written.target(), "WHERE CURRENT OF"));
             return;
         }
-        reading.found(new Write.Delete(
+        context.add(new Write.Delete(
                 at,
-                reading.surroundings(),
+                context.surroundings(),
                 written.target(),
                 written.condition(condition),
-                reading.andQueries(written.others(), written.target())));
+                context.withCtes(written.others(), written.target())));
     }
 
-    private int modifiers(int from) {
+    private int afterModifiers(int from) {
         int i = from;
         while (i < end) {
             if (Keywords.afterTop(code, i) > i) {
@@ -159,7 +159,7 @@ final class DeleteParser {
     }
 
     /** Parses a target list such as {@code a, b.*, c} into {@code into}, and returns the index after it. */
-    private int list(int from, List<TableNames.Found> into) {
+    private int parseTargets(int from, List<TableNames.Found> into) {
         int i = from;
         while (i < end) {
             Optional<TableNames.Found> name = TableNames.at(code, i);
@@ -186,7 +186,7 @@ final class DeleteParser {
     /**
      * Whether the table is followed by SQL. An English sentence such as "Delete the row" continues with other words.
      */
-    private boolean endsWell(int at, boolean from) {
+    private boolean isFollowedBySql(int at, boolean from) {
         if (at >= end) {
             return from || !code.get(verb).isCapitalised();
         }

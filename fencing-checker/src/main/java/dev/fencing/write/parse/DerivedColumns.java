@@ -19,7 +19,7 @@ import java.util.Optional;
  * @param ctes the common table expressions in scope
  * @param depth the number of enclosing derived tables
  */
-record DerivedColumns(ParseContext reading, Map<String, CommonTable> ctes, int depth) {
+record DerivedColumns(ParseContext context, Map<String, CommonTable> ctes, int depth) {
 
     /** Real statements pass a parameter through fewer derived tables than this. */
     private static final int MAX_DEPTH = 3;
@@ -84,7 +84,7 @@ record DerivedColumns(ParseContext reading, Map<String, CommonTable> ctes, int d
         if (depth == MAX_DEPTH || (select.hasStar() && select.items().size() > 1)) {
             return Optional.empty();
         }
-        List<TableReference> tables = new TableResolver(reading, ctes, depth + 1).resolve(select.from()).references();
+        List<TableReference> tables = new TableResolver(context, ctes, depth + 1).resolve(select.from()).references();
         return tables.size() == 1 && !tables.get(0).columns().isEmpty() ? Optional.of(tables.get(0)) : Optional.empty();
     }
 

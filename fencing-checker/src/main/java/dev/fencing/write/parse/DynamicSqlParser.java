@@ -20,22 +20,22 @@ import java.util.function.Function;
 /** Finds dynamic SQL (EXECUTE, EXEC, PREPARE) and parses the writes in it. */
 final class DynamicSqlParser {
 
-    private static final String[] BEHIND_TEXT = {
+    private static final String[] AFTER_SQL = {
         "INTO", "USING", "BULK", "RETURNING", "RETURN", "LOOP", "AT", "AS", "WITH", "EXECUTE", "EXEC"
     };
 
-    private static final String[] BEHIND_ARGUMENTS = {"INTO", "RETURNING", "LOOP", "EXECUTE", "EXEC"};
+    private static final String[] AFTER_ARGUMENTS = {"INTO", "RETURNING", "LOOP", "EXECUTE", "EXEC"};
 
-    private final ParseContext reading;
+    private final ParseContext context;
     private final TokenCursor code;
-    private final StringExpressions texts;
+    private final StringExpressions strings;
     private int searched = 0;
     private int semicolon = -1;
 
-    DynamicSqlParser(ParseContext reading) {
-        this.reading = reading;
-        this.code = reading.code();
-        this.texts = new StringExpressions(code);
+    DynamicSqlParser(ParseContext context) {
+        this.context = context;
+        this.code = context.code();
+        this.strings = new StringExpressions(code);
     }
 
     /**
@@ -59,14 +59,14 @@ final class DynamicSqlParser {
     }
 
     /** Treats all tokens as one string expression, and parses the SQL that it evaluates to. */
-    void whole() {
+    void parseWholeExpression() {
         run(0, new Range(0, code.size()), code.size(), BoundValues.NONE);
     }
 
     private void run(int at, SqlRunner runner, List<Range> arguments, int end) {
-        for (Range text : runner.textsAmong(arguments, code)) {
+        for (Range text : runner.sqlArguments(arguments, code)) {
             // Another server or a scheduler executes this SQL, so it does not change the current schema.
-            read(at, text, end, variables(BoundValues.NONE));
+            parse(at, text, end, variables(BoundValues.NONE));
         }
     }
 
@@ -83,20 +83,20 @@ final class DynamicSqlParser {
     private void prepare(int at) {
         int next = at + 2;
         if (code.is(next, "FROM")) {
-            int end = endOfText(next + 1);
-            WriteScope before = reading.surroundings();
-            if (!reading.procedural()) {
-                reading.surround(prepared(before, at + 1));
+            int end = endOfSql(next + 1);
+            WriteScope before = context.surroundings();
+            if (!context.procedural()) {
+                context.setScope(prepared(before, at + 1));
             }
             run(at, new Range(next + 1, end), end, BoundValues.NONE);
-            reading.surround(before);
+            context.setScope(before);
             return;
         }
         if (code.closing(next) > 0) {
             next = code.closing(next) + 1;
         }
         if (code.is(next, "AS") && hasParameter(next)) {
-            reading.surround(prepared(reading.surroundings(), at + 1));
+            context.setScope(prepared(context.surroundings(), at + 1));
         }
     }
 
@@ -109,21 +109,21 @@ final class DynamicSqlParser {
         return false;
     }
 
-    private WriteScope prepared(WriteScope around, int name) {
+    private WriteScope prepared(WriteScope outer, int name) {
         Optional<String> called = code.has(name) ? Optional.of(code.get(name).value()) : Optional.empty();
         return new WriteScope(
-                WriteScope.Kind.ROUTINE, around.variables(), around.firesOn(), called, around.loops(), true);
+                WriteScope.Kind.ROUTINE, outer.variables(), outer.firesOn(), called, outer.loops(), true);
     }
 
     private void execute(int at) {
         int next = at + 1;
         if (code.is(next, "IMMEDIATE")) {
-            text(at, next + 1);
+            executeString(at, next + 1);
             return;
         }
         if (code.is(next, "EXECUTE") && code.is(next + 1, "IMMEDIATE")) {
             // In SQL*Plus, EXEC prefixes a PL/SQL statement.
-            text(next, next + 2);
+            executeString(next, next + 2);
             return;
         }
         if (code.isKind(next, TokenKind.PARAMETER) && code.is(next + 1, "=")) {
@@ -135,12 +135,12 @@ final class DynamicSqlParser {
         }
         Optional<TableNames.Found> called = TableNames.at(code, next);
         if (called.filter(name -> isNamed(name, "xp_cmdshell")).isPresent()) {
-            shell(called.get().end(), reading.endOf(at));
+            shell(called.get().end(), context.endOf(at));
             return;
         }
         Optional<SqlRunner> procedure = called.flatMap(name -> SqlRunner.procedure(name.name()));
         if (procedure.isPresent()) {
-            int end = reading.endOf(at);
+            int end = context.endOf(at);
             run(at, procedure.get(), code.ranges(called.get().end(), end), end);
             return;
         }
@@ -152,14 +152,14 @@ final class DynamicSqlParser {
                         at,
                         arguments.get(0),
                         code.closing(next) + 1,
-                        BoundValues.of(reading, arguments.subList(1, arguments.size())));
+                        BoundValues.of(context, arguments.subList(1, arguments.size())));
             }
             return;
         }
         if (code.isAny(next, "FUNCTION", "PROCEDURE", "AS") || !runsExpression(at, next)) {
             return;
         }
-        text(at, next);
+        executeString(at, next);
     }
 
     /**
@@ -170,9 +170,9 @@ final class DynamicSqlParser {
         if (code.isKind(next, TokenKind.STRING)) {
             return true;
         }
-        boolean plpgsql = reading.procedural() && !code.dialect().atNamesAreVariables() && code.is(at, "EXECUTE");
+        boolean plpgsql = context.procedural() && !code.dialect().atNamesAreVariables() && code.is(at, "EXECUTE");
         boolean maybe =
-                reading.procedural() && code.dialect().anonymousBlocks() && code.is(at, "EXECUTE") && !isPrepared(next);
+                context.procedural() && code.dialect().anonymousBlocks() && code.is(at, "EXECUTE") && !isPrepared(next);
         return plpgsql || maybe;
     }
 
@@ -201,9 +201,9 @@ final class DynamicSqlParser {
     /** Parses the known values of the first argument of {@code xp_cmdshell} as shell commands. */
     private void shell(int from, int end) {
         for (Range line : code.ranges(from, end).stream().limit(1).toList()) {
-            StringExpressions.Texts said = texts.of(reading, SqlRunner.value(line, code));
-            said.unread().report(reading, code.part(from, end), !said.complete());
-            said.known().forEach(text -> ShellLine.read(reading, Lexer.tokens(text, code.dialect())));
+            StringExpressions.Texts sql = strings.of(context, SqlRunner.value(line, code));
+            sql.unread().report(context, code.part(from, end), !sql.complete());
+            sql.known().forEach(text -> ShellLine.parse(context, Lexer.tokens(text, code.dialect())));
         }
     }
 
@@ -213,13 +213,13 @@ final class DynamicSqlParser {
      */
     private void executeSql(int at, int procedure) {
         int from = TableNames.at(code, procedure).map(TableNames.Found::end).orElse(procedure + 1);
-        int end = reading.endOf(at);
+        int end = context.endOf(at);
         List<Range> arguments = code.ranges(from, end);
         if (arguments.isEmpty()) {
             return;
         }
         List<String> declared = arguments.size() > 1 ? parameters(SqlRunner.value(arguments.get(1), code)) : List.of();
-        Set<String> tokens = new HashSet<>();
+        Set<String> epochs = new HashSet<>();
         Set<String> others = new HashSet<>();
         for (int i = 2; i < arguments.size(); i++) {
             Range argument = arguments.get(i);
@@ -227,10 +227,10 @@ final class DynamicSqlParser {
                     ? Optional.of(code.tokens().nameOf(code.get(argument.from())))
                     : declared.stream().skip(i - 2).findFirst();
             Range value = SqlRunner.value(argument, code);
-            boolean holds = reading.surroundings().variables().holdToken(code.part(value));
-            name.ifPresent((holds ? tokens : others)::add);
+            boolean isEpoch = context.surroundings().variables().holdToken(code.part(value));
+            name.ifPresent((isEpoch ? epochs : others)::add);
         }
-        run(at, SqlRunner.value(arguments.get(0), code), end, text -> new Variables(tokens, others, Set.of()));
+        run(at, SqlRunner.value(arguments.get(0), code), end, text -> new Variables(epochs, others, Set.of()));
     }
 
     /**
@@ -238,27 +238,27 @@ final class DynamicSqlParser {
      * constant.
      */
     private List<String> parameters(Range declarations) {
-        if (!texts.isConstant(declarations)) {
+        if (!strings.isConstant(declarations)) {
             return List.of();
         }
-        Tokens declared = Lexer.tokens(texts.content(declarations.from()), code.dialect());
+        Tokens declared = Lexer.tokens(strings.content(declarations.from()), code.dialect());
         return declared.list().stream()
                 .filter(token -> token.kind() == TokenKind.PARAMETER)
                 .map(declared::nameOf)
                 .toList();
     }
 
-    private void text(int at, int from) {
-        int end = endOfText(from);
+    private void executeString(int at, int from) {
+        int end = endOfSql(from);
         int using = code.find(end, endOfStatement(end), "USING", "EXECUTE", "EXEC");
         List<Range> arguments = code.is(using, "USING")
-                ? code.ranges(using + 1, code.find(using, endOfStatement(using), BEHIND_ARGUMENTS))
+                ? code.ranges(using + 1, code.find(using, endOfStatement(using), AFTER_ARGUMENTS))
                 : List.of();
-        run(at, new Range(from, end), endOfStatement(end), BoundValues.of(reading, arguments));
+        run(at, new Range(from, end), endOfStatement(end), BoundValues.of(context, arguments));
     }
 
-    private int endOfText(int from) {
-        return Math.min(code.find(from, endOfStatement(from), BEHIND_TEXT), code.size());
+    private int endOfSql(int from) {
+        return Math.min(code.find(from, endOfStatement(from), AFTER_SQL), code.size());
     }
 
     /** Returns the next semicolon. The result is cached, because many EXECUTE statements may precede one semicolon. */
@@ -275,32 +275,32 @@ final class DynamicSqlParser {
     }
 
     private void run(int at, Range expression, int end, Function<Tokens, Variables> variables) {
-        read(at, expression, end, variables).forEach(inner -> reading.executes(code.get(expression.from()), inner));
+        parse(at, expression, end, variables).forEach(inner -> context.executes(code.get(expression.from()), inner));
     }
 
     private Function<Tokens, Variables> variables(BoundValues values) {
-        Variables around = reading.surroundings().variables();
-        return text -> around.and(values.in(text));
+        Variables outer = context.surroundings().variables();
+        return text -> outer.and(values.in(text));
     }
 
     /**
      * Parses each SQL string that the expression may evaluate to. {@code variables} returns the variables in scope for
      * a given string.
      */
-    private List<ParseContext> read(int at, Range expression, int end, Function<Tokens, Variables> variables) {
-        StringExpressions.Texts said = texts.of(reading, expression);
+    private List<ParseContext> parse(int at, Range expression, int end, Function<Tokens, Variables> variables) {
+        StringExpressions.Texts sql = strings.of(context, expression);
         Tokens statement = code.part(at, Math.min(code.size(), Math.max(end, at + 1)));
-        if (!said.unread().report(reading, statement, !said.complete()) && !said.complete()) {
-            reading.found(new Write.UnknownText(statement, reading.surroundings()));
+        if (!sql.unread().report(context, statement, !sql.complete()) && !sql.complete()) {
+            context.add(new Write.UnknownText(statement, context.surroundings()));
         }
         List<ParseContext> passes = new ArrayList<>();
-        for (SqlText text : said.known()) {
-            reading.batch().mayReadMore(text.length());
-            reading.nested(text, reading.surroundings().inExecutedText(), reading.batch())
+        for (SqlText text : sql.known()) {
+            context.batch().mayReadMore(text.length());
+            context.nested(text, context.surroundings().inExecutedText(), context.batch())
                     .ifPresent(inner -> {
-                        inner.surround(inner.surroundings()
+                        inner.setScope(inner.surroundings()
                                 .with(variables.apply(inner.code().tokens())));
-                        StatementDispatcher.read(inner);
+                        StatementDispatcher.parse(inner);
                         passes.add(inner);
                     });
         }

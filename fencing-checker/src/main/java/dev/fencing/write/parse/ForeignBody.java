@@ -14,14 +14,14 @@ final class ForeignBody {
     private ForeignBody() {}
 
     /** Parses each string literal of the body as SQL. */
-    static void read(ParseContext reading) {
-        Tokens body = reading.code().tokens();
+    static void parse(ParseContext context) {
+        Tokens body = context.code().tokens();
         for (int i = 0; i < body.size(); i++) {
             TokenKind kind = body.get(i).kind();
             if (kind == TokenKind.STRING || kind == TokenKind.QUOTED_NAME) {
-                SqlText content = StringContents.of(body.text(), body.get(i), reading.dialect());
-                reading.nested(content, reading.surroundings(), Batch.alone(content))
-                        .ifPresent(StatementDispatcher::read);
+                SqlText content = StringContents.of(body.text(), body.get(i), context.dialect());
+                context.nested(content, context.surroundings(), Batch.alone(content))
+                        .ifPresent(StatementDispatcher::parse);
             }
         }
     }

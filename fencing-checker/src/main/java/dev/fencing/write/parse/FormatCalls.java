@@ -16,7 +16,7 @@ final class FormatCalls {
         this.texts = texts;
     }
 
-    void append(ParseContext reading, List<Range> arguments, SqlText.Builder into, int depth, int place) {
+    void append(ParseContext context, List<Range> arguments, SqlText.Builder into, int depth, int place) {
         if (arguments.isEmpty() || !texts.isConstant(arguments.get(0))) {
             into.hole(place);
             return;
@@ -37,7 +37,7 @@ final class FormatCalls {
                 } else {
                     int argument = specifier.position > 0 ? specifier.position : next;
                     next = argument + 1;
-                    value(reading, specifier.kind, arguments, argument, into, depth, at);
+                    value(context, specifier.kind, arguments, argument, into, depth, at);
                 }
                 plain = specifier.end;
                 i = text.indexOf('%', plain);
@@ -47,7 +47,7 @@ final class FormatCalls {
     }
 
     private void value(
-            ParseContext reading,
+            ParseContext context,
             char kind,
             List<Range> arguments,
             int index,
@@ -65,11 +65,11 @@ final class FormatCalls {
                 if (constant) {
                     into.appendAt("''", at);
                 } else {
-                    texts.literal(reading, argument, into, at);
+                    texts.literal(context, argument, into, at);
                 }
             }
             // Table names match regardless of quotes, so %I is treated like %s.
-            default -> texts.append(reading, argument, into, depth + 1);
+            default -> texts.append(context, argument, into, depth + 1);
         }
     }
 

@@ -15,19 +15,19 @@ import java.util.Set;
 /** Parses a query before psql's {@code \gexec}, which executes each value of the result as SQL. */
 final class GexecParser {
 
-    private final ParseContext reading;
+    private final ParseContext context;
     
 
-    private GexecParser(ParseContext reading) {
-        this.reading = reading;
+    private GexecParser(ParseContext context) {
+        this.context = context;
         
     }
 
     /** Adds the writes in every column of every row of the context's query. */
-    static void read(ParseContext reading) {
-        Query query = Query.of(reading.code().tokens());
-        reading.declare(query.with());
-        query.branches().forEach(new GexecParser(reading)::branch);
+    static void parse(ParseContext context) {
+        Query query = Query.of(context.code().tokens());
+        context.declare(query.with());
+        query.branches().forEach(new GexecParser(context)::branch);
     }
 
 
@@ -44,7 +44,7 @@ final class GexecParser {
     }
 
     private void select(Select select) {
-        List<TableReference> from = reading.from(select.from()).references();
+        List<TableReference> from = context.from(select.from()).references();
         Set<String> columns = new HashSet<>();
         for (SelectItem item : select.items()) {
             // A repeated column has the same values.
@@ -72,7 +72,7 @@ final class GexecParser {
 
 
     private void run(Tokens expression) {
-        TokenCursor alone = TokenCursor.of(expression, reading.dialect());
-        new DynamicSqlParser(reading.over(alone, reading.surroundings())).whole();
+        TokenCursor cursor = TokenCursor.of(expression, context.dialect());
+        new DynamicSqlParser(context.over(cursor, context.surroundings())).parseWholeExpression();
     }
 }

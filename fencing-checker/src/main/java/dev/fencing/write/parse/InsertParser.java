@@ -19,28 +19,28 @@ import java.util.Set;
 /** Parses all forms of INSERT, REPLACE and UPSERT. */
 final class InsertParser {
 
-    private final ParseContext reading;
+    private final ParseContext context;
     private final TokenCursor code;
     private final int verb;
     private final int end;
 
-    private InsertParser(ParseContext reading, int verb, int end) {
-        this.reading = reading;
-        this.code = reading.code();
+    private InsertParser(ParseContext context, int verb, int end) {
+        this.context = context;
+        this.code = context.code();
         this.verb = verb;
         this.end = end;
     }
 
     /** Adds the writes of the statement from {@code verb} to {@code end}. Returns false if it is not a valid insert. */
-    static boolean read(ParseContext reading, int verb, int end) {
-        return new InsertParser(reading, verb, end).read();
+    static boolean parse(ParseContext context, int verb, int end) {
+        return new InsertParser(context, verb, end).parse();
     }
 
-    private boolean read() {
+    private boolean parse() {
         if (Clauses.isMultiTable(code, verb)) {
-            return MultiTableInsert.read(reading, verb, end);
+            return MultiTableInsert.parse(context, verb, end);
         }
-        if (BulkWriteParser.insertBulk(reading, verb, end)) {
+        if (BulkWriteParser.insertBulk(context, verb, end)) {
             return true;
         }
         boolean replaces = !code.is(verb, "INSERT");
@@ -79,7 +79,7 @@ final class InsertParser {
             return code.closing(at) > 0 && into && inlineView(at, replaces, ignores);
         }
         TableNames.Found table = named.get();
-        if (reading.breaksOff(verb, end, table)) {
+        if (context.isUnterminated(verb, end, table)) {
             return true;
         }
         int i = table.end();
@@ -87,13 +87,13 @@ final class InsertParser {
         if (alias.isPresent()) {
             i += code.is(i, "AS") ? 2 : 1;
         }
-        i = hints(i);
+        i = afterHints(i);
         Optional<List<String>> columns = Optional.empty();
         if (code.is(i, "(") && code.closing(i) > 0 && !Query.isEnclosedAt(code, i)) {
             columns = Optional.of(code.columnNames(i));
             i = code.closing(i) + 1;
         }
-        i = hints(i);
+        i = afterHints(i);
         if (code.is(i, "OVERRIDING")) {
             i += 3;
         }
@@ -104,13 +104,13 @@ final class InsertParser {
         if (!beginsSource(i, columns.isPresent(), into)) {
             return false;
         }
-        Target target = reading.target(table, alias);
+        Target target = context.target(table, alias);
         Tokens whole = code.part(verb, end);
         if (replaces) {
             String kind = code.is(verb, "INSERT")
                     ? "INSERT OR REPLACE"
                     : code.get(verb).value().toUpperCase(Locale.ROOT);
-            reading.found(new Write.NeverFenced(whole, reading.surroundings(), target, kind));
+            context.add(new Write.NeverFenced(whole, context.surroundings(), target, kind));
             return true;
         }
         int sourceEnd = code.find(i, end, "ON", "RETURNING", "RETURN", "LOG", "OPTION");
@@ -120,18 +120,18 @@ final class InsertParser {
         Optional<List<String>> inserted = columns;
         Write.Source source;
         if (code.is(i, "SET")) {
-            List<Assignment> assignments = Assignments.read(code, i + 1, endOfRowAlias(i + 1, sourceEnd));
+            List<Assignment> assignments = Assignments.parse(code, i + 1, endOfRowAlias(i + 1, sourceEnd));
             inserted = Optional.of(assignments.stream().map(Assignment::column).toList());
             source = new Write.Source.Values(
                     List.of(assignments.stream().map(Assignment::value).toList()));
         } else {
-            source = InsertSources.read(reading, new Range(i, sourceEnd));
+            source = InsertSources.parse(context, new Range(i, sourceEnd));
         }
-        List<Write.OnExisting> clauses = UpsertClauseParser.read(reading, new Range(i, end), sourceEnd, ignores);
+        List<Write.OnExisting> clauses = UpsertClauseParser.parse(context, new Range(i, end), sourceEnd, ignores);
         for (Write.OnExisting clause : clauses) {
-            reading.found(new Write.Insert(whole, reading.surroundings(), target, inserted, source, clause));
+            context.add(new Write.Insert(whole, context.surroundings(), target, inserted, source, clause));
         }
-        Outputs.read(reading, verb, output, i);
+        Outputs.parse(context, verb, output, i);
         return true;
     }
 
@@ -155,7 +155,7 @@ final class InsertParser {
     }
 
 
-    private int hints(int from) {
+    private int afterHints(int from) {
         int i = from;
         while (i < end) {
             if (code.isAny(i, "WITH", "PARTITION", "SUBPARTITION") && code.is(i + 1, "(") && code.closing(i + 1) > 0) {
@@ -188,24 +188,24 @@ final class InsertParser {
 
     /** Parses Oracle's insert through an inline view: {@code INSERT INTO (SELECT … FROM t) VALUES …}. */
     private boolean inlineView(int open, boolean replaces, boolean ignores) {
-        JoinedTables view = reading.from(open, end);
+        JoinedTables view = context.from(open, end);
         if (view.items().isEmpty() || view.items().get(0).subquery().isEmpty()) {
             return false;
         }
         List<WriteTarget> written = new ArrayList<>();
         Tokens query = view.items().get(0).subquery().get();
-        QueryTargets.behind(reading, query, Optional.empty(), Set.of(), List.of(), List.of(), written);
+        QueryTargets.resolve(context, query, Optional.empty(), Set.of(), List.of(), List.of(), written);
         int source = code.next(open);
         for (WriteTarget table : written) {
             Optional<List<String>> columns = Optional.of(Query.of(query).first().items().stream()
                     .map(item -> item.alias().isPresent() ? "" : item.name().orElse(""))
                     .toList());
-            reading.found(new Write.Insert(
+            context.add(new Write.Insert(
                     code.part(verb, end),
-                    reading.surroundings(),
+                    context.surroundings(),
                     table.target(),
                     columns,
-                    InsertSources.read(reading, new Range(source, end)),
+                    InsertSources.parse(context, new Range(source, end)),
                     ignores ? new Write.OnExisting.Keeps() : new Write.OnExisting.Fails()));
         }
         return !written.isEmpty() && !replaces;

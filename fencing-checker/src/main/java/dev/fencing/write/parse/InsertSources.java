@@ -20,8 +20,8 @@ final class InsertSources {
 
     private InsertSources() {}
 
-    static Write.Source read(ParseContext reading, Range source) {
-        TokenCursor code = reading.code();
+    static Write.Source parse(ParseContext context, Range source) {
+        TokenCursor code = context.code();
         Range bare = code.withoutParentheses(source);
         int from = bare.from();
         if (code.isAny(from, "VALUES", "VALUE")) {
@@ -34,26 +34,26 @@ final class InsertSources {
                 return new Write.Source.Values(values.rows());
             }
         }
-        return code.is(from, "DEFAULT") ? new Write.Source.Values(List.of()) : query(reading, code.part(source));
+        return code.is(from, "DEFAULT") ? new Write.Source.Values(List.of()) : query(context, code.part(source));
     }
 
-    private static Write.Source query(ParseContext reading, Tokens source) {
+    private static Write.Source query(ParseContext context, Tokens source) {
         Query query = Query.of(source);
-        reading.declare(query.with());
+        context.declare(query.with());
         List<Select> branches = query.branches();
         if (branches.stream().allMatch(branch -> branch.kind() == Select.Kind.SELECT && readsNoTable(branch))) {
             return new Write.Source.Values(branches.stream().map(InsertSources::values).toList(), Optional.of(source));
         }
         List<TableReference> tables = new ArrayList<>();
-        branches.forEach(branch -> tables.addAll(tables(reading, branch)));
+        branches.forEach(branch -> tables.addAll(tables(context, branch)));
         return new Write.Source.Query(source, commonValues(branches), tables);
     }
 
     /** Returns the tables that a SELECT reads, not counting Oracle's DUAL. */
-    static List<TableReference> tables(ParseContext reading, Select select) {
+    static List<TableReference> tables(ParseContext context, Select select) {
         return select.kind() != Select.Kind.SELECT || readsNoTable(select)
                 ? List.of()
-                : reading.from(select.from()).references();
+                : context.from(select.from()).references();
     }
 
     private static boolean readsNoTable(Select select) {

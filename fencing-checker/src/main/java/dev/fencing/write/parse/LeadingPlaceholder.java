@@ -23,22 +23,22 @@ final class LeadingPlaceholder {
     }
 
     /** Returns the index of the target table, skipping placeholders at {@code at} that cannot be the table. */
-    static int skip(ParseContext reading, int at, int end) {
-        LeadingPlaceholder reader = new LeadingPlaceholder(reading.code(), end);
+    static int skip(ParseContext context, int at, int end) {
+        LeadingPlaceholder parser = new LeadingPlaceholder(context.code(), end);
         int table = at;
-        while (reader.standsApart(table)) {
+        while (parser.isSeparatePlaceholder(table)) {
             table++;
         }
-        return table > at && reader.isTable(reading, table) ? table : at;
+        return table > at && parser.isTable(context, table) ? table : at;
     }
 
-    private boolean standsApart(int at) {
+    private boolean isSeparatePlaceholder(int at) {
         return at + 1 < end && ObjectName.isPlaceholder(code, at) && !code.touches(at, at + 1);
     }
 
-    private boolean isTable(ParseContext reading, int at) {
+    private boolean isTable(ParseContext context, int at) {
         if (code.is(at, "FROM")) {
-            return isOnlyTable(reading, at + 1);
+            return isOnlyTable(context, at + 1);
         }
         Optional<TableNames.Found> name = TableNames.at(code, at);
         if (name.isEmpty() || name.get().end() > end) {
@@ -56,26 +56,26 @@ final class LeadingPlaceholder {
         }
         int next = name.get().end();
         boolean hasAlias = Keywords.tableAlias(code, next, end).isPresent();
-        return hasAlias || isAliasBehind(reading, name.get().simple().get(), next);
+        return hasAlias || isAliasInFromClause(context, name.get().simple().get(), next);
     }
 
     /**
      * Whether the FROM clause has only one table. In {@code DELETE ${x} FROM jobs}, the target must then be that table.
      */
-    private boolean isOnlyTable(ParseContext reading, int from) {
-        int behind = tablesEnd(from);
-        JoinedTables tables = reading.from(from, behind);
+    private boolean isOnlyTable(ParseContext context, int from) {
+        int tablesEnd = tablesEnd(from);
+        JoinedTables tables = context.from(from, tablesEnd);
         return tables.items().size() == 1
                 && tables.items().get(0).table().isPresent()
-                && !hasQualifyingPlaceholder(behind);
+                && !hasQualifyingPlaceholder(tablesEnd);
     }
 
     /** Whether the FROM clause defines the name as an alias, as in SQL Server's {@code UPDATE j SET … FROM jobs j}. */
-    private boolean isAliasBehind(ParseContext reading, String alias, int next) {
+    private boolean isAliasInFromClause(ParseContext context, String alias, int next) {
         int set = code.indexOf(next, end, "SET");
         int from = set < 0 ? -1 : code.indexOf(set, end, "FROM");
         return from >= 0
-                && reading.from(from + 1, tablesEnd(from + 1)).named(alias).isPresent();
+                && context.from(from + 1, tablesEnd(from + 1)).named(alias).isPresent();
     }
 
     private int tablesEnd(int from) {

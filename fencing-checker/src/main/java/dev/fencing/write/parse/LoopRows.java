@@ -14,15 +14,15 @@ import java.util.Optional;
 final class LoopRows {
 
     /** The token limit for a loop's query. Real queries that only unpack parameters are shorter. */
-    private static final int LONGEST = 400;
+    private static final int MAX_TOKENS = 400;
 
     private LoopRows() {}
 
     /**
      * Adds the variables of the FOR loop at {@code at} to the scope, if it iterates over a query with known columns.
      */
-    static void read(ParseContext reading, int at) {
-        TokenCursor code = reading.code();
+    static void parse(ParseContext context, int at) {
+        TokenCursor code = context.code();
         List<String> variables = new ArrayList<>();
         int i = at + 1;
         while (code.isName(i)) {
@@ -33,23 +33,23 @@ final class LoopRows {
             }
         }
         boolean query = code.is(i, "IN") && (code.isAny(i + 1, "SELECT", "VALUES") || code.closing(i + 1) > 0);
-        int end = query ? code.find(i + 1, Math.min(code.size(), i + LONGEST), "LOOP", ";") : i;
+        int end = query ? code.find(i + 1, Math.min(code.size(), i + MAX_TOKENS), "LOOP", ";") : i;
         if (!code.is(end, "LOOP") || variables.isEmpty()) {
             return;
         }
-        List<TableReference.Column> columns = new DerivedColumns(reading, Map.of(), 0).of(code.part(i + 1, end), List.of());
-        List<TableReference.Column> held = new ArrayList<>();
+        List<TableReference.Column> columns = new DerivedColumns(context, Map.of(), 0).of(code.part(i + 1, end), List.of());
+        List<TableReference.Column> bound = new ArrayList<>();
         for (int column = 0; column < columns.size(); column++) {
-            boolean apart = variables.size() > 1 || columns.size() == 1;
-            if (apart && column < variables.size()) {
-                held.add(new TableReference.Column(
+            boolean scalars = variables.size() > 1 || columns.size() == 1;
+            if (scalars && column < variables.size()) {
+                bound.add(new TableReference.Column(
                         variables.get(column), columns.get(column).values()));
             }
         }
         if (variables.size() == 1) {
-            held.addAll(columns);
+            bound.addAll(columns);
         }
-        reading.surround(reading.surroundings()
-                .looping(new TableReference(Optional.empty(), Optional.of(variables.get(0)), Optional.empty(), held)));
+        context.setScope(context.surroundings()
+                .looping(new TableReference(Optional.empty(), Optional.of(variables.get(0)), Optional.empty(), bound)));
     }
 }

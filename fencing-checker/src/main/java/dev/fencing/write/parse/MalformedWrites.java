@@ -14,8 +14,8 @@ final class MalformedWrites {
     private MalformedWrites() {}
 
     /** Adds an unparsable write if the verb at {@code verb} is followed by a table name. */
-    static boolean read(ParseContext reading, int verb, int end) {
-        TokenCursor code = reading.code();
+    static boolean parse(ParseContext context, int verb, int end) {
+        TokenCursor code = context.code();
         if (!code.isAny(verb, "UPDATE", "DELETE", "INSERT", "REPLACE", "UPSERT", "MERGE", "TRUNCATE")) {
             return false;
         }
@@ -27,7 +27,7 @@ final class MalformedWrites {
             return false;
         }
         Optional<TableNames.Found> table = TableNames.at(code, at).filter(named -> !isType(code, named.end()));
-        table.ifPresent(named -> reading.unreadable(verb, end, named, "unrecognised syntax after the table name"));
+        table.ifPresent(named -> context.unreadable(verb, end, named, "unrecognised syntax after the table name"));
         return table.isPresent();
     }
 
@@ -35,8 +35,8 @@ final class MalformedWrites {
      * Whether this is a declaration such as {@code merge inventory%ROWTYPE}, where the apparent verb is a variable
      * name.
      */
-    private static boolean isType(TokenCursor code, int behindName) {
-        return code.is(behindName, "%") && code.isAny(behindName + 1, "ROWTYPE", "TYPE");
+    private static boolean isType(TokenCursor code, int afterName) {
+        return code.is(afterName, "%") && code.isAny(afterName + 1, "ROWTYPE", "TYPE");
     }
 }
 

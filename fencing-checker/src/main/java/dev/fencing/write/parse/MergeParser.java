@@ -14,43 +14,43 @@ import java.util.Set;
 /** Parses all forms of MERGE. */
 final class MergeParser {
 
-    private final ParseContext reading;
+    private final ParseContext context;
     private final TokenCursor code;
     private final int verb;
     private final int end;
 
-    private MergeParser(ParseContext reading, int verb, int end) {
-        this.reading = reading;
-        this.code = reading.code();
+    private MergeParser(ParseContext context, int verb, int end) {
+        this.context = context;
+        this.code = context.code();
         this.verb = verb;
         this.end = end;
     }
 
     /** Adds the write of the MERGE from {@code verb} to {@code end}. Returns false if it is not a valid MERGE. */
-    static boolean read(ParseContext reading, int verb, int end) {
-        return new MergeParser(reading, verb, end).read();
+    static boolean parse(ParseContext context, int verb, int end) {
+        return new MergeParser(context, verb, end).parse();
     }
 
-    private boolean read() {
+    private boolean parse() {
         int at = Keywords.afterTop(code, verb + 1);
         at += code.is(at, "INTO") ? 1 : 0;
         at += code.is(at, "ONLY") ? 1 : 0;
         Optional<TableNames.Found> named = TableNames.at(code, at);
-        if (named.isPresent() && reading.breaksOff(verb, end, named.get())) {
+        if (named.isPresent() && context.isUnterminated(verb, end, named.get())) {
             return true;
         }
         int using = code.find(at, end, "USING", "WHEN", "THEN");
         if (!code.is(using, "USING") || using >= end) {
             return named.isPresent() && byKey(named.get());
         }
-        JoinedTables target = reading.from(at, using);
+        JoinedTables target = context.from(at, using);
         List<WriteTarget> written = new ArrayList<>();
         if (target.items().size() == 1) {
             Item item = target.items().get(0);
-            WriteTarget.resolve(reading, item, Set.of(), List.of(), List.of(), Set.of(), written);
+            WriteTarget.resolve(context, item, Set.of(), List.of(), List.of(), Set.of(), written);
         }
         int on = code.find(using, end, "ON");
-        JoinedTables source = reading.from(using + 1, on);
+        JoinedTables source = context.from(using + 1, on);
         int when = nextWhen(on);
         if (written.isEmpty() || source.items().isEmpty() || on == end) {
             return false;
@@ -60,15 +60,15 @@ final class MergeParser {
         for (WriteTarget table : written) {
             List<Write.Branch> all = branches.branches;
             Tokens whole = code.part(verb, end);
-            reading.found(new Write.Merge(
+            context.add(new Write.Merge(
                     whole,
-                    reading.surroundings(),
+                    context.surroundings(),
                     table.target(),
                     source.references().get(0),
                     condition,
                     all));
         }
-        Outputs.read(reading, verb, when, end);
+        Outputs.parse(context, verb, when, end);
         return true;
     }
 
@@ -78,8 +78,8 @@ final class MergeParser {
         if (source == end || code.isAny(source, "WHEN", "THEN")) {
             return false;
         }
-        reading.found(new Write.NeverFenced(
-                code.part(verb, end), reading.surroundings(), reading.target(table, Optional.empty()), "MERGE … KEY"));
+        context.add(new Write.NeverFenced(
+                code.part(verb, end), context.surroundings(), context.target(table, Optional.empty()), "MERGE … KEY"));
         return true;
     }
 
@@ -99,7 +99,7 @@ final class MergeParser {
             int then = code.find(when, end, "THEN");
             int next = nextWhen(then);
             boolean bySource = code.is(when + 1, "NOT") && code.is(when + 3, "BY") && code.is(when + 4, "SOURCE");
-            int head = behindMatched(when, bySource);
+            int head = afterMatched(when, bySource);
             List<Tokens> parts = new ArrayList<>();
             if (head < then && code.is(head, "AND")) {
                 parts.add(code.part(head + 1, then));
@@ -123,7 +123,7 @@ final class MergeParser {
         return new Branches(branches, anyBySource);
     }
 
-    private int behindMatched(int when, boolean bySource) {
+    private int afterMatched(int when, boolean bySource) {
         if (bySource) {
             return when + 5;
         }
@@ -157,7 +157,7 @@ final class MergeParser {
         if (where < delete) {
             all.add(code.part(where + 1, Keywords.endOfCondition(code, where + 1, delete)));
         }
-        into.add(new Write.Branch.Updates(new Condition(all), Assignments.read(code, Math.min(set + 1, where), where)));
+        into.add(new Write.Branch.Updates(new Condition(all), Assignments.parse(code, Math.min(set + 1, where), where)));
         if (delete < limit) {
             into.add(new Write.Branch.Deletes(new Condition(all)));
         }

@@ -17,15 +17,15 @@ import java.util.Optional;
  */
 final class MultiTableInsert {
 
-    private final ParseContext reading;
+    private final ParseContext context;
     private final TokenCursor code;
     private final Range query;
     private final Map<String, Tokens> selected = new HashMap<>();
     private final Query parsed;
 
-    private MultiTableInsert(ParseContext reading, Range query) {
-        this.reading = reading;
-        this.code = reading.code();
+    private MultiTableInsert(ParseContext context, Range query) {
+        this.context = context;
+        this.code = context.code();
         this.query = query;
         this.parsed = Query.of(code.part(query));
         parsed.first().items()
@@ -34,9 +34,9 @@ final class MultiTableInsert {
     }
 
     /** Adds the writes of the INSERT at {@code verb}. Returns false if it names no table. */
-    static boolean read(ParseContext reading, int verb, int end) {
-        Range query = new Range(reading.code().find(verb, end, "SELECT"), end);
-        return new MultiTableInsert(reading, query).branches(verb + 1);
+    static boolean parse(ParseContext context, int verb, int end) {
+        Range query = new Range(context.code().find(verb, end, "SELECT"), end);
+        return new MultiTableInsert(context, query).branches(verb + 1);
     }
 
     private boolean branches(int from) {
@@ -62,13 +62,13 @@ final class MultiTableInsert {
                 ? new Write.Source.Query(
                         code.part(query),
                         fromQuery(code.split(at + 2, code.closing(at + 1))),
-                        InsertSources.tables(reading, parsed.first()),
+                        InsertSources.tables(context, parsed.first()),
                         true)
-                : InsertSources.read(reading, query);
-        reading.found(new Write.Insert(
+                : InsertSources.parse(context, query);
+        context.add(new Write.Insert(
                 code.part(into, query.to()),
-                reading.surroundings(),
-                reading.target(table, Optional.empty()),
+                context.surroundings(),
+                context.target(table, Optional.empty()),
                 columns,
                 source,
                 new Write.OnExisting.Fails()));

@@ -13,8 +13,8 @@ final class Outputs {
     private Outputs() {}
 
     /** Adds the insert of the statement at {@code verb} if it has an OUTPUT … INTO clause in the range. */
-    static void read(ParseContext reading, int verb, int from, int to) {
-        TokenCursor code = reading.code();
+    static void parse(ParseContext context, int verb, int from, int to) {
+        TokenCursor code = context.code();
         int output = code.indexOf(from, to, "OUTPUT");
         if (output < 0) {
             return;
@@ -32,10 +32,10 @@ final class Outputs {
                 ? Optional.of(code.columnNames(open))
                 : Optional.empty();
         Tokens items = code.part(output + 1, into);
-        reading.found(new Write.Insert(
+        context.add(new Write.Insert(
                 code.part(verb, to),
-                reading.surroundings(),
-                reading.target(table.get(), Optional.empty()),
+                context.surroundings(),
+                context.target(table.get(), Optional.empty()),
                 columns,
                 new Write.Source.Query(items, code.split(output + 1, into), List.of()),
                 new Write.OnExisting.Fails()));

@@ -76,7 +76,7 @@ final class ParseContext {
     /** Returns another pass at the same level that adds to the same result. */
     ParseContext over(TokenCursor other, WriteScope scope) {
         ParseContext pass = new ParseContext(this, other, level, batch, executed);
-        pass.surround(scope);
+        pass.setScope(scope);
         return pass;
     }
 
@@ -89,7 +89,7 @@ final class ParseContext {
                 ? Optional.of(Limit.NESTED_SQL)
                 : Lexer.exceeded(content, 0, content.length(), dialect());
         if (limit.isPresent()) {
-            found(new Write.Unread(Tokens.opaque(content, 0, content.length()), inside, limit.get()));
+            add(new Write.Unread(Tokens.opaque(content, 0, content.length()), inside, limit.get()));
             return Optional.empty();
         }
         ParseContext inner = new ParseContext(
@@ -98,7 +98,7 @@ final class ParseContext {
                 level + 1,
                 shared,
                 new ArrayList<>());
-        inner.surround(inside);
+        inner.setScope(inside);
         return Optional.of(inner);
     }
 
@@ -149,7 +149,7 @@ final class ParseContext {
     }
 
     /** Changes the scope without entering procedural code. */
-    void surround(WriteScope other) {
+    void setScope(WriteScope other) {
         surroundings = other;
     }
 
@@ -158,14 +158,14 @@ final class ParseContext {
         return ctes;
     }
 
-    void found(Write write) {
+    void add(Write write) {
         writes.add(write);
         enclosing(write.at()).ifPresent(statement -> withClauses.put(write.at(), statement));
     }
 
     /** Reports a write whose tables are not all known; its WITH clause may name them. */
     void unread(Tokens write, Limit limit) {
-        found(new Write.Unread(
+        add(new Write.Unread(
                 write, surroundings, limit, List.of(List.of(enclosing(write).orElse(write))), false));
     }
 
@@ -175,7 +175,7 @@ final class ParseContext {
 
     /** Adds a write whose statement cannot be parsed. */
     void unreadable(int verb, int end, TableNames.Found table, String why) {
-        found(new Write.Unreadable(code.part(verb, end), surroundings, target(table, Optional.empty()), why));
+        add(new Write.Unreadable(code.part(verb, end), surroundings, target(table, Optional.empty()), why));
     }
 
     Target target(TableNames.Found table, Optional<String> alias) {
@@ -186,19 +186,19 @@ final class ParseContext {
      * Returns the joined tables plus the CTEs that subqueries may read. A CTE with the target's name is left out,
      * because that name refers to the target.
      */
-    List<TableReference> andQueries(List<TableReference> joined, Target target) {
+    List<TableReference> withCtes(List<TableReference> joined, Target target) {
         List<TableReference> all = new ArrayList<>(joined);
-        Optional<String> itself = target.alias()
+        Optional<String> targetName = target.alias()
                 .or(() -> target.name() instanceof Target.Name.Known known
                         ? Optional.of(known.table().name())
                         : Optional.empty());
         new TreeMap<>(ctes).forEach((name, cte) -> {
-            Optional<String> called = Optional.of(name);
-            if (!itself.equals(called)
-                    && joined.stream().noneMatch(other -> other.alias().equals(called))) {
+            Optional<String> alias = Optional.of(name);
+            if (!targetName.equals(alias)
+                    && joined.stream().noneMatch(other -> other.alias().equals(alias))) {
                 all.add(new TableReference(
                         Optional.empty(),
-                        called,
+                        alias,
                         Optional.of(cte.query()), new DerivedColumns(this, ctes, 0).of(cte.query(), cte.columns())));
             }
         });
@@ -252,7 +252,7 @@ final class ParseContext {
      * Whether the statement contains an unterminated string, name, comment or parenthesis. Its clauses cannot be found
      * then, so it is added as unparsable.
      */
-    boolean breaksOff(int verb, int end, TableNames.Found table) {
+    boolean isUnterminated(int verb, int end, TableNames.Found table) {
         if (end == code.size() && end > verb && code.isKind(end - 1, TokenKind.UNTERMINATED)) {
             unreadable(verb, end, table, "it has an unterminated string, quoted name or comment");
             return true;

@@ -27,19 +27,19 @@ final class QueryTargets {
      * @param assigned the query columns that the statement assigns; empty if it writes whole rows
      * @param conditions the conditions that hold for the query's rows
      */
-    static void behind(
-            ParseContext reading,
+    static void resolve(
+            ParseContext context,
             Tokens query,
             Optional<String> alias,
             Set<String> assigned,
             List<Tokens> conditions,
             List<TableReference> others,
             List<WriteTarget> into) {
-        behind(reading, query, alias, assigned, conditions, others, true, Set.of(), 0, into);
+        resolve(context, query, alias, assigned, conditions, others, true, Set.of(), 0, into);
     }
 
-    private static void behind(
-            ParseContext reading,
+    private static void resolve(
+            ParseContext context,
             Tokens query,
             Optional<String> alias,
             Set<String> assigned,
@@ -51,7 +51,7 @@ final class QueryTargets {
             List<WriteTarget> into) {
         
         if (depth > Limit.QUERY_DEPTH.value()) {
-            reading.exceeds(Limit.QUERY_DEPTH);
+            context.exceeds(Limit.QUERY_DEPTH);
             return;
         }
         Query parsed = Query.of(query);
@@ -59,7 +59,7 @@ final class QueryTargets {
         if (!parsed.with().isEmpty() || select.kind() != Select.Kind.SELECT) {
             return;
         }
-        JoinedTables tables = reading.from(select.from());
+        JoinedTables tables = context.from(select.from());
         boolean filtered = !select.where().isEmpty();
         boolean plain = !parsed.hasSetOperator() && select.clause("GROUP", "HAVING").isEmpty();
         Set<String> names = new HashSet<>(hidden);
@@ -71,25 +71,25 @@ final class QueryTargets {
             if (filtered && plain) {
                 parts.add(select.where());
             }
-            List<TableReference> read = new ArrayList<>(others);
-            read.addAll(tables.referencesExcept(item));
+            List<TableReference> sources = new ArrayList<>(others);
+            sources.addAll(tables.referencesExcept(item));
             // With a star over several tables, a column in the outer condition may belong to any of them.
-            boolean speaks = outer && (candidates.size() == 1 || !select.hasStar());
+            boolean outerApplies = outer && (candidates.size() == 1 || !select.hasStar());
             Set<String> foreign = new HashSet<>(names);
             select.items().stream()
                     .filter(i -> candidates.size() > 1 && !isOf(item, i))
                     .forEach(i -> i.name().ifPresent(foreign::add));
-            Optional<Tokens> inner = item.subquery().or(() -> item.table().flatMap(TableNames.Found::simple).map(reading.ctes()::get).map(WithClause.CommonTable::query));
+            Optional<Tokens> inner = item.subquery().or(() -> item.table().flatMap(TableNames.Found::simple).map(context.ctes()::get).map(WithClause.CommonTable::query));
             if (inner.isPresent() && !inner.get().equals(query)) {
-                behind(reading, inner.get(), alias, Set.of(), parts, read, speaks, foreign, depth + 1, into);
+                resolve(context, inner.get(), alias, Set.of(), parts, sources, outerApplies, foreign, depth + 1, into);
             } else if (item.table().isPresent() && isWritten(select, item, candidates, assigned)) {
                 TableNames.Found table = item.table().get();
-                boolean callsItOutside =
+                boolean usesOuterAlias =
                         candidates.size() == 1 && (!filtered || item.alias().isEmpty());
-                Optional<String> called = callsItOutside ? alias : item.alias();
-                Optional<String> through = callsItOutside ? Optional.empty() : alias;
+                Optional<String> name = usesOuterAlias ? alias : item.alias();
+                Optional<String> through = usesOuterAlias ? Optional.empty() : alias;
                 into.add(new WriteTarget(
-                        reading.target(table, called), parts, read, foreign, speaks, Set.of(), through));
+                        context.target(table, name), parts, sources, foreign, outerApplies, Set.of(), through));
             }
         }
     }
@@ -103,13 +103,13 @@ final class QueryTargets {
                 .filter(i -> i.name().map(assigned::contains).orElse(false))
                 .toList();
         // An assigned column that is not listed may come from a star, so then all items count.
-        List<SelectItem> shown = stored.size() == assigned.size() && !stored.isEmpty() ? stored : select.items();
-        return shown.stream().anyMatch(i -> i.value().size() < 3 || isOf(item, i));
+        List<SelectItem> selected = stored.size() == assigned.size() && !stored.isEmpty() ? stored : select.items();
+        return selected.stream().anyMatch(i -> i.value().size() < 3 || isOf(item, i));
     }
 
     /** Whether the select item is qualified by the table's name or alias. */
-    private static boolean isOf(Item item, SelectItem shown) {
-        return shown.value().size() >= 3
-                && item.isNamed(shown.value().get(0).value().toLowerCase(Locale.ROOT));
+    private static boolean isOf(Item item, SelectItem selected) {
+        return selected.value().size() >= 3
+                && item.isNamed(selected.value().get(0).value().toLowerCase(Locale.ROOT));
     }
 }

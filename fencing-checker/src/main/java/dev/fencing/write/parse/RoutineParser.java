@@ -22,18 +22,18 @@ import java.util.Set;
 final class RoutineParser {
 
     /** How many tokens after CREATE are searched for the object type, such as PROCEDURE. */
-    private static final int LONGEST_HEAD = 24;
+    private static final int MAX_HEADER = 24;
 
     /** Enough tokens to cover {@code CREATE OR REPLACE EDITIONABLE PROCEDURE}. */
-    private static final int SHORTEST_HEAD = 5;
+    private static final int ROUTINE_HEADER = 5;
 
-    private final ParseContext reading;
+    private final ParseContext context;
     private final TokenCursor code;
     private Variables outer = Variables.NONE;
 
-    RoutineParser(ParseContext reading) {
-        this.reading = reading;
-        this.code = reading.code();
+    RoutineParser(ParseContext context) {
+        this.context = context;
+        this.code = context.code();
     }
 
     /**
@@ -42,11 +42,11 @@ final class RoutineParser {
      * @param statementEnd the end of the tokens that belong to the parsed statement
      * @param resumeAt the index at which the caller continues
      */
-    record Result(int statementEnd, int goOn) {}
+    record Result(int statementEnd, int resumeAt) {}
 
     /** Parses the CREATE or ALTER statement at {@code at}. */
-    Optional<Result> read(int at) {
-        int last = Math.min(code.size(), at + LONGEST_HEAD);
+    Optional<Result> parse(int at) {
+        int last = Math.min(code.size(), at + MAX_HEADER);
         for (int i = at + 1; i < last; i++) {
             if (code.isAny(i, "FUNCTION", "PROCEDURE", "PROC", "EVENT", "PACKAGE")) {
                 return Optional.of(routine(at, i));
@@ -55,7 +55,7 @@ final class RoutineParser {
                 return Optional.of(routine(at, i));
             }
             if (code.is(i, "TRIGGER")) {
-                return code.is(at, "ALTER") && !code.is(at + 1, "TRIGGER") ? nothing(at) : trigger(at, i);
+                return code.is(at, "ALTER") && !code.is(at + 1, "TRIGGER") ? skipStatement(at) : trigger(at, i);
             }
             if (code.is(i, "RULE")) {
                 return Optional.of(rule(at, i));
@@ -79,14 +79,14 @@ final class RoutineParser {
                     "DATABASE",
                     "(",
                     ";")) {
-                return nothing(at);
+                return skipStatement(at);
             }
         }
-        return nothing(at);
+        return skipStatement(at);
     }
 
-    private Optional<Result> nothing(int at) {
-        return Optional.of(new Result(reading.endOf(at), at));
+    private Optional<Result> skipStatement(int at) {
+        return Optional.of(new Result(context.endOf(at), at));
     }
 
     /** Parses H2's {@code CREATE ALIAS name AS $$ … $$}, a function with a Java body. */
@@ -95,17 +95,17 @@ final class RoutineParser {
         if (source >= 0) {
             SqlText content = StringContents.of(code.tokens().text(), code.get(source), code.dialect());
             WriteScope head = new WriteScope(WriteScope.Kind.ROUTINE, Optional.empty(), Optional.empty());
-            reading.nested(content, head, Batch.alone(content)).ifPresent(ForeignBody::read);
+            context.nested(content, head, Batch.alone(content)).ifPresent(ForeignBody::parse);
         }
-        return nothing(at);
+        return skipStatement(at);
     }
 
     private Optional<Result> table(int at, int kind) {
-        int end = reading.endOf(at);
+        int end = context.endOf(at);
         if (code.is(at, "CREATE")) {
-            BulkWriteParser.createTableAs(reading, at, kind, end);
+            BulkWriteParser.createTableAs(context, at, kind, end);
         } else {
-            AlteredRows.read(reading, at, kind, end);
+            AlteredRows.parse(context, at, kind, end);
         }
         return Optional.of(new Result(end, at));
     }
@@ -115,29 +115,29 @@ final class RoutineParser {
         name += code.is(name, "BODY") ? 1 : 0;
         name += code.is(name, "IF") ? 3 : 0;
         Optional<TableNames.Found> found = TableNames.at(code, name);
-        int behindName = found.map(TableNames.Found::end).orElse(name);
-        Set<String> parameters = parameters(behindName);
-        int body = code.closing(behindName) > 0 ? code.closing(behindName) + 1 : behindName;
-        WriteScope.Kind runs = returnsTrigger(body) ? WriteScope.Kind.TRIGGER : WriteScope.Kind.ROUTINE;
+        int afterName = found.map(TableNames.Found::end).orElse(name);
+        Set<String> parameters = parameters(afterName);
+        int body = code.closing(afterName) > 0 ? code.closing(afterName) + 1 : afterName;
+        WriteScope.Kind scopeKind = returnsTrigger(body) ? WriteScope.Kind.TRIGGER : WriteScope.Kind.ROUTINE;
         WriteScope head = new WriteScope(
-                runs,
+                scopeKind,
                 Optional.empty(),
                 found.map(f -> code.part(f.start(), f.end()).asWritten()));
         int string = bodyString(body);
         if (string >= 0) {
             text(string, head, parameters, language(body));
-            return new Result(reading.endOf(body), at);
+            return new Result(context.endOf(body), at);
         }
         outer = Variables.in(code.part(body, endOfRoutine(body)), parameters);
-        reading.enter(head.with(outer));
-        int behindAs = code.is(kind, "PROC") || code.dialect().semicolonsAreOptional() ? behindAs(body) : body;
-        return new Result(behindAs, Math.max(at + 1, behindAs));
+        context.enter(head.with(outer));
+        int afterAs = code.is(kind, "PROC") || code.dialect().semicolonsAreOptional() ? afterAs(body) : body;
+        return new Result(afterAs, Math.max(at + 1, afterAs));
     }
 
     /** Returns where the next routine is created, which ends the scope of this routine's variables. */
     private int endOfRoutine(int body) {
         for (int i = body; i < code.size(); i++) {
-            int last = Math.min(code.size(), i + SHORTEST_HEAD);
+            int last = Math.min(code.size(), i + ROUTINE_HEADER);
             if (code.is(i, "CREATE") && code.find(i, last, "FUNCTION", "PROCEDURE", "PROC") < last) {
                 return i;
             }
@@ -146,7 +146,7 @@ final class RoutineParser {
     }
 
     /** Returns the index after AS, which ends the parameter list in SQL Server. */
-    private int behindAs(int from) {
+    private int afterAs(int from) {
         for (int i = from; i < code.size(); i = code.next(i)) {
             if (code.is(i, "AS") && !code.isKind(i - 1, TokenKind.PARAMETER)) {
                 return i + 1;
@@ -156,7 +156,7 @@ final class RoutineParser {
     }
 
     private boolean returnsTrigger(int from) {
-        int returns = code.find(from, Math.min(code.size(), from + LONGEST_HEAD), "RETURNS");
+        int returns = code.find(from, Math.min(code.size(), from + MAX_HEADER), "RETURNS");
         return code.is(returns + 1, "TRIGGER") && returns < code.size();
     }
 
@@ -186,20 +186,20 @@ final class RoutineParser {
             return;
         }
         SqlText content = StringContents.of(code.tokens().text(), code.get(string), code.dialect());
-        reading.nested(content, head, Batch.alone(content)).ifPresent(inner -> {
+        context.nested(content, head, Batch.alone(content)).ifPresent(inner -> {
             if (!language.isEmpty() && !language.equals("sql") && !language.startsWith("plpg")) {
-                ForeignBody.read(inner);
+                ForeignBody.parse(inner);
                 return;
             }
             WriteScope inside = head.with(Variables.in(inner.code().tokens(), parameters));
             if (language.equals("sql")) {
-                inner.surround(inside);
+                inner.setScope(inside);
             } else {
                 inner.enter(inside);
             }
-            StatementDispatcher.read(inner);
+            StatementDispatcher.parse(inner);
             if (head.kind() == WriteScope.Kind.SCRIPT) {
-                reading.executes(code.get(string), inner);
+                context.executes(code.get(string), inner);
             }
         });
     }
@@ -208,7 +208,7 @@ final class RoutineParser {
     private Set<String> parameters(int at) {
         Set<String> names = new HashSet<>();
         int close = code.closing(at);
-        int end = close > 0 ? close : Math.max(at, behindAs(at));
+        int end = close > 0 ? close : Math.max(at, afterAs(at));
         for (Range range : code.ranges(close > 0 ? at + 1 : at, end)) {
             parameter(range, names);
         }
@@ -237,8 +237,8 @@ final class RoutineParser {
     /**
      * Enters a routine nested in a package or another routine. It sees its own parameters and the enclosing variables.
      */
-    void inner(int at) {
-        if (!reading.procedural() || !code.isName(at + 1)) {
+    void nestedRoutine(int at) {
+        if (!context.procedural() || !code.isName(at + 1)) {
             return;
         }
         int next = at + 1;
@@ -246,31 +246,31 @@ final class RoutineParser {
             next++;
         }
         Variables own = Variables.in(code.part(at + 2, next), parameters(at + 2));
-        reading.enter(reading.surroundings().with(outer.and(own)));
+        context.enter(context.surroundings().with(outer.and(own)));
     }
 
     private Optional<Result> trigger(int at, int kind) {
         int name = kind + 1;
         name += code.is(name, "IF") ? 3 : 0;
-        Optional<TableNames.Found> called = TableNames.at(code, name);
+        Optional<TableNames.Found> triggerName = TableNames.at(code, name);
         int on = code.indexOf(name, code.size(), "ON");
         if (on < 0) {
-            return nothing(at);
+            return skipStatement(at);
         }
         Optional<TableNames.Found> table = TableNames.at(code, on + 1);
         int body = table.map(TableNames.Found::end).orElse(on + 1);
         if (code.dialect().semicolonsAreOptional()
                 || (code.isAny(body, "AFTER", "FOR", "INSTEAD") && !code.is(body + 1, "EACH"))) {
-            body = behindAs(body);
+            body = afterAs(body);
         }
         WriteScope head = new WriteScope(
                 WriteScope.Kind.TRIGGER,
                 table.flatMap(RoutineParser::known),
-                called.map(f -> code.part(f.start(), f.end()).asWritten()));
-        reading.enter(head.with(Variables.in(code.part(body, code.size()), Set.of())));
-        int executes = code.find(body, Math.min(code.size(), body + LONGEST_HEAD), "EXECUTE");
+                triggerName.map(f -> code.part(f.start(), f.end()).asWritten()));
+        context.enter(head.with(Variables.in(code.part(body, code.size()), Set.of())));
+        int executes = code.find(body, Math.min(code.size(), body + MAX_HEADER), "EXECUTE");
         boolean calls = code.isAny(executes + 1, "FUNCTION", "PROCEDURE");
-        return calls && executes < code.size() ? nothing(at) : Optional.of(new Result(body, body));
+        return calls && executes < code.size() ? skipStatement(at) : Optional.of(new Result(body, body));
     }
 
     private static Optional<TableName> known(TableNames.Found table) {
@@ -284,7 +284,7 @@ final class RoutineParser {
         int action = code.find(to, code.size(), "DO");
         Optional<String> name =
                 code.has(kind + 1) ? Optional.of(code.get(kind + 1).value()) : Optional.empty();
-        reading.surround(new WriteScope(WriteScope.Kind.RULE, table.flatMap(RoutineParser::known), name));
+        context.setScope(new WriteScope(WriteScope.Kind.RULE, table.flatMap(RoutineParser::known), name));
         return new Result(Math.min(action, code.size()), Math.max(at + 1, Math.min(action, code.size())));
     }
 
@@ -303,19 +303,19 @@ final class RoutineParser {
             language = code.lowerCase(string + 2);
         }
         text(string, WriteScope.script(), Set.of(), language);
-        return reading.endOf(at);
+        return context.endOf(at);
     }
 
     /** Enters an anonymous block, which is treated as a script with variables. */
     void anonymous(int at) {
         boolean first = at == 0 || code.is(at - 1, ">>");
-        if (!first || reading.procedural()) {
+        if (!first || context.procedural()) {
             return;
         }
         boolean block = code.is(at, "BEGIN") ? code.indexOf(at, code.size(), "END") > 0 : isDeclared(at + 1);
         if (block) {
-            outer = reading.surroundings().variables().and(Variables.in(code.tokens(), Set.of()));
-            reading.enter(reading.surroundings().with(outer));
+            outer = context.surroundings().variables().and(Variables.in(code.tokens(), Set.of()));
+            context.enter(context.surroundings().with(outer));
         }
     }
 

@@ -19,7 +19,7 @@ import java.util.Optional;
 final class RowFunctions {
 
     /** The default column names of the functions that unpack their first argument. */
-    private static final Map<String, List<String>> PARTS = Map.ofEntries(
+    private static final Map<String, List<String>> DEFAULT_COLUMNS = Map.ofEntries(
             Map.entry("json_array_elements", List.of("value")),
             Map.entry("json_array_elements_text", List.of("value")),
             Map.entry("jsonb_array_elements", List.of("value")),
@@ -36,7 +36,7 @@ final class RowFunctions {
 
     private static final List<String> RECORDS =
             List.of("json_to_recordset", "jsonb_to_recordset", "json_to_record", "jsonb_to_record");
-    private static final List<String> ROWS_OF_A_TYPE = List.of(
+    private static final List<String> TYPED_RECORDS = List.of(
             "json_populate_recordset", "jsonb_populate_recordset", "json_populate_record", "jsonb_populate_record");
 
     private RowFunctions() {}
@@ -54,7 +54,7 @@ final class RowFunctions {
         if (function.equals("unnest")) {
             return names.isEmpty() ? elements(arguments, alias) : parallelArrays(arguments, names);
         }
-        if (function.equals("table") || ROWS_OF_A_TYPE.contains(function)) {
+        if (function.equals("table") || TYPED_RECORDS.contains(function)) {
             return List.of(every(arguments.get(arguments.size() - 1)));
         }
         if (function.equals("json_table")) {
@@ -63,12 +63,12 @@ final class RowFunctions {
         if (RECORDS.contains(function) || (function.equals("openjson") && !names.isEmpty())) {
             return parts(arguments.get(0), names);
         }
-        List<String> usual = PARTS.getOrDefault(function, List.of());
+        List<String> defaults = DEFAULT_COLUMNS.getOrDefault(function, List.of());
         List<TableReference.Column> found = new ArrayList<>();
-        for (int i = 0; i < usual.size(); i++) {
-            Tokens part = Parts.of(arguments.get(0), usual.get(i));
-            found.add(new TableReference.Column(i < names.size() ? names.get(i) : usual.get(i), List.of(part)));
-            if (usual.size() == 1 && names.isEmpty()) {
+        for (int i = 0; i < defaults.size(); i++) {
+            Tokens part = Parts.of(arguments.get(0), defaults.get(i));
+            found.add(new TableReference.Column(i < names.size() ? names.get(i) : defaults.get(i), List.of(part)));
+            if (defaults.size() == 1 && names.isEmpty()) {
                 // The alias of a single-column function also names that column.
                 alias.ifPresent(name -> found.add(new TableReference.Column(name, List.of(part))));
             }

@@ -18,7 +18,7 @@ import java.util.Optional;
 final class ShellLine {
 
     /** The prefixes by which database clients mark a shell command, in lower case. */
-    private static final String[] MARKS = {"\\!", "!", ":!!", ".shell ", ".system ", "host ", "ho ", "system "};
+    private static final String[] PREFIXES = {"\\!", "!", ":!!", ".shell ", ".system ", "host ", "ho ", "system "};
 
     private ShellLine() {}
 
@@ -29,8 +29,8 @@ final class ShellLine {
         }
         Chars text = code.tokens().text().chars();
         int start = code.get(0).start();
-        for (String mark : MARKS) {
-            if (text.regionMatches(true, start, mark, 0, mark.length())) {
+        for (String prefix : PREFIXES) {
+            if (text.regionMatches(true, start, prefix, 0, prefix.length())) {
                 return true;
             }
         }
@@ -38,39 +38,39 @@ final class ShellLine {
     }
 
     /** Adds the writes in each quoted argument of the command. */
-    static void read(ParseContext reading, Tokens line) {
-        bulkCopy(reading, line);
+    static void parse(ParseContext context, Tokens line) {
+        bulkCopy(context, line);
         for (int i = 0; i < line.size(); i++) {
             TokenKind kind = line.get(i).kind();
             if (kind == TokenKind.STRING || kind == TokenKind.QUOTED_NAME) {
-                quoted(reading, StringContents.of(line.text(), line.get(i), reading.dialect()));
+                quoted(context, StringContents.of(line.text(), line.get(i), context.dialect()));
             }
         }
     }
 
-    private static void quoted(ParseContext reading, SqlText content) {
-        reading.nested(content, reading.surroundings().inExecutedText(), Batch.alone(content))
+    private static void quoted(ParseContext context, SqlText content) {
+        context.nested(content, context.surroundings().inExecutedText(), Batch.alone(content))
                 .ifPresent(inner -> {
                     Tokens tokens = inner.code().tokens();
                     // Quoted text that is not SQL may be another shell command.
                     if (StatementDispatcher.VERBS.stream().anyMatch(verb -> tokens.is(0, verb))) {
-                        StatementDispatcher.read(inner);
+                        StatementDispatcher.parse(inner);
                     } else {
-                        read(inner, tokens);
+                        parse(inner, tokens);
                     }
                 });
     }
 
     /** Parses SQL Server's bulk load command, {@code bcp shop.dbo.inventory in stock.csv}. */
-    private static void bulkCopy(ParseContext reading, Tokens line) {
+    private static void bulkCopy(ParseContext context, Tokens line) {
         if (!line.is(0, "BCP")) {
             return;
         }
-        TokenCursor code = TokenCursor.of(line, reading.dialect());
+        TokenCursor code = TokenCursor.of(line, context.dialect());
         Optional<TableNames.Found> table = TableNames.at(code, 1).filter(name -> code.is(name.end(), "IN"));
-        table.ifPresent(name -> reading.found(new Write.NeverFenced(
+        table.ifPresent(name -> context.add(new Write.NeverFenced(
                 line,
-                reading.surroundings(),
+                context.surroundings(),
                 new Target(name.name(), Optional.empty(), code.part(name.start(), name.end())),
                 "bcp in")));
     }

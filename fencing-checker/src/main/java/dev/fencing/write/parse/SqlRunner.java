@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
  *
  * @param owner the schema or package that must qualify the name; empty if the name alone identifies it
  * @param name in lower case
- * @param place the index of the SQL argument, from 0
- * @param mayBeEarlier whether the preceding argument, a connection or job name, is optional
+ * @param position the index of the SQL argument, from 0
+ * @param hasOptionalPrefix whether the preceding argument, a connection or job name, is optional
  * @param names the parameter names under which SQL can be passed
  * @param kinds the values of the preceding type argument that mean SQL; empty if there is no such argument
  * @param onlyConstant whether only a string literal counts as SQL
@@ -25,8 +25,8 @@ import java.util.stream.Collectors;
 record SqlRunner(
         Optional<String> owner,
         String name,
-        int place,
-        boolean mayBeEarlier,
+        int position,
+        boolean hasOptionalPrefix,
         Set<String> names,
         Set<String> kinds,
         boolean onlyConstant) {
@@ -36,11 +36,11 @@ record SqlRunner(
 
     private static final Map<String, List<SqlRunner>> FUNCTIONS = byName(
             // PostgreSQL's dblink and pg_cron. query_to_xml is not listed because it is read-only.
-            of("", "dblink", 1, "sql").orEarlier(),
-            of("", "dblink_exec", 1, "sql").orEarlier(),
-            of("", "dblink_open", 2, "sql").orEarlier(),
+            of("", "dblink", 1, "sql").withOptionalPrefix(),
+            of("", "dblink_exec", 1, "sql").withOptionalPrefix(),
+            of("", "dblink_open", 2, "sql").withOptionalPrefix(),
             of("", "dblink_send_query", 1, "sql"),
-            of("cron", "schedule", 2, "command").orEarlier(),
+            of("cron", "schedule", 2, "command").withOptionalPrefix(),
             of("cron", "schedule_in_database", 2, "command"),
             of("cron", "alter_job", 2, "command"),
             // Oracle, from the "PL/SQL Packages and Types Reference".
@@ -66,21 +66,21 @@ record SqlRunner(
             of("", "sp_prepare", 2, "@stmt"),
             of("", "sp_prepexec", 2, "@stmt"));
 
-    private static SqlRunner of(String owner, String name, int place, String... names) {
+    private static SqlRunner of(String owner, String name, int position, String... names) {
         return new SqlRunner(
-                Optional.of(owner).filter(o -> !o.isEmpty()), name, place, false, Set.of(names), Set.of(), false);
+                Optional.of(owner).filter(o -> !o.isEmpty()), name, position, false, Set.of(names), Set.of(), false);
     }
 
-    private SqlRunner orEarlier() {
-        return new SqlRunner(owner, name, place, true, names, kinds, onlyConstant);
+    private SqlRunner withOptionalPrefix() {
+        return new SqlRunner(owner, name, position, true, names, kinds, onlyConstant);
     }
 
     private SqlRunner onlyFor(String... sql) {
-        return new SqlRunner(owner, name, place, mayBeEarlier, names, Set.of(sql), onlyConstant);
+        return new SqlRunner(owner, name, position, hasOptionalPrefix, names, Set.of(sql), onlyConstant);
     }
 
     private SqlRunner withConstant() {
-        return new SqlRunner(owner, name, place, mayBeEarlier, names, kinds, true);
+        return new SqlRunner(owner, name, position, hasOptionalPrefix, names, kinds, true);
     }
 
     private static Map<String, List<SqlRunner>> byName(SqlRunner... all) {
@@ -113,7 +113,7 @@ record SqlRunner(
     }
 
     /** Returns the arguments that contain SQL, without their parameter names. */
-    List<Range> textsAmong(List<Range> arguments, TokenCursor code) {
+    List<Range> sqlArguments(List<Range> arguments, TokenCursor code) {
         if (!kinds.isEmpty() && !mayBeSql(arguments, code)) {
             return List.of();
         }
@@ -125,9 +125,9 @@ record SqlRunner(
         }
         if (texts.isEmpty()) {
             int last = arguments.size() - 1;
-            boolean earlier = mayBeEarlier
-                    && (last < place || code.isAny(arguments.get(place).from(), "TRUE", "FALSE"));
-            int index = earlier ? place - 1 : place;
+            boolean earlier = hasOptionalPrefix
+                    && (last < position || code.isAny(arguments.get(position).from(), "TRUE", "FALSE"));
+            int index = earlier ? position - 1 : position;
             if (index <= last && !isNamed(arguments.get(index), code) && mayBeText(arguments.get(index), code)) {
                 texts.add(arguments.get(index));
             }
@@ -144,7 +144,7 @@ record SqlRunner(
         Optional<Range> kind = arguments.stream()
                 .filter(a -> isNamed(a, code) && KINDS.contains(code.tokens().nameOf(code.get(a.from()))))
                 .findFirst()
-                .or(() -> arguments.stream().skip(place - 1L).findFirst().filter(a -> !isNamed(a, code)));
+                .or(() -> arguments.stream().skip(position - 1L).findFirst().filter(a -> !isNamed(a, code)));
         return kind.map(argument -> value(argument, code))
                 .filter(value ->
                         !code.isKind(value.from(), TokenKind.STRING) || kinds.contains(code.lowerCase(value.from())))

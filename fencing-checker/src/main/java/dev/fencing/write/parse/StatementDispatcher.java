@@ -17,7 +17,7 @@ import java.util.Set;
 final class StatementDispatcher {
 
     /** The keywords after which a statement may begin. */
-    private static final Set<String> BEHIND = Set.of(
+    private static final Set<String> BEFORE_STATEMENT = Set.of(
             "BEGIN",
             "THEN",
             "ELSE",
@@ -39,7 +39,7 @@ final class StatementDispatcher {
             "TRANSACTION");
 
     /** The keywords after which a word such as UPDATE names a privilege, event or lock, and begins no statement. */
-    private static final Set<String> NOT_BEHIND = Set.of("FOR", "OF", "AFTER", "BEFORE", "GRANT", "REVOKE", "DENY");
+    private static final Set<String> BEFORE_NON_VERB = Set.of("FOR", "OF", "AFTER", "BEFORE", "GRANT", "REVOKE", "DENY");
 
     /** The verbs of statements that write. */
     private static final Set<String> WRITES =
@@ -75,30 +75,30 @@ final class StatementDispatcher {
             "IF", "WHILE", "DECLARE", "SET", "EXEC", "EXECUTE", "PRINT", "ELSE", "RETURN", "USE", "CREATE", "ALTER",
             "BEGIN");
 
-    private final ParseContext reading;
+    private final ParseContext context;
     private final TokenCursor code;
     private final RoutineParser routines;
     private final DynamicSqlParser dynamic;
 
     private int statementEnd;
     private boolean control;
-    private int runByForAll = -1;
+    private int forAllVerb = -1;
 
-    private StatementDispatcher(ParseContext reading) {
-        this.reading = reading;
-        this.code = reading.code();
-        this.routines = new RoutineParser(reading);
-        this.dynamic = new DynamicSqlParser(reading);
+    private StatementDispatcher(ParseContext context) {
+        this.context = context;
+        this.code = context.code();
+        this.routines = new RoutineParser(context);
+        this.dynamic = new DynamicSqlParser(context);
     }
 
     /** Adds all writes in the context's tokens. */
-    static void read(ParseContext reading) {
-        StatementDispatcher reader = new StatementDispatcher(reading);
-        reader.readAll();
-        Unterminated.read(reading);
+    static void parse(ParseContext context) {
+        StatementDispatcher dispatcher = new StatementDispatcher(context);
+        dispatcher.parseAll();
+        Unterminated.parse(context);
     }
 
-    private void readAll() {
+    private void parseAll() {
         int i = clientCommand();
         while (i < code.size()) {
             if (code.is(i, ";")) {
@@ -123,19 +123,19 @@ final class StatementDispatcher {
             if (code.is(2, "(")) {
                 return 2;
             }
-            BulkWriteParser.copy(reading, 1, code.size());
+            BulkWriteParser.copy(context, 1, code.size());
             return code.size();
         }
         if (code.is(0, ".") && code.is(1, "import")) {
-            BulkWriteParser.imported(reading);
+            BulkWriteParser.sqliteImport(context);
             return code.size();
         }
-        if (reading.level() == 0 && ShellLine.is(code)) {
-            ShellLine.read(reading, code.tokens());
+        if (context.level() == 0 && ShellLine.is(code)) {
+            ShellLine.parse(context, code.tokens());
             return code.size();
         }
         if (isVariable()) {
-            reading.found(new Write.UnknownText(code.tokens(), reading.surroundings()));
+            context.add(new Write.UnknownText(code.tokens(), context.surroundings()));
         }
         return 0;
     }
@@ -144,18 +144,18 @@ final class StatementDispatcher {
      * Whether the statement comes from a variable: psql's {@code :statement;}, or {@code ${…}} in place of the verb.
      */
     private boolean isVariable() {
-        if (reading.level() > 0 || !code.isKind(0, TokenKind.PARAMETER)) {
+        if (context.level() > 0 || !code.isKind(0, TokenKind.PARAMETER)) {
             return false;
         }
         return switch (code.firstCharacter(0)) {
             case ':' -> code.dialect().clientCommands() == Dialect.ClientCommands.PSQL;
-            case '$' -> isTextPlaceholder(0) && beginsUnknown();
+            case '$' -> isTextPlaceholder(0) && hasUnknownVerb();
             default -> false;
         };
     }
 
     /** Whether the leading placeholders are followed by something other than a SQL verb. */
-    private boolean beginsUnknown() {
+    private boolean hasUnknownVerb() {
         int i = 0;
         while (isTextPlaceholder(i)) {
             i++;
@@ -169,7 +169,7 @@ final class StatementDispatcher {
      */
     private int word(int i) {
         dynamic.call(i);
-        if (reading.procedural() && i >= statementEnd && dynamic.at(i)) {
+        if (context.procedural() && i >= statementEnd && dynamic.at(i)) {
             return i;
         }
         if (i < statementEnd) {
@@ -184,14 +184,14 @@ final class StatementDispatcher {
         boolean first = i == 0 || !code.isKind(i - 1, TokenKind.SYMBOL) || code.is(i - 1, ";");
         control |= first && CONTROL.contains(upper(i));
         if (code.is(i, "FORALL")) {
-            runByForAll = behindForAll(i);
-            return statement(runByForAll);
+            forAllVerb = forAllBody(i);
+            return statement(forAllVerb);
         }
         return statement(i);
     }
 
     /** Returns the start of the statement in Oracle's {@code FORALL i IN … UPDATE …}, or {@code i} if there is none. */
-    private int behindForAll(int i) {
+    private int forAllBody(int i) {
         int verb = code.find(i + 1, code.size(), ";", "FORALL", "INSERT", "UPDATE", "DELETE", "MERGE", "EXECUTE");
         return verb < code.size() && !code.isAny(verb, ";", "FORALL") ? verb : i;
     }
@@ -209,25 +209,25 @@ final class StatementDispatcher {
         Token before = code.get(i - 1);
         return switch (before.kind()) {
             case WORD ->
-                BEHIND.contains(upper(i - 1))
+                BEFORE_STATEMENT.contains(upper(i - 1))
                         || (code.is(i - 1, "QUERY") && code.is(i - 2, "RETURN"))
-                        || (mayStandBeside(i) && !NOT_BEHIND.contains(upper(i - 1)));
+                        || (mayFollowWithoutSemicolon(i) && !BEFORE_NON_VERB.contains(upper(i - 1)));
             case SYMBOL ->
                 before.is(";")
                         || before.is("(")
                         || before.is(")")
                         || before.is(">>")
                         || before.is(":")
-                        || (mayStandBeside(i) && !before.is(","));
+                        || (mayFollowWithoutSemicolon(i) && !before.is(","));
             case HOLE -> true;
-            case PARAMETER -> code.firstCharacter(i - 1) == '$' || mayStandBeside(i);
-            case STRING, NUMBER, QUOTED_NAME -> mayStandBeside(i);
+            case PARAMETER -> code.firstCharacter(i - 1) == '$' || mayFollowWithoutSemicolon(i);
+            case STRING, NUMBER, QUOTED_NAME -> mayFollowWithoutSemicolon(i);
             case UNTERMINATED -> false;
         };
     }
 
-    private boolean mayStandBeside(int i) {
-        return code.dialect().semicolonsAreOptional() || (control && Clauses.surelyBegins(code, i));
+    private boolean mayFollowWithoutSemicolon(int i) {
+        return code.dialect().semicolonsAreOptional() || (control && Clauses.unambiguouslyBegins(code, i));
     }
 
     /**
@@ -247,16 +247,16 @@ final class StatementDispatcher {
                 if (verb.is("WITH")) {
                     Optional<WithClause> with = WithClause.at(code, i, code.size());
                     if (with.isPresent()) {
-                        reading.declare(with.get().tables());
+                        context.declare(with.get().tables());
                         int main = with.get().end();
                         if (code.isAny(main, "WITH", "EXPLAIN", "DESCRIBE", "DESC", "ANALYZE", "ANALYSE")) {
                             return main;
                         }
                         if (code.isKind(main, TokenKind.WORD)) {
-                            reading.with(code.part(i, reading.endOf(main)));
+                            context.with(code.part(i, context.endOf(main)));
                             statement(main);
                         } else {
-                            statementEnd = reading.endOf(i);
+                            statementEnd = context.endOf(i);
                         }
                         return i;
                     }
@@ -264,8 +264,8 @@ final class StatementDispatcher {
             }
             case 'S', 'V' -> {
                 if (verb.is("SELECT") || verb.is("VALUES")) {
-                    statementEnd = reading.endOf(i);
-                    BulkWriteParser.selectInto(reading, i, statementEnd);
+                    statementEnd = context.endOf(i);
+                    BulkWriteParser.selectInto(context, i, statementEnd);
                     return i;
                 }
             }
@@ -278,25 +278,25 @@ final class StatementDispatcher {
         if (!WRITES.contains(upper(i))) {
             return false;
         }
-        int end = reading.endOf(i);
+        int end = context.endOf(i);
         // Discard a limit exceeded by an earlier query, because it hid no write.
-        reading.takeExceeded();
+        context.takeExceeded();
         boolean found = switch (upper(i)) {
-            case "UPDATE" -> UpdateParser.read(reading, i, end);
-            case "DELETE" -> DeleteParser.read(reading, i, end);
-            case "INSERT", "REPLACE", "UPSERT" -> InsertParser.read(reading, i, end);
-            case "MERGE" -> MergeParser.read(reading, i, end);
-            case "TRUNCATE" -> BulkWriteParser.truncate(reading, i, end);
-            case "COPY" -> BulkWriteParser.copy(reading, i, end);
-            case "LOAD" -> BulkWriteParser.load(reading, i, end);
-            case "BULK" -> BulkWriteParser.bulk(reading, i, end);
+            case "UPDATE" -> UpdateParser.parse(context, i, end);
+            case "DELETE" -> DeleteParser.parse(context, i, end);
+            case "INSERT", "REPLACE", "UPSERT" -> InsertParser.parse(context, i, end);
+            case "MERGE" -> MergeParser.parse(context, i, end);
+            case "TRUNCATE" -> BulkWriteParser.truncate(context, i, end);
+            case "COPY" -> BulkWriteParser.copy(context, i, end);
+            case "LOAD" -> BulkWriteParser.load(context, i, end);
+            case "BULK" -> BulkWriteParser.bulkInsert(context, i, end);
             default -> false;
         };
-        reading.takeExceeded().ifPresent(limit -> reading.unread(code.part(i, end), limit));
+        context.takeExceeded().ifPresent(limit -> context.unread(code.part(i, end), limit));
         if (found && code.is(i, "INSERT")) {
-            rowsOf(i, end);
+            parseInsertExec(i, end);
         }
-        if (found || code.is(i, "COPY") || (beginsAlone(i) && MalformedWrites.read(reading, i, end))) {
+        if (found || code.is(i, "COPY") || (isCertainlyVerb(i) && MalformedWrites.parse(context, i, end))) {
             statementEnd = end;
             return true;
         }
@@ -304,47 +304,47 @@ final class StatementDispatcher {
     }
 
     /** Parses the dynamic SQL in SQL Server's {@code INSERT t EXEC ('…')}. */
-    private void rowsOf(int insert, int end) {
-        int runs = code.find(insert, end, "EXEC", "EXECUTE");
-        boolean text = code.dialect().semicolonsAreOptional() || code.isAny(runs + 1, "(", "SP_EXECUTESQL");
-        if (runs < end && text) {
-            dynamic.statement(runs);
+    private void parseInsertExec(int insert, int end) {
+        int exec = code.find(insert, end, "EXEC", "EXECUTE");
+        boolean text = code.dialect().semicolonsAreOptional() || code.isAny(exec + 1, "(", "SP_EXECUTESQL");
+        if (exec < end && text) {
+            dynamic.statement(exec);
         }
     }
 
     /** Whether the word is certainly the verb of a statement. After DECLARE, for example, it may be a variable name. */
-    private boolean beginsAlone(int i) {
+    private boolean isCertainlyVerb(int i) {
         return i == 0
-                || i == runByForAll
-                || (code.dialect().semicolonsAreOptional() && Clauses.surelyBegins(code, i))
+                || i == forAllVerb
+                || (code.dialect().semicolonsAreOptional() && Clauses.unambiguouslyBegins(code, i))
                 || code.is(i - 1, ";")
-                || (code.isKind(i - 1, TokenKind.WORD) && BEHIND.contains(upper(i - 1)) && !code.is(i - 1, "DECLARE"));
+                || (code.isKind(i - 1, TokenKind.WORD) && BEFORE_STATEMENT.contains(upper(i - 1)) && !code.is(i - 1, "DECLARE"));
     }
 
     private int other(int i) {
         return switch (upper(i)) {
             case "EXPLAIN", "DESCRIBE", "DESC", "ANALYZE", "ANALYSE" -> explain(i);
             case "CREATE", "ALTER" ->
-                routines.read(i)
+                routines.parse(i)
                         .map(r -> {
                             statementEnd = Math.max(statementEnd, r.statementEnd());
-                            return r.goOn();
+                            return r.resumeAt();
                         })
                         .orElse(i);
             case "PROCEDURE", "FUNCTION" -> {
-                routines.inner(i);
+                routines.nestedRoutine(i);
                 yield i;
             }
             case "DO" -> routines.block(i);
             case "FOR" -> {
-                LoopRows.read(reading, i);
+                LoopRows.parse(context, i);
                 yield i;
             }
             case "DECLARE", "BEGIN" -> {
                 routines.anonymous(i);
                 yield i;
             }
-            case "GRANT", "REVOKE", "DENY", "COMMENT", "LOCK", "DROP", "VACUUM" -> reading.endOf(i);
+            case "GRANT", "REVOKE", "DENY", "COMMENT", "LOCK", "DROP", "VACUUM" -> context.endOf(i);
             case "PREPARE", "EXECUTE", "EXEC" -> {
                 dynamic.statement(i);
                 yield i;
@@ -354,11 +354,11 @@ final class StatementDispatcher {
                 yield i;
             }
             case "FLASHBACK" -> {
-                BulkWriteParser.flashback(reading, i, reading.endOf(i));
+                BulkWriteParser.flashback(context, i, context.endOf(i));
                 yield i;
             }
             case "WRITETEXT", "UPDATETEXT" -> {
-                BulkWriteParser.text(reading, i, reading.endOf(i));
+                BulkWriteParser.text(context, i, context.endOf(i));
                 yield i;
             }
             default -> i;
@@ -429,7 +429,7 @@ final class StatementDispatcher {
 
     /** Returns the end of an explained statement, which may begin with a WITH clause. */
     private int endOfExplained(int at) {
-        return reading.endOf(WithClause.at(code, at, code.size()).map(WithClause::end).orElse(Math.min(at, code.size())));
+        return context.endOf(WithClause.at(code, at, code.size()).map(WithClause::end).orElse(Math.min(at, code.size())));
     }
 
     /** Whether the options enable ANALYZE, as {@code (ANALYZE, BUFFERS)} does and {@code (ANALYZE false)} does not. */

@@ -13,7 +13,7 @@ import java.util.Map;
 final class StatementEnds {
 
     private final TokenCursor code;
-    private final Map<Key, Seen> seen = new HashMap<>();
+    private final Map<Key, Scanned> scanned = new HashMap<>();
 
     StatementEnds(TokenCursor code) {
         this.code = code;
@@ -22,33 +22,33 @@ final class StatementEnds {
     /**
      * Identifies verbs whose statements end at the same tokens.
      *
-     * @param parenthesis the index of the enclosing bracket
+     * @param enclosing the index of the enclosing bracket
      * @param verb the keyword, which determines what the statement may contain
      */
-    private record Key(int parenthesis, String verb) {}
+    private record Key(int enclosing, String verb) {}
 
     /**
      * A range that has been scanned.
      *
-     * @param plain a verb with the same key before this index has the same end
+     * @param reusableUntil a verb with the same key before this index has the same end
      */
-    private record Seen(int from, int plain, int end) {}
+    private record Scanned(int from, int reusableUntil, int end) {}
 
     /** Returns the end of the statement whose verb is at {@code verb}. */
     int of(int verb) {
         Key key = new Key(
                 code.enclosing(verb),
                 code.has(verb) ? code.get(verb).value().toUpperCase(Locale.ROOT) : "");
-        Seen known = seen.get(key);
-        if (known == null || verb < known.from || verb >= known.plain) {
-            known = look(verb);
-            seen.put(key, known);
+        Scanned known = scanned.get(key);
+        if (known == null || verb < known.from || verb >= known.reusableUntil) {
+            known = scan(verb);
+            scanned.put(key, known);
         }
         return known.end;
     }
 
-    private Seen look(int verb) {
-        int plain = -1;
+    private Scanned scan(int verb) {
+        int reusableUntil = -1;
         int open = code.enclosing(verb);
         int limit = open < 0 ? code.size() : code.groupEnd(open);
         // A dynamic part may hold the END of a CASE. After that, ELSE and other keywords end nothing.
@@ -66,12 +66,12 @@ final class StatementEnds {
             if (!inOpenCase && (token.is("END") || Clauses.endsBefore(code, verb, i))) {
                 break;
             }
-            if (plain < 0 && (inOpenCase || isSource(verb, i))) {
-                plain = i;
+            if (reusableUntil < 0 && (inOpenCase || isSource(verb, i))) {
+                reusableUntil = i;
             }
         }
         int end = Math.min(i, limit);
-        return new Seen(verb, plain < 0 ? end : plain, end);
+        return new Scanned(verb, reusableUntil < 0 ? end : reusableUntil, end);
     }
 
     /** Whether the word begins an INSERT's source or makes it a multi-table insert. Both change which words end it. */

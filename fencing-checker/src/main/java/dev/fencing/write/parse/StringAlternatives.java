@@ -30,13 +30,13 @@ final class StringAlternatives {
      * it is not conditional or has too many results.
      */
     static List<Range> of(TokenCursor code, Range expression, Consumer<Limit> exceeded) {
-        StringAlternatives choices = new StringAlternatives(code, exceeded);
-        choices.add(expression, 0);
-        if (choices.found.size() > Limit.DYNAMIC_ALTERNATIVES.value()) {
+        StringAlternatives alternatives = new StringAlternatives(code, exceeded);
+        alternatives.add(expression, 0);
+        if (alternatives.found.size() > Limit.DYNAMIC_ALTERNATIVES.value()) {
             exceeded.accept(Limit.DYNAMIC_ALTERNATIVES);
             return List.of(expression);
         }
-        return choices.found.isEmpty() ? List.of(expression) : choices.found;
+        return alternatives.found.isEmpty() ? List.of(expression) : alternatives.found;
     }
 
     private void add(Range expression, int depth) {
@@ -44,18 +44,18 @@ final class StringAlternatives {
         if (found.size() > Limit.DYNAMIC_ALTERNATIVES.value()) {
             return;
         }
-        Optional<List<Range>> choices = choices(bare);
-        if (choices.isPresent() && depth >= Limit.DYNAMIC_DEPTH.value()) {
+        Optional<List<Range>> alternatives = alternatives(bare);
+        if (alternatives.isPresent() && depth >= Limit.DYNAMIC_DEPTH.value()) {
             exceeded.accept(Limit.DYNAMIC_DEPTH);
             found.add(bare);
-        } else if (choices.isPresent()) {
-            choices.get().forEach(choice -> add(choice, depth + 1));
+        } else if (alternatives.isPresent()) {
+            alternatives.get().forEach(alternative -> add(alternative, depth + 1));
         } else if (!isNull(bare)) {
             found.add(bare);
         }
     }
 
-    private Optional<List<Range>> choices(Range bare) {
+    private Optional<List<Range>> alternatives(Range bare) {
         int from = bare.from();
         Optional<CaseExpression> conditional = CaseExpression.of(code.part(bare));
         if (conditional.isPresent()) {

@@ -22,7 +22,7 @@ import java.util.Optional;
  *
  * @param depth the number of enclosing derived tables
  */
-record TableResolver(ParseContext reading, Map<String, CommonTable> ctes, int depth) {
+record TableResolver(ParseContext context, Map<String, CommonTable> ctes, int depth) {
 
     /** Resolves the sources up to the first unknown syntax, where a write's next clause may begin. */
     JoinedTables resolve(FromClause clause) {
@@ -31,7 +31,7 @@ record TableResolver(ParseContext reading, Map<String, CommonTable> ctes, int de
                 .map(TableSource::tokens)
                 .findFirst()
                 .orElseGet(() -> clause.tokens().part(clause.tokens().size(), clause.tokens().size()));
-        return new JoinedTables(items(clause.items()), reading.code().rangeOf(unknown).from());
+        return new JoinedTables(items(clause.items()), context.code().rangeOf(unknown).from());
     }
 
     private List<Item> items(List<TableSource> sources) {
@@ -41,7 +41,7 @@ record TableResolver(ParseContext reading, Map<String, CommonTable> ctes, int de
             TableSource source = sources.get(i);
             chain += source.join().type() == Join.Type.NONE ? 1 : 0;
             if (source.kind() == TableSource.Kind.JOIN && source.members().isEmpty() && !source.body().isEmpty()) {
-                reading.exceeds(Limit.JOIN_DEPTH);
+                context.exceeds(Limit.JOIN_DEPTH);
             }
             List<Tokens> conditions = new ArrayList<>(source.join().on().stream().toList());
             // After a longer chain of joins, it is unknown which table a USING column belongs to.
@@ -55,7 +55,7 @@ record TableResolver(ParseContext reading, Map<String, CommonTable> ctes, int de
     }
 
     private Optional<TableNames.Found> table(TableSource source) {
-        TokenCursor code = reading.code();
+        TokenCursor code = context.code();
         int start = code.rangeOf(source.tokens()).from();
         if (RemoteTables.isAt(code, start)) {
             return RemoteTables.at(code, start);
@@ -68,7 +68,7 @@ record TableResolver(ParseContext reading, Map<String, CommonTable> ctes, int de
         if (left.exposedName().isEmpty() || right.exposedName().isEmpty()) {
             return List.of();
         }
-        TokenCursor code = reading.code();
+        TokenCursor code = context.code();
         int open = code.rangeOf(right.tokens()).to() + 1;
         List<Tokens> equalities = new ArrayList<>();
         for (Tokens column : code.split(open + 1, code.closing(open))) {
@@ -113,6 +113,6 @@ record TableResolver(ParseContext reading, Map<String, CommonTable> ctes, int de
 
     private TableReference derived(Optional<String> alias, Tokens query, List<String> columns) {
         return new TableReference(
-                Optional.empty(), alias, Optional.of(query), new DerivedColumns(reading, ctes, depth).of(query, columns));
+                Optional.empty(), alias, Optional.of(query), new DerivedColumns(context, ctes, depth).of(query, columns));
     }
 }

@@ -25,9 +25,9 @@ final class UnreadParts {
      *
      * @param executed see {@link Write.Unread#executed()}
      */
-    boolean report(ParseContext reading, Tokens statement, boolean executed) {
-        first.ifPresent(limit -> reading.found(
-                new Write.Unread(statement, reading.surroundings(), limit, List.copyOf(parts), executed)));
+    boolean report(ParseContext context, Tokens statement, boolean executed) {
+        first.ifPresent(limit -> context.add(
+                new Write.Unread(statement, context.surroundings(), limit, List.copyOf(parts), executed)));
         return first.isPresent();
     }
 }

@@ -29,59 +29,59 @@ final class Unterminated {
      */
     private static final int WORDS_BEFORE_NAME = 5;
 
-    private static final int LONGEST_NAME = 130;
+    private static final int MAX_NAME_LENGTH = 130;
 
     private Unterminated() {}
 
-    static void read(ParseContext reading) {
-        TokenCursor code = reading.code();
+    static void parse(ParseContext context) {
+        TokenCursor code = context.code();
         int last = code.size() - 1;
         if (!code.isKind(last, TokenKind.UNTERMINATED)) {
             return;
         }
-        search(reading, code.get(last));
-        beginning(reading, last);
+        search(context, code.get(last));
+        searchBeforeName(context, last);
         // After a missing quote, the lexer takes SQL for strings and strings for SQL, so search the strings too.
         for (int i = 0; i < last; i++) {
             if (code.isKind(i, TokenKind.STRING)) {
-                search(reading, code.get(i));
+                search(context, code.get(i));
             }
         }
     }
 
     /** Handles an unterminated table name, whose verb precedes the unterminated token. */
-    private static void beginning(ParseContext reading, int last) {
-        TokenCursor code = reading.code();
+    private static void searchBeforeName(ParseContext context, int last) {
+        TokenCursor code = context.code();
         int name = code.get(last).start();
         int from = code.get(Math.max(0, last - WORDS_BEFORE_NAME)).start();
-        Matcher verbs = verbs(reading, from, Math.min(code.get(last).end(), name + LONGEST_NAME));
+        Matcher verbs = verbs(context, from, Math.min(code.get(last).end(), name + MAX_NAME_LENGTH));
         while (verbs.find()) {
             if (verbs.start() < name && verbs.end() > name) {
-                found(reading, verbs);
+                add(context, verbs);
             }
         }
     }
 
-    private static void search(ParseContext reading, Token within) {
-        Matcher verbs = verbs(reading, within.start(), within.end());
+    private static void search(ParseContext context, Token within) {
+        Matcher verbs = verbs(context, within.start(), within.end());
         while (verbs.find()) {
-            found(reading, verbs);
+            add(context, verbs);
         }
     }
 
-    private static Matcher verbs(ParseContext reading, int from, int to) {
-        return VERB.matcher(reading.code().tokens().text().chars()).region(from, to);
+    private static Matcher verbs(ParseContext context, int from, int to) {
+        return VERB.matcher(context.code().tokens().text().chars()).region(from, to);
     }
 
-    private static void found(ParseContext reading, Matcher verbs) {
-        Tokens tokens = reading.code().tokens();
+    private static void add(ParseContext context, Matcher verbs) {
+        Tokens tokens = context.code().tokens();
         String first = verbs.group(1);
         TableName table = first == null ? TableName.of(verbs.group(2)) : TableName.of(first, verbs.group(2));
         Token verb = new Token(TokenKind.WORD, verbs.start(), verbs.end(), verbs.group());
         Tokens at = new Tokens(tokens.text(), List.of(verb));
         Target target = new Target(new Target.Name.Known(table), Optional.empty(), at);
-        reading.found(new Write.Unreadable(
-                at, reading.surroundings(), target, "unterminated string, quoted name or comment"));
+        context.add(new Write.Unreadable(
+                at, context.surroundings(), target, "unterminated string, quoted name or comment"));
     }
 }
 

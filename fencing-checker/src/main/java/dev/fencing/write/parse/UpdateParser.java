@@ -13,91 +13,91 @@ import java.util.Optional;
 /** Parses all forms of UPDATE. */
 final class UpdateParser {
 
-    private final ParseContext reading;
+    private final ParseContext context;
     private final TokenCursor code;
     private final int verb;
     private final int end;
 
-    private UpdateParser(ParseContext reading, int verb, int end) {
-        this.reading = reading;
-        this.code = reading.code();
+    private UpdateParser(ParseContext context, int verb, int end) {
+        this.context = context;
+        this.code = context.code();
         this.verb = verb;
         this.end = end;
     }
 
     /** Adds the writes of the UPDATE from {@code verb} to {@code end}. Returns false if it is not a valid UPDATE. */
-    static boolean read(ParseContext reading, int verb, int end) {
-        return new UpdateParser(reading, verb, end).read();
+    static boolean parse(ParseContext context, int verb, int end) {
+        return new UpdateParser(context, verb, end).parse();
     }
 
-    private boolean read() {
-        int at = LeadingPlaceholder.skip(reading, modifiers(verb + 1), end);
+    private boolean parse() {
+        int at = LeadingPlaceholder.skip(context, afterModifiers(verb + 1), end);
         boolean replaces = code.is(verb + 1, "OR") && code.is(verb + 2, "REPLACE");
         Optional<TableNames.Found> named = TableNames.at(code, tableAt(at));
-        int set = set(at);
+        int set = findSet(at);
         if (set < 0) {
-            return named.isPresent() && incomplete(named.get(), tableAt(at));
+            return named.isPresent() && parseWithoutSet(named.get(), tableAt(at));
         }
         if (set == at) {
             return false;
         }
-        if (named.isPresent() && reading.breaksOff(verb, end, named.get())) {
+        if (named.isPresent() && context.isUnterminated(verb, end, named.get())) {
             return true;
         }
         int afterSet = endOfSet(set + 1);
         if (!assigns(set + 1, afterSet)) {
             return false;
         }
-        JoinedTables targets = reading.from(at, set);
+        JoinedTables targets = context.from(at, set);
         if (targets.items().isEmpty()) {
             return false;
         }
         List<JoinedTables.Item> tables = targets.tables();
         if (tables.size() > JoinedTables.MAX_TARGETS) {
-            tables.forEach(item -> item.table().ifPresent(t -> reading.unreadable(verb, end, t, JoinedTables.TOO_MANY)));
+            tables.forEach(item -> item.table().ifPresent(t -> context.unreadable(verb, end, t, JoinedTables.TOO_MANY)));
             return true;
         }
         int from = code.indexOf(afterSet, end, "FROM");
         int where = code.indexOf(afterSet, end, "WHERE");
         JoinedTables joined = from >= 0 && (where < 0 || from < where)
-                ? reading.from(from + 1, where < 0 ? end : where)
+                ? context.from(from + 1, where < 0 ? end : where)
                 : new JoinedTables(List.of(), afterSet);
         Optional<Tokens> condition = where < 0
                 ? Optional.empty()
                 : Optional.of(code.part(where + 1, Keywords.endOfCondition(code, where + 1, end)));
-        List<Assignment> assignments = Assignments.read(code, set + 1, afterSet);
-        for (WriteTarget written : WriteTarget.by(reading, targets, joined, assignments)) {
-            write(written, assignments, condition, replaces);
+        List<Assignment> assignments = Assignments.parse(code, set + 1, afterSet);
+        for (WriteTarget written : WriteTarget.ofUpdate(context, targets, joined, assignments)) {
+            addWrite(written, assignments, condition, replaces);
         }
-        Outputs.read(reading, verb, afterSet, end);
+        Outputs.parse(context, verb, afterSet, end);
         return true;
     }
 
-    private void write(WriteTarget written, List<Assignment> assignments, Optional<Tokens> where, boolean replaces) {
+    private void addWrite(WriteTarget written, List<Assignment> assignments, Optional<Tokens> where, boolean replaces) {
         Tokens at = code.part(verb, end);
         if (replaces) {
-            reading.found(new Write.NeverFenced(at, reading.surroundings(), written.target(), "UPDATE OR REPLACE"));
+            context.add(new Write.NeverFenced(at, context.surroundings(), written.target(), "UPDATE OR REPLACE"));
             return;
         }
         if (where.isPresent() && isCursor(where.get())) {
-            reading.found(new Write.NeverFenced(at, reading.surroundings(), written.target(), "WHERE CURRENT OF"));
+            context.add(new Write.NeverFenced(at, context.surroundings(), written.target(), "WHERE CURRENT OF"));
             return;
         }
         List<Assignment> own = written.assignments(assignments);
-        reading.found(new Write.Update(
+        context.add(new Write.Update(
                 at,
-                reading.surroundings(),
+                context.surroundings(),
                 written.target(),
                 own,
                 written.condition(where),
-                reading.andQueries(written.others(), written.target())));
+                context.withCtes(written.others(), written.target())));
     }
 
     static boolean isCursor(Tokens where) {
         return where.is(0, "CURRENT") && where.is(1, "OF");
     }
 
-    private int modifiers(int from) {
+    private int afterModifiers(int from) {
         int i = from;
         while (i < end) {
             if (code.is(i, "OR") && code.isName(i + 1)) {
@@ -119,7 +119,7 @@ final class UpdateParser {
         return code.is(i, "(") && i > from ? i + 1 : i;
     }
 
-    private int set(int from) {
+    private int findSet(int from) {
         int found = code.find(from, end, "SET", "WHERE", "SELECT", "UPDATE", "THEN");
         return found < end && code.is(found, "SET") ? found : -1;
     }
@@ -156,11 +156,11 @@ final class UpdateParser {
     /**
      * Handles an UPDATE without SET. It is an English sentence unless a hole or an unterminated string hides the rest.
      */
-    private boolean incomplete(TableNames.Found table, int nameAt) {
-        if (reading.breaksOff(verb, end, table)) {
+    private boolean parseWithoutSet(TableNames.Found table, int nameAt) {
+        if (context.isUnterminated(verb, end, table)) {
             return true;
         }
-        boolean hole = reading.hasHole(nameAt, end);
+        boolean hole = context.hasHole(nameAt, end);
         if (!hole || code.get(verb).isCapitalised()) {
             return false;
         }
@@ -170,10 +170,10 @@ final class UpdateParser {
         if (known < end && !code.isKind(known, TokenKind.HOLE)) {
             return false;
         }
-        reading.found(new Write.Update(
+        context.add(new Write.Update(
                 code.part(verb, end),
-                reading.surroundings(),
-                reading.target(table, alias),
+                context.surroundings(),
+                context.target(table, alias),
                 List.of(),
                 Condition.none(),
                 List.of()));

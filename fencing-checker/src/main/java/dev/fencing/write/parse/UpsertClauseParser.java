@@ -21,8 +21,8 @@ final class UpsertClauseParser {
      * @param whole the insert's source and everything after it
      * @param from the index of the first clause
      */
-    static List<Write.OnExisting> read(ParseContext reading, Range whole, int from, boolean ignores) {
-        TokenCursor code = reading.code();
+    static List<Write.OnExisting> parse(ParseContext context, Range whole, int from, boolean ignores) {
+        TokenCursor code = context.code();
         List<Write.OnExisting> found = new ArrayList<>();
         int i = from;
         while (i < whole.to() && code.is(i, "ON")) {
@@ -31,7 +31,7 @@ final class UpsertClauseParser {
                 int update = code.find(i, next, "UPDATE");
                 int end = code.find(update, next, "RETURNING");
                 Optional<Write.RowAlias> incoming = rowAlias(code, whole.from(), from);
-                found.add(new Write.OnExisting.Assigns(incoming, Assignments.read(code, update + 1, end)));
+                found.add(new Write.OnExisting.Assigns(incoming, Assignments.parse(code, update + 1, end)));
             } else if (code.is(i + 1, "CONFLICT")) {
                 found.add(conflict(code, i, next));
             } else {
@@ -61,7 +61,7 @@ final class UpsertClauseParser {
         }
         int set = code.find(action, to, "SET");
         int where = code.find(set, to, "WHERE");
-        List<Assignment> assignments = Assignments.read(code, Math.min(set + 1, where), where);
+        List<Assignment> assignments = Assignments.parse(code, Math.min(set + 1, where), where);
         Condition condition = where < to
                 ? new Condition(List.of(code.part(where + 1, Keywords.endOfCondition(code, where + 1, to))))
                 : Condition.none();

@@ -21,10 +21,10 @@ public final class WriteFinder {
 
     /** Returns the writes of a single statement in the given scope. */
     public static List<Write> writesIn(Tokens statement, WriteScope surroundings, Dialect dialect) {
-        ParseContext reading =
+        ParseContext context =
                 new ParseContext(TokenCursor.of(statement, dialect), surroundings, Batch.alone(statement.text()));
-        StatementDispatcher.read(reading);
-        return reading.result().writes();
+        StatementDispatcher.parse(context);
+        return context.result().writes();
     }
 
     /** Returns the writes of a statement. Takes linear time and never throws. */
@@ -42,12 +42,12 @@ public final class WriteFinder {
             return new ParsedStatement(
                     unread, List.of(new Write.Unread(unread, script, exceeded.get())), List.of(), Map.of());
         }
-        ParseContext reading = new ParseContext(TokenCursor.of(tokens, dialect), script, statement.batch());
+        ParseContext context = new ParseContext(TokenCursor.of(tokens, dialect), script, statement.batch());
         
-        StatementDispatcher.read(reading);
+        StatementDispatcher.parse(context);
         if (statement.rowsRun()) {
-            GexecParser.read(reading.over(reading.code(), script));
+            GexecParser.parse(context.over(context.code(), script));
         }
-        return reading.result();
+        return context.result();
     }
 }

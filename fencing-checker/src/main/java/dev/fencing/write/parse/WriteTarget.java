@@ -61,32 +61,32 @@ record WriteTarget(
         List<Tokens> parts = new ArrayList<>(conditions);
         if (outer && where.isPresent()) {
             if (hidden.isEmpty()) {
-                parts.add(ofTable(where.get()));
+                parts.add(withoutQueryAlias(where.get()));
             } else {
                 BooleanExpression.conjuncts(where.get()).stream()
-                        .filter(this::concerns)
-                        .map(this::ofTable)
+                        .filter(this::appliesToTable)
+                        .map(this::withoutQueryAlias)
                         .forEach(parts::add);
             }
         }
         return new Condition(parts);
     }
 
-    private boolean concerns(Tokens part) {
+    private boolean appliesToTable(Tokens part) {
         return part.list().stream()
                 .noneMatch(t -> t.isName() && hidden.contains(t.value().toLowerCase(Locale.ROOT)));
     }
 
-    private Assignment ofTable(Assignment assignment) {
+    private Assignment withoutQueryAlias(Assignment assignment) {
         return new Assignment(
                 assignment.qualifier().filter(q -> !query.equals(Optional.of(q))),
                 assignment.column(),
-                ofTable(assignment.value()),
-                assignment.added().map(this::ofTable));
+                withoutQueryAlias(assignment.value()),
+                assignment.added().map(this::withoutQueryAlias));
     }
 
     /** Removes the query's alias from qualified columns, because it is not in scope inside the query. */
-    private Tokens ofTable(Tokens expression) {
+    private Tokens withoutQueryAlias(Tokens expression) {
         if (query.isEmpty()) {
             return expression;
         }
@@ -109,7 +109,7 @@ record WriteTarget(
     /** Returns the assignments that may apply to this table. */
     List<Assignment> assignments(List<Assignment> all) {
         if (query.isPresent()) {
-            return all.stream().map(this::ofTable).toList();
+            return all.stream().map(this::withoutQueryAlias).toList();
         }
         if (only.isEmpty()) {
             return all;
@@ -120,19 +120,19 @@ record WriteTarget(
     }
 
     /** Returns the tables that an UPDATE writes: the listed tables that have an assignment. */
-    static List<WriteTarget> by(
-            ParseContext reading, JoinedTables targets, JoinedTables joined, List<Assignment> assignments) {
+    static List<WriteTarget> ofUpdate(
+            ParseContext context, JoinedTables targets, JoinedTables joined, List<Assignment> assignments) {
         List<Item> tables = targets.tables();
         List<WriteTarget> written = new ArrayList<>();
         if (tables.size() == 1) {
             Set<String> assigned = assignments.stream().map(Assignment::column).collect(Collectors.toSet());
-            single(reading, tables.get(0), joined, assigned, written);
+            single(context, tables.get(0), joined, assigned, written);
             return written;
         }
         // No database with multi-table UPDATE can write through a derived table.
-        boolean anyTable = tables.stream().anyMatch(item -> isTable(reading, item));
+        boolean anyTable = tables.stream().anyMatch(item -> isTable(context, item));
         for (Item item : tables) {
-            if (anyTable && !isTable(reading, item)) {
+            if (anyTable && !isTable(context, item)) {
                 continue;
             }
             Set<String> names = namesOf(item);
@@ -141,7 +141,7 @@ record WriteTarget(
                             .anyMatch(a -> a.qualifier().map(names::contains).orElse(true));
             if (assigned) {
                 resolve(
-                        reading,
+                        context,
                         item,
                         Set.of(),
                         targets.conditionsFor(item),
@@ -159,16 +159,16 @@ record WriteTarget(
      * @param assigned the assigned columns; none for a DELETE
      */
     static void single(
-            ParseContext reading, Item target, JoinedTables joined, Set<String> assigned, List<WriteTarget> into) {
+            ParseContext context, Item target, JoinedTables joined, Set<String> assigned, List<WriteTarget> into) {
         Optional<String> simple = target.table().flatMap(TableNames.Found::simple);
-        Optional<Item> explained = simple.filter(s -> target.alias().isEmpty())
+        Optional<Item> source = simple.filter(s -> target.alias().isEmpty())
                 .flatMap(joined::named)
-                .or(() -> byTable(reading, target, joined));
-        if (explained.isPresent()) {
-            Item item = explained.get();
-            resolve(reading, item, assigned, joined.conditionsFor(item), joined.referencesExcept(item), Set.of(), into);
+                .or(() -> byTable(context, target, joined));
+        if (source.isPresent()) {
+            Item item = source.get();
+            resolve(context, item, assigned, joined.conditionsFor(item), joined.referencesExcept(item), Set.of(), into);
         } else {
-            resolve(reading, target, assigned, joined.conditions(), joined.references(), Set.of(), into);
+            resolve(context, target, assigned, joined.conditions(), joined.references(), Set.of(), into);
         }
     }
 
@@ -176,8 +176,8 @@ record WriteTarget(
      * Finds the target in the FROM clause by table name. In SQL Server, {@code UPDATE dbo.t … FROM dbo.t AS a} writes
      * the rows of {@code a}.
      */
-    private static Optional<Item> byTable(ParseContext reading, Item target, JoinedTables joined) {
-        if (!reading.dialect().fromExplainsTarget()
+    private static Optional<Item> byTable(ParseContext context, Item target, JoinedTables joined) {
+        if (!context.dialect().fromExplainsTarget()
                 || target.alias().isPresent()
                 || target.table().isEmpty()) {
             return Optional.empty();
@@ -196,11 +196,11 @@ record WriteTarget(
                 && x.table().matches(y.table());
     }
 
-    private static boolean isTable(ParseContext reading, Item item) {
+    private static boolean isTable(ParseContext context, Item item) {
         return item.table().isPresent()
                 && item.table()
                         .flatMap(TableNames.Found::simple)
-                        .map(reading.ctes()::get)
+                        .map(context.ctes()::get)
                         .isEmpty();
     }
 
@@ -217,7 +217,7 @@ record WriteTarget(
      * Adds the item's table to {@code into}. If the item is a query, adds its base tables that have assigned columns.
      */
     static void resolve(
-            ParseContext reading,
+            ParseContext context,
             Item item,
             Set<String> assigned,
             List<Tokens> conditions,
@@ -227,18 +227,18 @@ record WriteTarget(
         if (item.table().isEmpty()) {
             item.subquery()
                     .ifPresent(query ->
-                            QueryTargets.behind(reading, query, item.alias(), assigned, conditions, others, into));
+                            QueryTargets.resolve(context, query, item.alias(), assigned, conditions, others, into));
             return;
         }
         TableNames.Found table = item.table().get();
-        Optional<Tokens> cte = table.simple().map(reading.ctes()::get).map(WithClause.CommonTable::query);
-        if (cte.isPresent() && reading.dialect().updatesThroughQueries()) {
-            QueryTargets.behind(reading, cte.get(), item.alias().or(table::simple), assigned, conditions, others, into);
+        Optional<Tokens> cte = table.simple().map(context.ctes()::get).map(WithClause.CommonTable::query);
+        if (cte.isPresent() && context.dialect().updatesThroughQueries()) {
+            QueryTargets.resolve(context, cte.get(), item.alias().or(table::simple), assigned, conditions, others, into);
             boolean same = into.stream().anyMatch(w -> sameTable(w.target().name(), table.name()));
-            if (same || reading.dialect().queriesHideTables()) {
+            if (same || context.dialect().queriesHideTables()) {
                 return;
             }
         }
-        into.add(new WriteTarget(reading.target(table, item.alias()), conditions, others, Set.of(), true, only));
+        into.add(new WriteTarget(context.target(table, item.alias()), conditions, others, Set.of(), true, only));
     }
 }
