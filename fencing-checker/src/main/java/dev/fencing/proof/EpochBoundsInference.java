@@ -24,7 +24,8 @@ public final class EpochBoundsInference {
     /** Functions that return their first argument unless it is NULL. */
     private static final Set<String> NULL_REPLACING = Set.of("coalesce", "ifnull", "nvl", "isnull");
 
-    private static final Set<String> BIGINT_TYPES = Set.of("bigint", "int8", "pg_catalog.int8", "signed", "signed integer");
+    private static final Set<String> BIGINT_TYPES =
+            Set.of("bigint", "int8", "pg_catalog.int8", "signed", "signed integer");
 
     private final Scope scope;
     private final OperandParser values;

@@ -131,7 +131,9 @@ public final class OperandParser {
         String row = source.get().table().orElseThrow().name();
         String alias = source.get().alias().orElse(row);
         boolean own = column.qualifiers().isEmpty() || column.qualifiers().equals(List.of(alias));
-        return own ? derivedEpoch(scope.derivedValues(row, column.name()), row + column.name(), distance) : Optional.empty();
+        return own
+                ? derivedEpoch(scope.derivedValues(row, column.name()), row + column.name(), distance)
+                : Optional.empty();
     }
 
     /** Resolves a column of a derived table. It is a claim's epoch only if its value in every row is one. */

@@ -83,7 +83,6 @@ public final class ClaimCheck {
         return new Absent();
     }
 
-
     private Result source(Tokens query) {
         return Query.of(query)
                 .knownBranches()

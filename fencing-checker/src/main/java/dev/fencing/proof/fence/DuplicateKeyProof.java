@@ -124,8 +124,7 @@ final class DuplicateKeyProof {
     }
 
     private Path where(Path known, Tokens condition) {
-        return new Path(
-                known.facts().and(facts.where(condition)), known.reach().where(condition));
+        return new Path(known.facts().and(facts.where(condition)), known.reach().where(condition));
     }
 
     private Path whereNot(Path known, Tokens condition) {

@@ -59,7 +59,8 @@ public final class Keywords {
             case "GROUP", "ORDER" -> !code.isAny(i - 1, "WITHIN", "FOR");
             case "FOR" ->
                 !code.isAny(i + 1, "SYSTEM_TIME", "PORTION", "(", "JOIN", "ORDER", "GROUP")
-                        && !code.isAny(i - 1, "NEXTVAL", "PREVVAL") && !(code.is(i - 1, "VALUE") && code.isAny(i - 2, "NEXT", "PREVIOUS", "CURRENT"));
+                        && !code.isAny(i - 1, "NEXTVAL", "PREVVAL")
+                        && !(code.is(i - 1, "VALUE") && code.isAny(i - 2, "NEXT", "PREVIOUS", "CURRENT"));
             case "ON" -> code.isAny(i + 1, "CONFLICT", "DUPLICATE") && !code.isAny(i + 2, ".", "=");
             case "WITH" -> code.isAny(i + 1, "CHECK", "CASCADED", "READ", "NO", "DATA", "LOCK", "UR", "CS", "RS", "RR");
             case "START" -> code.is(i + 1, "WITH");

@@ -89,7 +89,8 @@ final class Assignments {
     }
 
     /** Parses {@code (a, b) = (x, y)}, {@code (a, b) = ROW (x, y)} or {@code (a, b) = (SELECT …)}. */
-    private static void parseRowAssignment(TokenCursor code, int open, int close, int value, int to, List<Assignment> into) {
+    private static void parseRowAssignment(
+            TokenCursor code, int open, int close, int value, int to, List<Assignment> into) {
         int row = code.is(value, "ROW") ? value + 1 : value;
         int rowClose = code.closing(row);
         List<Tokens> values =

@@ -100,7 +100,8 @@ final class BulkWriteParser {
             return false;
         }
         Optional<TableNames.Found> table = TableNames.at(code, code.is(into + 1, "TABLE") ? into + 2 : into + 1);
-        table.ifPresent(t -> addNeverFenced(context, verb, end, t, code.is(verb + 1, "XML") ? "LOAD XML" : "LOAD DATA"));
+        table.ifPresent(
+                t -> addNeverFenced(context, verb, end, t, code.is(verb + 1, "XML") ? "LOAD XML" : "LOAD DATA"));
         return table.isPresent();
     }
 

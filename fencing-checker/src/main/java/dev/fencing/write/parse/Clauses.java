@@ -51,18 +51,15 @@ final class Clauses {
             "WRITETEXT",
             "UPDATETEXT");
 
-    
-
     private Clauses() {}
-
-
 
     /** Whether the statement at {@code verb} ends before the word at {@code i}, which is outside any CASE. */
     static boolean endsBefore(TokenCursor code, int verb, int i) {
         if (code.isAny(i, "ELSE", "ELSIF", "ELSEIF")) {
             return !isMultiTable(code, verb);
         }
-        return i > verb && (code.dialect().semicolonsAreOptional() ? begins(code, verb, i) : unambiguouslyBegins(code, i));
+        return i > verb
+                && (code.dialect().semicolonsAreOptional() ? begins(code, verb, i) : unambiguouslyBegins(code, i));
     }
 
     /** Whether the verb is Oracle's {@code INSERT ALL} or {@code INSERT FIRST}, which may contain an ELSE. */
@@ -122,10 +119,8 @@ final class Clauses {
     /** Whether the INSERT at {@code verb} already has its VALUES, query or EXEC before {@code i}. */
     private static boolean hasSource(TokenCursor code, int verb, int i) {
         int open = code.enclosing(i - 2);
-        boolean afterQuery = code.is(open, "(") && code.closing(open) == i - 1 && code.isAny(open + 1, "SELECT", "WITH");
+        boolean afterQuery =
+                code.is(open, "(") && code.closing(open) == i - 1 && code.isAny(open + 1, "SELECT", "WITH");
         return afterQuery || code.find(verb, i, "SELECT", "VALUES", "EXEC", "EXECUTE") < i;
     }
-
-    
-
 }

@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds the values of the columns of a derived table, such as {@code (VALUES (:a, :b)) s (x, y)} or
- * {@code (SELECT :a AS x)}. It follows a query that reads another derived table.
+ * Finds the values of the columns of a derived table, such as {@code (VALUES (:a, :b)) s (x, y)} or {@code (SELECT :a
+ * AS x)}. It follows a query that reads another derived table.
  *
  * @param ctes the common table expressions in scope
  * @param depth the number of enclosing derived tables
@@ -31,7 +31,11 @@ record DerivedColumns(ParseContext context, Map<String, CommonTable> ctes, int d
             return List.of();
         }
         if (query.first().kind() == Select.Kind.ROW && !query.hasSetOperator()) {
-            return values(query.branches().stream().filter(row -> row.kind() == Select.Kind.ROW).toList(), names);
+            return values(
+                    query.branches().stream()
+                            .filter(row -> row.kind() == Select.Kind.ROW)
+                            .toList(),
+                    names);
         }
         boolean selects = query.branches().stream().allMatch(branch -> branch.kind() == Select.Kind.SELECT);
         return selects ? select(query.branches(), names) : List.of();
@@ -41,7 +45,8 @@ record DerivedColumns(ParseContext context, Map<String, CommonTable> ctes, int d
         int width = rows.stream().mapToInt(row -> row.items().size()).min().orElse(0);
         List<TableReference.Column> columns = new ArrayList<>();
         for (int i = 0; i < width; i++) {
-            columns.add(new TableReference.Column(i < names.size() ? names.get(i) : "column" + (i + 1), column(rows, i)));
+            columns.add(
+                    new TableReference.Column(i < names.size() ? names.get(i) : "column" + (i + 1), column(rows, i)));
         }
         return columns;
     }
@@ -54,7 +59,9 @@ record DerivedColumns(ParseContext context, Map<String, CommonTable> ctes, int d
             return renamed(source.get().columns(), names);
         }
         int width = first.items().size();
-        if (branches.size() > 1 && branches.stream().anyMatch(each -> each.hasStar() || each.items().size() != width)) {
+        if (branches.size() > 1
+                && branches.stream()
+                        .anyMatch(each -> each.hasStar() || each.items().size() != width)) {
             return List.of();
         }
         List<TableReference.Column> columns = new ArrayList<>();
@@ -70,7 +77,9 @@ record DerivedColumns(ParseContext context, Map<String, CommonTable> ctes, int d
     }
 
     private static List<Tokens> column(List<Select> branches, int index) {
-        return branches.stream().map(branch -> branch.items().get(index).value()).toList();
+        return branches.stream()
+                .map(branch -> branch.items().get(index).value())
+                .toList();
     }
 
     /** PostgreSQL names an unnamed column after the function that computes it. */
@@ -84,7 +93,9 @@ record DerivedColumns(ParseContext context, Map<String, CommonTable> ctes, int d
         if (depth == MAX_DEPTH || (select.hasStar() && select.items().size() > 1)) {
             return Optional.empty();
         }
-        List<TableReference> tables = new TableResolver(context, ctes, depth + 1).resolve(select.from()).references();
+        List<TableReference> tables = new TableResolver(context, ctes, depth + 1)
+                .resolve(select.from())
+                .references();
         return tables.size() == 1 && !tables.get(0).columns().isEmpty() ? Optional.of(tables.get(0)) : Optional.empty();
     }
 

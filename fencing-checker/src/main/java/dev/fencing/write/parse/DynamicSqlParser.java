@@ -111,8 +111,7 @@ final class DynamicSqlParser {
 
     private WriteScope prepared(WriteScope outer, int name) {
         Optional<String> called = code.has(name) ? Optional.of(code.get(name).value()) : Optional.empty();
-        return new WriteScope(
-                WriteScope.Kind.ROUTINE, outer.variables(), outer.firesOn(), called, outer.loops(), true);
+        return new WriteScope(WriteScope.Kind.ROUTINE, outer.variables(), outer.firesOn(), called, outer.loops(), true);
     }
 
     private void execute(int at) {

@@ -16,11 +16,9 @@ import java.util.Set;
 final class GexecParser {
 
     private final ParseContext context;
-    
 
     private GexecParser(ParseContext context) {
         this.context = context;
-        
     }
 
     /** Adds the writes in every column of every row of the context's query. */
@@ -29,7 +27,6 @@ final class GexecParser {
         context.declare(query.with());
         query.branches().forEach(new GexecParser(context)::branch);
     }
-
 
     private void branch(Select branch) {
         switch (branch.kind()) {
@@ -54,10 +51,9 @@ final class GexecParser {
         }
     }
 
-
     /** Returns the values of a select item, resolving a column of a derived table to its expressions. */
     private static List<Tokens> valuesOf(SelectItem item, List<TableReference> from) {
-        
+
         List<Tokens> values = new ArrayList<>();
         for (TableReference table : from) {
             for (TableReference.Column known : table.columns()) {
@@ -68,8 +64,6 @@ final class GexecParser {
         }
         return values.isEmpty() ? List.of(item.value()) : values;
     }
-
-
 
     private void run(Tokens expression) {
         TokenCursor cursor = TokenCursor.of(expression, context.dialect());

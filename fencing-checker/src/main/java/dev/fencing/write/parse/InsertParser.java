@@ -154,7 +154,6 @@ final class InsertParser {
         return end;
     }
 
-
     private int afterHints(int from) {
         int i = from;
         while (i < end) {

@@ -42,7 +42,8 @@ final class InsertSources {
         context.declare(query.with());
         List<Select> branches = query.branches();
         if (branches.stream().allMatch(branch -> branch.kind() == Select.Kind.SELECT && readsNoTable(branch))) {
-            return new Write.Source.Values(branches.stream().map(InsertSources::values).toList(), Optional.of(source));
+            return new Write.Source.Values(
+                    branches.stream().map(InsertSources::values).toList(), Optional.of(source));
         }
         List<TableReference> tables = new ArrayList<>();
         branches.forEach(branch -> tables.addAll(tables(context, branch)));

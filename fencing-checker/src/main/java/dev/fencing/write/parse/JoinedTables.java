@@ -18,8 +18,8 @@ import java.util.Optional;
 record JoinedTables(List<Item> items, int end) {
 
     /**
-     * More tables than any database lets one statement write. Each written table refers to all others, so the time grows
-     * with the square of their number.
+     * More tables than any database lets one statement write. Each written table refers to all others, so the time
+     * grows with the square of their number.
      */
     static final int MAX_TARGETS = Limit.WRITTEN_TABLES.value();
 
@@ -60,7 +60,8 @@ record JoinedTables(List<Item> items, int end) {
 
         /** Whether the rest of the statement refers to this table by the name. */
         boolean isNamed(String name) {
-            return alias().or(() -> table.flatMap(TableNames.Found::known).map(TableName::name)).equals(Optional.of(name));
+            return alias().or(() -> table.flatMap(TableNames.Found::known).map(TableName::name))
+                    .equals(Optional.of(name));
         }
 
         private Join.Type join() {
@@ -90,7 +91,10 @@ record JoinedTables(List<Item> items, int end) {
     }
 
     List<TableReference> referencesExcept(Item written) {
-        return tables().stream().filter(item -> !item.is(written)).map(Item::reference).toList();
+        return tables().stream()
+                .filter(item -> !item.is(written))
+                .map(Item::reference)
+                .toList();
     }
 
     List<TableReference> references() {
@@ -126,13 +130,12 @@ record JoinedTables(List<Item> items, int end) {
         for (int j = 0; j < items.size(); j++) {
             Item item = items.get(j);
             boolean sameChain = target >= 0 && items.get(target).chain == item.chain;
-            boolean holds =
-                    switch (item.join()) {
-                        case NONE, FULL -> false;
-                        case INNER -> !nullable[j];
-                        case LEFT -> sameChain && target == j;
-                        case RIGHT -> sameChain && target < j;
-                    };
+            boolean holds = switch (item.join()) {
+                case NONE, FULL -> false;
+                case INNER -> !nullable[j];
+                case LEFT -> sameChain && target == j;
+                case RIGHT -> sameChain && target < j;
+            };
             if (holds) {
                 into.addAll(item.conditions);
             }

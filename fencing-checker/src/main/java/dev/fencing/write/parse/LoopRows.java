@@ -37,7 +37,8 @@ final class LoopRows {
         if (!code.is(end, "LOOP") || variables.isEmpty()) {
             return;
         }
-        List<TableReference.Column> columns = new DerivedColumns(context, Map.of(), 0).of(code.part(i + 1, end), List.of());
+        List<TableReference.Column> columns =
+                new DerivedColumns(context, Map.of(), 0).of(code.part(i + 1, end), List.of());
         List<TableReference.Column> bound = new ArrayList<>();
         for (int column = 0; column < columns.size(); column++) {
             boolean scalars = variables.size() > 1 || columns.size() == 1;

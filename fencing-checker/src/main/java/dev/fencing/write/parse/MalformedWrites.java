@@ -39,4 +39,3 @@ final class MalformedWrites {
         return code.is(afterName, "%") && code.isAny(afterName + 1, "ROWTYPE", "TYPE");
     }
 }
-

@@ -133,7 +133,6 @@ final class MergeParser {
         return code.is(when + 3, "BY") ? when + 5 : when + 3;
     }
 
-
     private int nextWhen(int then) {
         for (int i = then; i < end; i = code.next(i)) {
             if (code.is(i, "WHEN")
@@ -157,7 +156,8 @@ final class MergeParser {
         if (where < delete) {
             all.add(code.part(where + 1, Keywords.endOfCondition(code, where + 1, delete)));
         }
-        into.add(new Write.Branch.Updates(new Condition(all), Assignments.parse(code, Math.min(set + 1, where), where)));
+        into.add(
+                new Write.Branch.Updates(new Condition(all), Assignments.parse(code, Math.min(set + 1, where), where)));
         if (delete < limit) {
             into.add(new Write.Branch.Deletes(new Condition(all)));
         }

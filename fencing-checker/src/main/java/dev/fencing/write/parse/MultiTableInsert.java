@@ -28,9 +28,7 @@ final class MultiTableInsert {
         this.code = context.code();
         this.query = query;
         this.parsed = Query.of(code.part(query));
-        parsed.first().items()
-                .forEach(item -> item.name().ifPresent(name -> selected.putIfAbsent(name, item.value())));
-        
+        parsed.first().items().forEach(item -> item.name().ifPresent(name -> selected.putIfAbsent(name, item.value())));
     }
 
     /** Adds the writes of the INSERT at {@code verb}. Returns false if it names no table. */

@@ -28,9 +28,8 @@ final class Outputs {
             return;
         }
         int open = table.get().end();
-        Optional<List<String>> columns = code.is(open, "(") && code.closing(open) > 0
-                ? Optional.of(code.columnNames(open))
-                : Optional.empty();
+        Optional<List<String>> columns =
+                code.is(open, "(") && code.closing(open) > 0 ? Optional.of(code.columnNames(open)) : Optional.empty();
         Tokens items = code.part(output + 1, into);
         context.add(new Write.Insert(
                 code.part(verb, to),

@@ -199,7 +199,8 @@ final class ParseContext {
                 all.add(new TableReference(
                         Optional.empty(),
                         alias,
-                        Optional.of(cte.query()), new DerivedColumns(this, ctes, 0).of(cte.query(), cte.columns())));
+                        Optional.of(cte.query()),
+                        new DerivedColumns(this, ctes, 0).of(cte.query(), cte.columns())));
             }
         });
         return all;

@@ -49,7 +49,7 @@ final class QueryTargets {
             Set<String> hidden,
             int depth,
             List<WriteTarget> into) {
-        
+
         if (depth > Limit.QUERY_DEPTH.value()) {
             context.exceeds(Limit.QUERY_DEPTH);
             return;
@@ -61,7 +61,8 @@ final class QueryTargets {
         }
         JoinedTables tables = context.from(select.from());
         boolean filtered = !select.where().isEmpty();
-        boolean plain = !parsed.hasSetOperator() && select.clause("GROUP", "HAVING").isEmpty();
+        boolean plain =
+                !parsed.hasSetOperator() && select.clause("GROUP", "HAVING").isEmpty();
         Set<String> names = new HashSet<>(hidden);
         select.items().forEach(i -> i.alias().ifPresent(names::add));
         List<Item> candidates = tables.tables();
@@ -79,7 +80,11 @@ final class QueryTargets {
             select.items().stream()
                     .filter(i -> candidates.size() > 1 && !isOf(item, i))
                     .forEach(i -> i.name().ifPresent(foreign::add));
-            Optional<Tokens> inner = item.subquery().or(() -> item.table().flatMap(TableNames.Found::simple).map(context.ctes()::get).map(WithClause.CommonTable::query));
+            Optional<Tokens> inner = item.subquery()
+                    .or(() -> item.table()
+                            .flatMap(TableNames.Found::simple)
+                            .map(context.ctes()::get)
+                            .map(WithClause.CommonTable::query));
             if (inner.isPresent() && !inner.get().equals(query)) {
                 resolve(context, inner.get(), alias, Set.of(), parts, sources, outerApplies, foreign, depth + 1, into);
             } else if (item.table().isPresent() && isWritten(select, item, candidates, assigned)) {

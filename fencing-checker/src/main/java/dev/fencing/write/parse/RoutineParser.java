@@ -175,9 +175,7 @@ final class RoutineParser {
 
     private String language(int from) {
         int at = code.find(from, code.size(), "LANGUAGE", ";");
-        return code.has(at + 1) && code.is(at, "LANGUAGE")
-                ? code.lowerCase(at + 1)
-                : "";
+        return code.has(at + 1) && code.is(at, "LANGUAGE") ? code.lowerCase(at + 1) : "";
     }
 
     /** Parses a routine body that is a string literal. */

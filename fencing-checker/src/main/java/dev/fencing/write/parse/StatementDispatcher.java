@@ -39,13 +39,13 @@ final class StatementDispatcher {
             "TRANSACTION");
 
     /** The keywords after which a word such as UPDATE names a privilege, event or lock, and begins no statement. */
-    private static final Set<String> BEFORE_NON_VERB = Set.of("FOR", "OF", "AFTER", "BEFORE", "GRANT", "REVOKE", "DENY");
+    private static final Set<String> BEFORE_NON_VERB =
+            Set.of("FOR", "OF", "AFTER", "BEFORE", "GRANT", "REVOKE", "DENY");
 
     /** The verbs of statements that write. */
     private static final Set<String> WRITES =
             Set.of("UPDATE", "DELETE", "INSERT", "REPLACE", "UPSERT", "MERGE", "TRUNCATE", "COPY", "LOAD", "BULK");
 
-    
     /** The keywords that identify text as a SQL statement. */
     static final Set<String> VERBS = Set.of(
             "SELECT",
@@ -318,7 +318,9 @@ final class StatementDispatcher {
                 || i == forAllVerb
                 || (code.dialect().semicolonsAreOptional() && Clauses.unambiguouslyBegins(code, i))
                 || code.is(i - 1, ";")
-                || (code.isKind(i - 1, TokenKind.WORD) && BEFORE_STATEMENT.contains(upper(i - 1)) && !code.is(i - 1, "DECLARE"));
+                || (code.isKind(i - 1, TokenKind.WORD)
+                        && BEFORE_STATEMENT.contains(upper(i - 1))
+                        && !code.is(i - 1, "DECLARE"));
     }
 
     private int other(int i) {
@@ -429,7 +431,8 @@ final class StatementDispatcher {
 
     /** Returns the end of an explained statement, which may begin with a WITH clause. */
     private int endOfExplained(int at) {
-        return context.endOf(WithClause.at(code, at, code.size()).map(WithClause::end).orElse(Math.min(at, code.size())));
+        return context.endOf(
+                WithClause.at(code, at, code.size()).map(WithClause::end).orElse(Math.min(at, code.size())));
     }
 
     /** Whether the options enable ANALYZE, as {@code (ANALYZE, BUFFERS)} does and {@code (ANALYZE false)} does not. */

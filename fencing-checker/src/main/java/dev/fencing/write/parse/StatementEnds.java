@@ -37,8 +37,7 @@ final class StatementEnds {
     /** Returns the end of the statement whose verb is at {@code verb}. */
     int of(int verb) {
         Key key = new Key(
-                code.enclosing(verb),
-                code.has(verb) ? code.get(verb).value().toUpperCase(Locale.ROOT) : "");
+                code.enclosing(verb), code.has(verb) ? code.get(verb).value().toUpperCase(Locale.ROOT) : "");
         Scanned known = scanned.get(key);
         if (known == null || verb < known.from || verb >= known.reusableUntil) {
             known = scan(verb);

@@ -59,7 +59,9 @@ final class StringAlternatives {
         int from = bare.from();
         Optional<CaseExpression> conditional = CaseExpression.of(code.part(bare));
         if (conditional.isPresent()) {
-            return Optional.of(conditional.get().branches().stream().map(branch -> code.rangeOf(branch.value())).toList());
+            return Optional.of(conditional.get().branches().stream()
+                    .map(branch -> code.rangeOf(branch.value()))
+                    .toList());
         }
         if (code.is(from, "SELECT")) {
             return Query.of(code.part(bare))
@@ -76,7 +78,6 @@ final class StringAlternatives {
         }
         return code.is(from, "NVL2") && arguments.size() == 3 ? Optional.of(arguments.subList(1, 3)) : Optional.empty();
     }
-
 
     private boolean isNull(Range bare) {
         return bare.to() - bare.from() == 1 && code.is(bare.from(), "NULL");

@@ -126,9 +126,12 @@ final class StringExpressions {
     }
 
     /** Adds the values of a variable. If nothing is appended to it, its expression may have alternatives of its own. */
-    private void collect(ParseContext context, AssignedValues.Text assigned, int offset, int depth, List<SqlText> into) {
+    private void collect(
+            ParseContext context, AssignedValues.Text assigned, int offset, int depth, List<SqlText> into) {
         AssignedValues.Value first = assigned.parts().get(0);
-        if (assigned.parts().size() == 1 && !assigned.mayGoOn() && first.expression().isPresent()) {
+        if (assigned.parts().size() == 1
+                && !assigned.mayGoOn()
+                && first.expression().isPresent()) {
             StringExpressions evaluator = at(first, first.expression().get());
             evaluator.collect(context, new Range(0, evaluator.code.size()), depth, into);
             pieces = evaluator.pieces;
@@ -276,7 +279,8 @@ final class StringExpressions {
     private void variable(ParseContext context, Range range, SqlText.Builder into, int depth, int offset) {
         Optional<List<AssignedValues.Text>> assigned = variable(context, range);
         Optional<AssignedValues.Text> one = assigned.filter(texts -> !texts.isEmpty())
-                .flatMap(texts -> texts.size() == 1 ? Optional.of(texts.get(0)) : currentAlternative(name(range.from()), texts));
+                .flatMap(texts ->
+                        texts.size() == 1 ? Optional.of(texts.get(0)) : currentAlternative(name(range.from()), texts));
         if (one.isPresent()) {
             append(context, one.get(), into, depth + 1, offset);
         } else if (assigned.isEmpty() && isPlaceholder(context, range)) {
@@ -286,7 +290,8 @@ final class StringExpressions {
         }
     }
 
-    private void append(ParseContext context, AssignedValues.Text assigned, SqlText.Builder into, int depth, int offset) {
+    private void append(
+            ParseContext context, AssignedValues.Text assigned, SqlText.Builder into, int depth, int offset) {
         for (AssignedValues.Value part : assigned.parts()) {
             if (part.expression().isEmpty() || depth > MAX_DEPTH) {
                 part.expression().ifPresent(expression -> skip(context, Limit.DYNAMIC_DEPTH, expression));

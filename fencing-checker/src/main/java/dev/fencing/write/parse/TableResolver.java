@@ -30,8 +30,10 @@ record TableResolver(ParseContext context, Map<String, CommonTable> ctes, int de
                 .filter(source -> source.kind() == TableSource.Kind.OPAQUE)
                 .map(TableSource::tokens)
                 .findFirst()
-                .orElseGet(() -> clause.tokens().part(clause.tokens().size(), clause.tokens().size()));
-        return new JoinedTables(items(clause.items()), context.code().rangeOf(unknown).from());
+                .orElseGet(() -> clause.tokens()
+                        .part(clause.tokens().size(), clause.tokens().size()));
+        return new JoinedTables(
+                items(clause.items()), context.code().rangeOf(unknown).from());
     }
 
     private List<Item> items(List<TableSource> sources) {
@@ -40,12 +42,17 @@ record TableResolver(ParseContext context, Map<String, CommonTable> ctes, int de
         for (int i = 0; i < sources.size() && sources.get(i).kind() != TableSource.Kind.OPAQUE; i++) {
             TableSource source = sources.get(i);
             chain += source.join().type() == Join.Type.NONE ? 1 : 0;
-            if (source.kind() == TableSource.Kind.JOIN && source.members().isEmpty() && !source.body().isEmpty()) {
+            if (source.kind() == TableSource.Kind.JOIN
+                    && source.members().isEmpty()
+                    && !source.body().isEmpty()) {
                 context.exceeds(Limit.JOIN_DEPTH);
             }
-            List<Tokens> conditions = new ArrayList<>(source.join().on().stream().toList());
+            List<Tokens> conditions =
+                    new ArrayList<>(source.join().on().stream().toList());
             // After a longer chain of joins, it is unknown which table a USING column belongs to.
-            if (!source.join().using().isEmpty() && i > 0 && sources.get(i - 1).join().type() == Join.Type.NONE) {
+            if (!source.join().using().isEmpty()
+                    && i > 0
+                    && sources.get(i - 1).join().type() == Join.Type.NONE) {
                 conditions.addAll(equalities(sources.get(i - 1), source));
             }
             Optional<TableNames.Found> table = table(source);
@@ -60,7 +67,9 @@ record TableResolver(ParseContext context, Map<String, CommonTable> ctes, int de
         if (RemoteTables.isAt(code, start)) {
             return RemoteTables.at(code, start);
         }
-        return source.name().filter(name -> source.kind() == TableSource.Kind.TABLE).map(name -> TableNames.of(code, name));
+        return source.name()
+                .filter(name -> source.kind() == TableSource.Kind.TABLE)
+                .map(name -> TableNames.of(code, name));
     }
 
     /** Rewrites {@code a JOIN b USING (id)} as the condition {@code a.id = b.id}, positioned at the column. */
@@ -76,11 +85,19 @@ record TableResolver(ParseContext context, Map<String, CommonTable> ctes, int de
                 int at = column.start();
                 Token dot = new Token(TokenKind.SYMBOL, at, at, ".");
                 equalities.add(column.standingFor(List.of(
-                        new Token(TokenKind.QUOTED_NAME, at, at, left.exposedName().get()),
+                        new Token(
+                                TokenKind.QUOTED_NAME,
+                                at,
+                                at,
+                                left.exposedName().get()),
                         dot,
                         column.get(0),
                         new Token(TokenKind.SYMBOL, at, at, "="),
-                        new Token(TokenKind.QUOTED_NAME, at, at, right.exposedName().get()),
+                        new Token(
+                                TokenKind.QUOTED_NAME,
+                                at,
+                                at,
+                                right.exposedName().get()),
                         dot,
                         column.get(0))));
             }
@@ -100,12 +117,11 @@ record TableResolver(ParseContext context, Map<String, CommonTable> ctes, int de
         if (table.isPresent()) {
             return new TableReference(table.get().known(), source.alias(), Optional.empty(), List.of());
         }
-        List<TableReference.Column> columns =
-                switch (source.kind()) {
-                    case FUNCTION -> RowFunctions.columns(source);
-                    case VARIABLE -> List.of(RowFunctions.every(source.tokens().part(0, 1)));
-                    default -> List.of();
-                };
+        List<TableReference.Column> columns = switch (source.kind()) {
+            case FUNCTION -> RowFunctions.columns(source);
+            case VARIABLE -> List.of(RowFunctions.every(source.tokens().part(0, 1)));
+            default -> List.of();
+        };
         // Without an alias, a function's name qualifies its columns.
         Optional<String> function = source.name().map(ObjectName::name).filter(name -> !columns.isEmpty());
         return new TableReference(Optional.empty(), source.alias().or(() -> function), Optional.empty(), columns);
@@ -113,6 +129,9 @@ record TableResolver(ParseContext context, Map<String, CommonTable> ctes, int de
 
     private TableReference derived(Optional<String> alias, Tokens query, List<String> columns) {
         return new TableReference(
-                Optional.empty(), alias, Optional.of(query), new DerivedColumns(context, ctes, depth).of(query, columns));
+                Optional.empty(),
+                alias,
+                Optional.of(query),
+                new DerivedColumns(context, ctes, depth).of(query, columns));
     }
 }

@@ -26,8 +26,8 @@ final class UnreadParts {
      * @param executed see {@link Write.Unread#executed()}
      */
     boolean report(ParseContext context, Tokens statement, boolean executed) {
-        first.ifPresent(limit -> context.add(
-                new Write.Unread(statement, context.surroundings(), limit, List.copyOf(parts), executed)));
+        first.ifPresent(limit ->
+                context.add(new Write.Unread(statement, context.surroundings(), limit, List.copyOf(parts), executed)));
         return first.isPresent();
     }
 }

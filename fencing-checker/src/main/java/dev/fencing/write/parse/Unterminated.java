@@ -84,4 +84,3 @@ final class Unterminated {
                 at, context.surroundings(), target, "unterminated string, quoted name or comment"));
     }
 }
-

@@ -54,7 +54,8 @@ final class UpdateParser {
         }
         List<JoinedTables.Item> tables = targets.tables();
         if (tables.size() > JoinedTables.MAX_TARGETS) {
-            tables.forEach(item -> item.table().ifPresent(t -> context.unreadable(verb, end, t, JoinedTables.TOO_MANY)));
+            tables.forEach(
+                    item -> item.table().ifPresent(t -> context.unreadable(verb, end, t, JoinedTables.TOO_MANY)));
             return true;
         }
         int from = code.indexOf(afterSet, end, "FROM");

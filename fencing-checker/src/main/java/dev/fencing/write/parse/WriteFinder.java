@@ -43,7 +43,7 @@ public final class WriteFinder {
                     unread, List.of(new Write.Unread(unread, script, exceeded.get())), List.of(), Map.of());
         }
         ParseContext context = new ParseContext(TokenCursor.of(tokens, dialect), script, statement.batch());
-        
+
         StatementDispatcher.parse(context);
         if (statement.rowsRun()) {
             GexecParser.parse(context.over(context.code(), script));

@@ -233,7 +233,8 @@ record WriteTarget(
         TableNames.Found table = item.table().get();
         Optional<Tokens> cte = table.simple().map(context.ctes()::get).map(WithClause.CommonTable::query);
         if (cte.isPresent() && context.dialect().updatesThroughQueries()) {
-            QueryTargets.resolve(context, cte.get(), item.alias().or(table::simple), assigned, conditions, others, into);
+            QueryTargets.resolve(
+                    context, cte.get(), item.alias().or(table::simple), assigned, conditions, others, into);
             boolean same = into.stream().anyMatch(w -> sameTable(w.target().name(), table.name()));
             if (same || context.dialect().queriesHideTables()) {
                 return;

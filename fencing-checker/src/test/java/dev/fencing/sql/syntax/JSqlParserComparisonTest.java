@@ -2,6 +2,11 @@ package dev.fencing.sql.syntax;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fencing.sql.SqlText;
+import dev.fencing.sql.Tokens;
+import dev.fencing.sql.dialect.Dialects;
+import dev.fencing.sql.script.Statement;
+import dev.fencing.sql.script.Statements;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +16,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
+import net.sf.jsqlparser.parser.CCJSqlParser;
+import net.sf.jsqlparser.parser.CCJSqlParserConstants;
 import net.sf.jsqlparser.parser.CCJSqlParserUtil;
 import net.sf.jsqlparser.parser.ParseException;
 import net.sf.jsqlparser.parser.TokenMgrException;
@@ -33,12 +40,23 @@ final class JSqlParserComparisonTest {
         int compared = 0;
         try (Stream<Path> files = Files.walk(CASES)) {
             for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
-                for (Select select : Select.allIn(Sql.tokens(Files.readString(file)))) {
-                    compared += !select.from().isEmpty() && compare(select) ? 1 : 0;
+                SqlText text = SqlText.of(Files.readString(file));
+                for (Statement statement : Statements.split(text, Dialects.detect(text))) {
+                    for (Select select : Select.allIn(statement.tokens())) {
+                        // In a T-SQL batch a query may run into the next keyword, which JSqlParser takes for an alias.
+                        Tokens from = select.from().tokens();
+                        boolean runsOn = TokenCursor.of(from).isAny(from.size() - 1, "END", "GO", "COMMIT");
+                        // JSqlParser also takes a placeholder such as $table$ for a plain name.
+                        boolean dynamic = select.from().sources().stream()
+                                .anyMatch(source -> source.name()
+                                        .flatMap(ObjectName::pattern)
+                                        .isPresent());
+                        compared += !from.isEmpty() && !runsOn && !dynamic && compare(select) ? 1 : 0;
+                    }
                 }
             }
         }
-        assertThat(compared).isGreaterThan(300);
+        assertThat(compared).isGreaterThan(200);
     }
 
     @Test
@@ -58,7 +76,9 @@ final class JSqlParserComparisonTest {
         String sql = ours.tokens().asWritten();
         PlainSelect theirs;
         try {
-            if (!(CCJSqlParserUtil.newParser(sql).withAllowComplexParsing(false).Statement() instanceof PlainSelect plain)) {
+            CCJSqlParser parser = CCJSqlParserUtil.newParser(sql).withAllowComplexParsing(false);
+            if (!(parser.Statement() instanceof PlainSelect plain)
+                    || parser.getNextToken().kind != CCJSqlParserConstants.EOF) {
                 return false;
             }
             theirs = plain;
@@ -81,9 +101,10 @@ final class JSqlParserComparisonTest {
             describe(nested.getFromItem(), nested.getJoins(), into);
         } else if (item != null) {
             // JSqlParser takes SQL Server's table variable for a table.
-            Optional<String> name = item instanceof Table table && !table.getName().startsWith("@")
-                    ? Optional.of(table.getName())
-                    : Optional.empty();
+            Optional<String> name =
+                    item instanceof Table table && !table.getName().startsWith("@")
+                            ? Optional.of(table.getName())
+                            : Optional.empty();
             into.add(describe(name, Optional.ofNullable(item.getAlias()).map(alias -> alias.getName())));
         }
         if (joins != null) {
@@ -92,7 +113,9 @@ final class JSqlParserComparisonTest {
     }
 
     private static String describe(Optional<String> table, Optional<String> alias) {
-        return (table.orElse("-") + " " + alias.orElse("-")).replaceAll("[\"`]", "").toLowerCase(Locale.ROOT);
+        return (table.orElse("-") + " " + alias.orElse("-"))
+                .replaceAll("[\"`]", "")
+                .toLowerCase(Locale.ROOT);
     }
 
     private String query(int depth) {
@@ -106,7 +129,9 @@ final class JSqlParserComparisonTest {
                 sql.append(pick(" ON a = b", " USING (a, b)", " ON LEFT(a, 1) = t.b AND c IN (1, 2)"));
             }
         }
-        return sql + pick("", " WHERE a IN (1, 2)") + pick("", " GROUP BY a, b", " ORDER BY a, b LIMIT 1", " FOR UPDATE");
+        return sql
+                + pick("", " WHERE a IN (1, 2)")
+                + pick("", " GROUP BY a, b", " ORDER BY a, b LIMIT 1", " FOR UPDATE");
     }
 
     private String source(int depth) {
