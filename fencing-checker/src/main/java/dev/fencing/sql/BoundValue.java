@@ -11,14 +11,19 @@ import java.util.function.Function;
  * @param increment the positive constant that is added to that value, or 0
  * @param selected the query that returned that value earlier in the same transaction
  * @param constant the value, if it is the same in every execution
- * @param presentTime whether it is a reading of the program's clock
+ * @param kind what is known about how it was produced
  */
 public record BoundValue(
-        String identity,
-        long increment,
-        Optional<Selected> selected,
-        Optional<Constant> constant,
-        boolean presentTime) {
+        String identity, long increment, Optional<Selected> selected, Optional<Constant> constant, Kind kind) {
+
+    /** How a value was produced. */
+    public enum Kind {
+        /** It is a reading of the program's clock. */
+        PRESENT_TIME,
+        /** It contains a random UUID that this execution of the method generated. */
+        UNIQUE,
+        OTHER
+    }
 
     /**
      * A result column, by its label or by its position counted from 1.
@@ -33,22 +38,41 @@ public record BoundValue(
      * @param enumNames if it is an enum constant, the names of all constants of its type. The value is then its name,
      *     although the library may store something else.
      */
-    public record Constant(TokenKind kind, String value, List<String> enumNames) {}
+    public record Constant(TokenKind kind, String value, List<String> enumNames) {
+
+        public static Constant string(String value) {
+            return new Constant(TokenKind.STRING, value, List.of());
+        }
+
+        /** Converts a Java literal, if it is a decimal integer, a boolean or {@code null}. */
+        public static Optional<Constant> ofLiteral(String java) {
+            if (java.matches("(0|[1-9]\\d{0,17})[lL]?")) {
+                return Optional.of(new Constant(TokenKind.NUMBER, java.replaceFirst("[lL]", ""), List.of()));
+            }
+            return Optional.of(java)
+                    .filter(List.of("true", "false", "null")::contains)
+                    .map(word -> new Constant(TokenKind.WORD, word, List.of()));
+        }
+    }
 
     /** Returns a value of which only the identity is known. */
     public static BoundValue named(String identity) {
-        return new BoundValue(identity, 0, Optional.empty(), Optional.empty(), false);
+        return new BoundValue(identity, 0, Optional.empty(), Optional.empty(), Kind.OTHER);
     }
 
     public boolean incremented() {
         return increment > 0;
     }
 
+    public BoundValue plus(long more) {
+        return new BoundValue(identity, increment + more, selected, Optional.empty(), kind);
+    }
+
     public BoundValue with(Selected query) {
-        return new BoundValue(identity, increment, Optional.of(query), constant, presentTime);
+        return new BoundValue(identity, increment, Optional.of(query), constant, kind);
     }
 
     public BoundValue with(Optional<Constant> value) {
-        return new BoundValue(identity, increment, selected, value, presentTime);
+        return new BoundValue(identity, increment, selected, value, kind);
     }
 }

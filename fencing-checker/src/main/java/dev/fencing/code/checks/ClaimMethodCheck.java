@@ -2,8 +2,10 @@ package dev.fencing.code.checks;
 
 import dev.fencing.code.library.FencingRuntime;
 import dev.fencing.code.library.Operation;
+import dev.fencing.code.models.orm.EntityQueries;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.state.MethodState;
+import dev.fencing.code.summary.ClaimValues;
 import dev.fencing.code.summary.MethodSummaries;
 import dev.fencing.code.tree.Annotation;
 import dev.fencing.code.tree.Method;
@@ -22,15 +24,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Reports a {@code @ClaimStatement} method that claims nothing, because its result is trusted as an epoch. */
+/**
+ * Checks a {@code @ClaimStatement} method, whose result is trusted as an epoch: it must claim, and return its own
+ * epoch.
+ */
 final class ClaimMethodCheck {
 
     private final ProgramIndex module;
     private final Declarations declarations;
     private final MethodSummaries summaries;
     private final Predicate<Callee> claiming;
+    private final ClaimSteps steps;
 
-    ClaimMethodCheck(ProgramIndex module, Declarations declarations, MethodSummaries summaries) {
+    ClaimMethodCheck(ProgramIndex module, Declarations declarations, EntityQueries queries, MethodSummaries summaries) {
+        this.steps = new ClaimSteps(module.sql(), declarations, queries, summaries);
         this.module = module;
         this.declarations = declarations;
         this.summaries = summaries;
@@ -38,6 +45,11 @@ final class ClaimMethodCheck {
     }
 
     void check(MethodState body, FileFindings findings) {
+        if (body.place().claims() && !body.code().isEmpty()) {
+            new ClaimValues(body)
+                    .traced()
+                    .ifPresent(values -> new ClaimResultCheck(body, values, steps, summaries).check());
+        }
         Optional<Method> method = body.place().method();
         Optional<Annotation> annotation =
                 method.flatMap(each -> body.names().ours(each.annotations(), "ClaimStatement"));

@@ -94,7 +94,7 @@ public final class MemberChecker {
         this.missingConstants = new MissingConstants(file);
         this.templates = new TemplateSites(module, checker);
         this.summaries = summaries;
-        this.claimMethods = new ClaimMethodCheck(module, declarations, summaries);
+        this.claimMethods = new ClaimMethodCheck(module, declarations, queries, summaries);
         this.unlockedReads = new UnlockedReadCheck(declarations, summaries);
         this.staleInputs = new StaleInputCheck(module, declarations, summaries);
         this.classifier = summaries.sql();

@@ -20,6 +20,8 @@ import dev.fencing.code.value.Value;
 import dev.fencing.code.value.Variable;
 import dev.fencing.rule.Bindings.Source;
 import dev.fencing.rule.Rule;
+import dev.fencing.sql.BoundValue;
+import dev.fencing.text.Expansion;
 import dev.fencing.text.TextExpression;
 import java.util.ArrayList;
 import java.util.List;
@@ -157,7 +159,17 @@ public final class ExpressionEvaluator implements Evaluator {
     public SqlUse.Bound bound(Value value, Span at) {
         Optional<Span> passed =
                 value instanceof Value.Plain plain ? plain.passed().map(Value.Argument::at) : Optional.empty();
-        return new SqlUse.Bound(value.origin(written(at)), passed.orElseGet(() -> body.seen(at)));
+        return new SqlUse.Bound(
+                value.origin(written(at)), passed.orElseGet(() -> body.seen(at)), true, constant(value));
+    }
+
+    private static Optional<BoundValue.Constant> constant(Value value) {
+        if (value instanceof Value.Text text) {
+            return Expansion.only(text.text()).map(BoundValue.Constant::string);
+        }
+        return value instanceof Value.Plain plain
+                ? plain.literal().flatMap(BoundValue.Constant::ofLiteral)
+                : Optional.empty();
     }
 
     @Override

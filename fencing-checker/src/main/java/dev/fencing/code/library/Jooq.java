@@ -5,6 +5,7 @@ import dev.fencing.code.library.Operation.AddsValues;
 import dev.fencing.code.library.Operation.Assigns;
 import dev.fencing.code.library.Operation.BeginsRow;
 import dev.fencing.code.library.Operation.Builds;
+import dev.fencing.code.library.Operation.Calculates;
 import dev.fencing.code.library.Operation.Combines;
 import dev.fencing.code.library.Operation.Compares;
 import dev.fencing.code.library.Operation.ConstantFragment;
@@ -24,6 +25,7 @@ import dev.fencing.code.library.Operation.ReturnsRecord;
 import dev.fencing.code.library.Operation.ReturnsRecords;
 import dev.fencing.code.library.Operation.Runs;
 import dev.fencing.code.library.Operation.Same;
+import dev.fencing.code.library.Operation.TestsMembership;
 import dev.fencing.code.library.Operation.Values;
 import dev.fencing.code.library.Operation.Verb;
 import dev.fencing.code.library.Operation.Writes;
@@ -31,6 +33,8 @@ import dev.fencing.code.library.Operation.WritesEntity;
 import dev.fencing.code.library.Operation.WritesOwn;
 import dev.fencing.code.library.Operation.WritesTable;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** {@code org.jooq}: plain SQL, the query builder and updatable records. */
@@ -41,6 +45,28 @@ public final class Jooq {
     private static final String DSL = "org.jooq.impl.DSL";
 
     private static final String[] RECORD = {"fetchOne", "fetchSingle", "fetchAny"};
+
+    private static final Map<String, String> CLAUSES = Map.of(
+            "from",
+            "FROM",
+            "where",
+            "WHERE",
+            "and",
+            "AND",
+            "orderBy",
+            "ORDER BY",
+            "limit",
+            "LIMIT",
+            "forUpdate",
+            "FOR UPDATE",
+            "forNoKeyUpdate",
+            "FOR NO KEY UPDATE",
+            "forShare",
+            "FOR SHARE",
+            "skipLocked",
+            "SKIP LOCKED",
+            "noWait",
+            "NOWAIT");
 
     static final Library LIBRARY = Library.named("jOOQ")
             .types(CONTEXT)
@@ -81,11 +107,22 @@ public final class Jooq {
             .method(new Names("EXCLUDED."), "excluded")
             .method(new Same(), "val", "value", "inline")
             .method(new Writes(), "condition", "sql")
+            .method(
+                    new ConstantFragment("CURRENT_TIMESTAMP"),
+                    "now",
+                    "currentTimestamp",
+                    "currentLocalDateTime",
+                    "currentOffsetDateTime",
+                    "currentInstant")
+            .method(new Calculates("+"), "timestampAdd", "localDateTimeAdd")
+            .method(new Calculates("-"), "timestampSub", "localDateTimeSub")
             .method(new ConstantFragment("TRUE"), "trueCondition", "noCondition")
             .method(new ConstantFragment("FALSE"), "falseCondition")
             .method(new Combines("AND"), "and")
             .method(new Combines("OR"), "or")
             .method(new Negates(), "not")
+            .types("org.jooq.Sequence")
+            .method(new ConstantFragment("NEXT VALUE FOR a_sequence"), "nextval")
             .types("org.jooq.Query")
             .method(new Assigns(), "set", "setNull", "addValue", "addValueForUpdate", "setRecord", "setRecordForUpdate")
             .method(new AddsColumns(), "columns")
@@ -141,6 +178,12 @@ public final class Jooq {
             .method(new Compares(">="), "ge", "greaterOrEqual")
             .method(new Compares("="), "eq", "equal")
             .method(new Compares("<>"), "ne", "notEqual")
+            .method(new Compares("IS TRUE"), "isTrue")
+            .method(new Compares("IS FALSE"), "isFalse")
+            .method(new TestsMembership("IN"), "in")
+            .method(new TestsMembership("NOT IN"), "notIn")
+            .method(new Calculates("+"), "plus", "add")
+            .method(new Calculates("-"), "minus", "sub", "subtract")
             .method(new Compares("IS NULL"), "isNull")
             .method(new Compares("IS NOT NULL"), "isNotNull")
             .method(new Combines("AND"), "and")
@@ -172,6 +215,21 @@ public final class Jooq {
     /** Whether a qualified name is that of a generated table or record, or of the class that lists the tables. */
     public static boolean isGenerated(String name) {
         return (name + ".").contains(".tables.") || (name + ".").contains(".Tables.");
+    }
+
+    /** Whether a call starts a query. */
+    public static boolean selects(String owner, String method) {
+        return (owner.equals(DSL) || owner.equals(CONTEXT)) && method.equals("select");
+    }
+
+    /** Whether a query of this owner can only be part of another statement, because it has no connection. */
+    public static boolean isDetached(String owner) {
+        return owner.equals(DSL);
+    }
+
+    /** Returns the SQL that a step of a query appends before its arguments; empty for a step that is not modelled. */
+    public static Optional<String> clause(String step) {
+        return Optional.ofNullable(CLAUSES.get(step));
     }
 
     /** Returns the operations of a {@code DSLContext} method, for receivers of unknown type. */

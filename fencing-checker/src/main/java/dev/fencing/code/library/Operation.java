@@ -182,6 +182,12 @@ public sealed interface Operation {
         }
     }
 
+    /** Adds or subtracts its first two operands: the receiver if it is a fragment, then the arguments. */
+    record Calculates(String operator) implements Operation {}
+
+    /** Tests its first operand against a list of values or a query, with {@code IN} or {@code NOT IN}. */
+    record TestsMembership(String operator) implements Operation {}
+
     /** Joins its operands with {@code AND} or {@code OR}: the receiver if it is a fragment, then the arguments. */
     record Combines(String joiner) implements Operation {}
 

@@ -3,7 +3,7 @@ package dev.fencing.code.library;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** The methods by which JDBC, Spring, JDBI and JPA return the values of a query unchanged. */
+/** The methods by which JDBC, Spring, JDBI, jOOQ and JPA return the values of a query unchanged. */
 public final class QueryResults {
 
     private static final Set<String> COLUMN =
@@ -23,11 +23,27 @@ public final class QueryResults {
             "list",
             "toList",
             "longValue",
+            "intValue",
+            "getResultStream",
+            "fetch",
+            "fetchOne",
+            "fetchSingle",
+            "fetchAny",
+            "fetchOptional",
             "getSingleResult",
             "getResultList",
             "executeQuery");
 
-    private static final Set<String> MAP = Set.of("query", "queryForObject", "queryForList", "mapTo", "map");
+    private static final Set<String> MAP = Set.of(
+            "query",
+            "queryForObject",
+            "queryForList",
+            "mapTo",
+            "map",
+            "fetchInto",
+            "fetchOneInto",
+            "fetchSingleInto",
+            "fetchOptionalInto");
 
     private static final Set<String> REQUIRING_ROW =
             Set.of("orElseThrow", "single", "singleRow", "singleValue", "one", "first", "getFirst");
@@ -86,6 +102,21 @@ public final class QueryResults {
     /** Whether the first argument is the label or position of a column. */
     public static boolean readsColumn(String method) {
         return COLUMN.contains(method);
+    }
+
+    /** Whether the method's argument, if it is a label or a jOOQ field, selects a column of a row or of all rows. */
+    public static boolean picksColumn(String method) {
+        return method.equals("get") || method.equals("getValue") || method.startsWith("fetch");
+    }
+
+    /** Whether the method calls its callback at once, or when its stream is collected, with each of the rows. */
+    public static boolean visitsRows(String method) {
+        return Set.of("forEach", "ifPresent", "map", "peek").contains(method);
+    }
+
+    /** Whether the method calls its last argument with a statement and each element of its second. */
+    public static boolean bindsEach(String method) {
+        return method.equals("batchUpdate");
     }
 
     /** Whether the method returns all or one of its receiver's rows. */

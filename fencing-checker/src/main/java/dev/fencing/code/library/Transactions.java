@@ -3,7 +3,7 @@ package dev.fencing.code.library;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** How Spring, Jakarta and JDBI run code in a transaction. */
+/** How Spring, Jakarta, JDBI and jOOQ run code in a transaction. */
 public final class Transactions {
 
     private static final Pattern OPTIONAL = Pattern.compile("\\b(SUPPORTS|NOT_SUPPORTED|NEVER)\\b");
@@ -25,12 +25,30 @@ public final class Transactions {
 
     /** Whether a method passes its callback a handle that is in a transaction. */
     public static boolean passesHandle(String method) {
-        return method.equals("inTransaction") || method.equals("useTransaction");
+        return Stream.of("inTransaction", "useTransaction", "transaction", "transactionResult")
+                .anyMatch(method::equals);
+    }
+
+    /** Whether a method returns an object that executes on its first argument, as {@code DSL.using} does. */
+    public static boolean wraps(String method) {
+        return method.equals("using");
+    }
+
+    /** Whether objects of a type keep one session, even between transactions. */
+    public static boolean isSession(String type) {
+        return type.endsWith("Connection") || type.endsWith("Handle");
     }
 
     /** Whether objects of a type take part in the transaction of the thread. A plain connection does not. */
     public static boolean joins(String type) {
-        return Stream.of("JdbcTemplate", "JdbcOperations", "JdbcClient", "EntityManager")
+        return Stream.of(
+                        "JdbcTemplate",
+                        "JdbcOperations",
+                        "JdbcClient",
+                        "EntityManager",
+                        "DSLContext",
+                        "Repository",
+                        "Mapper")
                 .anyMatch(type::endsWith);
     }
 

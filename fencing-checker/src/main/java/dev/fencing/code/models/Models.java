@@ -1,5 +1,6 @@
 package dev.fencing.code.models;
 
+import dev.fencing.code.models.builders.JooqQueryModel;
 import dev.fencing.code.models.builders.QueryBuilderModel;
 import dev.fencing.code.models.jdbc.BatchWriterModel;
 import dev.fencing.code.models.jdbc.DeclaredStatementModel;
@@ -40,6 +41,7 @@ public final class Models {
                 new SqlBuilderModel(body, evaluator),
                 new DynamicSqlModel(body, evaluator),
                 wrappers,
+                new JooqQueryModel(body, evaluator, builders),
                 builders,
                 new StatementModel(body, evaluator, parameters, wrappers));
     }

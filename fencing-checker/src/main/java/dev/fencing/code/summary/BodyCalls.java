@@ -58,6 +58,14 @@ public final class BodyCalls implements CallFacts {
         return inCallees;
     }
 
+    /** Assumes that a call returns the update count of a write in its callee. */
+    public void assumeCount(Expression call) {
+        known.put(
+                call,
+                RejectionSummary.returning(MethodSummaries.rejectedValue(
+                        site(call).callee().map(Callee::result).orElse("int"))));
+    }
+
     private CallSite site(Expression call) {
         return body.calls().getOrDefault(call, UNRESOLVED);
     }

@@ -5,6 +5,7 @@ import dev.fencing.code.cfg.ControlFlowGraph;
 import dev.fencing.code.cfg.Edge;
 import dev.fencing.code.cfg.Node;
 import dev.fencing.code.cfg.Solver;
+import dev.fencing.code.library.QueryResults;
 import dev.fencing.code.library.Transactions;
 import dev.fencing.code.scope.LocalVariable;
 import dev.fencing.code.tree.Expression;
@@ -46,13 +47,11 @@ final class HeldLocks implements Analysis<HeldLocks.State> {
     boolean holds(Method method, boolean transactional) {
         Optional<Expression.Lambda> lambda = lambdaAround(query);
         if (connection.isEmpty()
-                || !isOnConnection(write)
+                || !(isOnConnection(write) || (joinsThread(query) && joinsThread(write)))
                 || !lambda.map(Expression::span).equals(lambdaAround(write).map(Expression::span))) {
             return false;
         }
-        boolean inTransaction = lambda.map(this::isTransactionCallback)
-                .orElse(transactional
-                        && Transactions.joins(connection.get().type().name()));
+        boolean inTransaction = lambda.map(this::isTransactionCallback).orElse(transactional && joinsThread(query));
         Statement body = lambda.map(Expression.Lambda::body)
                 .orElseGet(() -> method.body().orElseThrow());
         Solver.solve(ControlFlowGraph.of(body), new State(inTransaction, false), this);
@@ -62,8 +61,20 @@ final class HeldLocks implements Analysis<HeldLocks.State> {
     private Optional<Expression.Lambda> lambdaAround(Expression call) {
         return variables.expressions().stream()
                 .filter(each -> each instanceof Expression.Lambda && each.span().contains(call.span()))
+                .filter(lambda -> !runsInPlace(lambda))
                 .map(Expression.Lambda.class::cast)
                 .reduce((outer, inner) -> inner);
+    }
+
+    /** Whether a lambda is called for each row on the same thread, like the body of a loop. */
+    private boolean runsInPlace(Expression lambda) {
+        return variables
+                .syntax()
+                .consumer(lambda)
+                .filter(call -> QueryResults.visitsRows(call.name()))
+                .filter(call ->
+                        Trees.chain(call).stream().noneMatch(step -> step.name().startsWith("parallel")))
+                .isPresent();
     }
 
     private boolean isTransactionCallback(Expression.Lambda lambda) {
@@ -73,9 +84,10 @@ final class HeldLocks implements Analysis<HeldLocks.State> {
                 .filter(call ->
                         call.arguments().stream().anyMatch(each -> each.span().equals(lambda.span())))
                 .anyMatch(call -> Transactions.passesHandle(call.name())
-                        ? lambda.parameters().stream()
-                                .anyMatch(each -> each.name().equals(used.name()))
-                        : Transactions.joins(used.type().name())
+                        ? isOnConnection(write)
+                                && lambda.parameters().stream()
+                                        .anyMatch(each -> each.name().equals(used.name()))
+                        : joinsThread(query)
                                 && Transactions.bindsToThread(
                                         call.receiver()
                                                 .flatMap(variables::variable)
@@ -116,11 +128,20 @@ final class HeldLocks implements Analysis<HeldLocks.State> {
         }
         boolean mayEnd = Transactions.ends(call.name())
                 || call.arguments().stream()
-                        .anyMatch(each -> variables.variable(each).equals(connection)
+                        .anyMatch(each -> (variables.variable(each).equals(connection)
+                                        && !Transactions.wraps(call.name()))
                                 || (each instanceof Expression.Text sql
                                         && Transactions.ends(
                                                 sql.text().text().strip().toLowerCase(Locale.ROOT))));
         return mayEnd ? new State(state.inTransaction(), true) : state;
+    }
+
+    /** Whether a call takes part in the transaction of the thread, through a template or a repository. */
+    private boolean joinsThread(Expression call) {
+        return variables
+                .connection(call)
+                .filter(each -> Transactions.joins(each.type().name()))
+                .isPresent();
     }
 
     private boolean isOnConnection(Expression call) {

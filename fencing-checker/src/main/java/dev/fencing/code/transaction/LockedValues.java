@@ -1,7 +1,7 @@
 package dev.fencing.code.transaction;
 
+import dev.fencing.code.library.JavaTime;
 import dev.fencing.code.library.QueryResults;
-import dev.fencing.code.library.Transactions;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Method;
 import dev.fencing.code.tree.SourceFile;
@@ -9,198 +9,150 @@ import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.value.SqlUse;
-import dev.fencing.rule.parse.SqlParser;
+import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.sql.BoundValue;
 import dev.fencing.sql.SqlText;
+import dev.fencing.sql.Token;
 import dev.fencing.text.Expansion;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
-/** Traces the values that a method binds to a statement back to a query of the same method and transaction. */
+/** Describes the values that a method binds, and traces them back to a query of the same method and transaction. */
 public final class LockedValues {
 
-    /** @param column the label or position; empty for a whole row, which is also its first column */
-    private record Result(Expression.Call query, Optional<String> column) {}
+    /** What the evaluation of the method has recorded. */
+    public interface Evaluated {
 
-    private final SourceFile file;
-    private final TypeDeclaration type;
-    private final Method method;
-    private final SqlParser parser;
-    private final Function<Expression, List<SqlUse>> executed;
-    private final MethodVariables variables;
+        /** Returns the statements that a call executes. */
+        List<SqlUse> executedBy(Expression call);
 
-    /** Analyses a method. {@code executed} returns the statements that a call executes. */
-    public LockedValues(
-            SourceFile file,
-            TypeDeclaration type,
-            Method method,
-            SqlParser parser,
-            Function<Expression, List<SqlUse>> executed) {
-        this.parser = parser;
-        this.file = file;
-        this.type = type;
-        this.method = method;
-        this.executed = executed;
-        this.variables = new MethodVariables(type, method);
+        /** Returns what is bound to each parameter of a statement. */
+        Function<Token, Optional<BoundValue>> bindings(SqlUse use, SqlText text);
+
+        ParsedSql parse(SqlText text);
+
+        /** Returns the value of an expression that names a constant. */
+        Optional<BoundValue.Constant> constant(Expression value);
+
+        /** Resolves a type name as written in the method. */
+        Optional<TypeDeclaration> type(String written);
     }
 
-    /** Returns the value that the argument or call at {@code binding} binds to {@code write}. */
-    public Optional<BoundValue> at(Span binding, SqlUse write) {
+    /** A result column, by its label or its position counted from 1, and the call that executes its query. */
+    public record QueryColumn(Expression.Call query, String label) {}
+
+    private final SourceFile file;
+    private final Evaluated evaluated;
+    private final MethodVariables variables;
+    private final MethodTransactions transactions;
+    private final ResultColumns columns;
+
+    public LockedValues(SourceFile file, TypeDeclaration type, Method method, Evaluated evaluated) {
+        this.file = file;
+        this.evaluated = evaluated;
+        this.variables = new MethodVariables(type, method);
+        this.transactions = new MethodTransactions(file, type, method, variables);
+        this.columns = new ResultColumns(
+                variables, file, call -> !evaluated.executedBy(call).isEmpty(), evaluated::type);
+    }
+
+    public MethodTransactions transactions() {
+        return transactions;
+    }
+
+    /** Returns the argument at a position, or the value of the call there that binds it. */
+    public Optional<Expression> argumentAt(Span binding) {
         return variables.expressions().stream()
                 .filter(each -> binding.contains(each.span()) && each.span().end() == binding.end())
                 .min(Comparator.comparingInt(each -> each.span().start()))
                 .or(() -> variables
                         .calls()
-                        .filter(call -> call.span().end() == binding.end())
-                        .findFirst())
-                .flatMap(this::argument)
-                .map(variables::definition)
-                .map(value -> {
-                    Optional<Expression> base = incremented(value);
-                    Expression origin = variables.definition(base.orElse(value));
-                    return new BoundValue(
-                            variables.isStable(origin) ? file.written(origin.span()) : binding + "@" + origin.span(),
-                            base.isPresent() ? 1 : 0,
-                            result(origin).flatMap(result -> selected(result, write)),
-                            Optional.empty(),
-                            false);
-                });
+                        .filter(call -> call.span().end() == binding.end() && binds(call))
+                        .map(call -> call.arguments().get(1))
+                        .findFirst());
     }
 
-    /** A parameter that is bound in several places has no single value. */
-    private Optional<Expression> argument(Expression binding) {
-        if (!(binding instanceof Expression.Call call) || !binds(call)) {
-            return Optional.of(binding);
-        }
-        long bindings = variables
-                .calls()
-                .filter(other -> binds(other) && parameter(other).equals(parameter(call)))
-                .count();
-        return bindings == 1 ? Optional.of(call.arguments().get(1)) : Optional.empty();
+    /** Describes a value as it is seen by the calls that execute {@code write}. */
+    public BoundValue of(Expression value, SqlUse write) {
+        return of(
+                value,
+                variables
+                        .calls()
+                        .filter(call -> evaluated.executedBy(call).contains(write))
+                        .toList());
     }
 
-    private List<Object> parameter(Expression.Call call) {
-        return List.of(
-                call.receiver()
-                        .map(variables::definition)
-                        .map(each -> each instanceof Expression.Name name
-                                ? name.name()
-                                : each.span().toString()),
-                file.written(call.arguments().get(0).span()));
+    /** Describes a value as it is seen by the given calls. */
+    public BoundValue of(Expression value, List<Expression.Call> writes) {
+        Expression source = variables.source(value);
+        long increment = ResultColumns.increment(source);
+        Expression base =
+                increment > 0 ? ((Expression.Concatenation) source).parts().get(0) : value;
+        Optional<ResultColumns.Column> column = columns.of(value);
+        // An increment that was added elsewhere, as in a row mapper, is part of the value that the identity names.
+        long total = column.map(ResultColumns.Column::increment).orElse(increment);
+        return new BoundValue(
+                variables.identity(base, file) + (total == increment ? "" : "-" + (total - increment)),
+                total,
+                column.flatMap(each -> selected(each, writes)),
+                evaluated.constant(source),
+                kind(source));
     }
 
-    private static boolean binds(Expression.Call call) {
+    /** Returns the column that a value was read from, whether or not its row is locked. */
+    public Optional<QueryColumn> column(Expression value) {
+        return columns.of(value).map(column -> new QueryColumn(column.query(), column.label()));
+    }
+
+    static boolean binds(Expression.Call call) {
         return call.arguments().size() >= 2 && QueryResults.binds(call.name());
     }
 
-    private static Optional<Expression> incremented(Expression value) {
-        List<Expression> parts = value instanceof Expression.Concatenation sum ? sum.parts() : List.of();
-        return parts.size() == 2
-                        && parts.get(1) instanceof Expression.Value number
-                        && number.asWritten().matches("[1-9]\\d*L?")
-                ? Optional.of(parts.get(0))
-                : Optional.empty();
-    }
-
-    private Optional<Result> result(Expression value) {
-        Optional<String> column = Optional.empty();
-        Expression next = value;
-        while (variables.source(next) instanceof Expression.Call call) {
-            boolean executes = !executed.apply(call).isEmpty();
-            if (QueryResults.readsColumn(call.name()) && column.isEmpty()) {
-                column = Optional.of(label(call));
-            } else if (QueryResults.maps(call.name())) {
-                if (call.arguments().stream().noneMatch(Expression.ClassLiteral.class::isInstance)) {
-                    column = Optional.of(column.isEmpty() ? mapped(call) : "");
-                }
-            } else if (!QueryResults.unwraps(call.name())
-                    && !binds(call)
-                    && !(executes && call.name().equals("sql"))) {
-                break;
-            }
-            if (executes) {
-                return Optional.of(new Result(call, column));
-            }
-            if (call.receiver().isEmpty()) {
-                break;
-            }
-            next = call.receiver().get();
+    private BoundValue.Kind kind(Expression value) {
+        Expression source = variables.source(value);
+        if (source instanceof Expression.Concatenation text) {
+            return text.parts().stream().map(this::kind).anyMatch(BoundValue.Kind.UNIQUE::equals)
+                    ? BoundValue.Kind.UNIQUE
+                    : BoundValue.Kind.OTHER;
         }
-        return Optional.empty();
-    }
-
-    /** Returns the column that a row mapper such as {@code (row, n) -> row.getLong("id")} reads, or no valid label. */
-    private static String mapped(Expression.Call call) {
-        for (Expression argument : call.arguments()) {
-            if (argument instanceof Expression.Lambda lambda && lambda.expression()) {
-                List<Expression> parts = new ArrayList<>();
-                Trees.forEachExpression(lambda.body(), parts::add);
-                for (Expression part : parts) {
-                    if (parts.size() == 3
-                            && part instanceof Expression.Call read
-                            && QueryResults.readsColumn(read.name())) {
-                        return label(read);
-                    }
-                }
-            }
+        if (source instanceof Expression.New created && JavaTime.isTimeType(created.type())) {
+            return created.arguments().isEmpty()
+                    ? BoundValue.Kind.PRESENT_TIME
+                    : kind(created.arguments().get(0));
         }
-        return "";
-    }
-
-    private static String label(Expression.Call read) {
-        Expression first = read.arguments().isEmpty() ? read : read.arguments().get(0);
-        if (first instanceof Expression.Text text) {
-            return text.text().text().toLowerCase(Locale.ROOT);
+        if (!(source instanceof Expression.Call call)) {
+            return Trees.nameOf(source).equals("now") ? BoundValue.Kind.PRESENT_TIME : BoundValue.Kind.OTHER;
         }
-        return first instanceof Expression.Value number ? number.asWritten() : "";
+        if (JavaTime.readsClock(call.name())) {
+            return BoundValue.Kind.PRESENT_TIME;
+        }
+        if (JavaTime.convertsArgument(call.name()) && !call.arguments().isEmpty()) {
+            return kind(call.arguments().get(0));
+        }
+        if (JavaTime.convertsReceiver(call.name()) || call.name().equals("toString")) {
+            return call.receiver().map(this::kind).orElse(BoundValue.Kind.OTHER);
+        }
+        return call.name().equals("randomUUID") ? BoundValue.Kind.UNIQUE : BoundValue.Kind.OTHER;
     }
 
-    private Optional<BoundValue.Selected> selected(Result result, SqlUse write) {
-        List<SqlText> texts = executed.apply(result.query()).stream()
+    private Optional<BoundValue.Selected> selected(ResultColumns.Column column, List<Expression.Call> writes) {
+        List<SqlUse> uses = evaluated.executedBy(column.query());
+        List<SqlText> texts = uses.stream()
                 .flatMap(use -> Expansion.of(use.text()).stream())
                 .map(each -> each.atUse())
                 .toList();
-        List<Expression.Call> writes = variables
-                .calls()
-                .filter(call -> executed.apply(call).contains(write))
-                .toList();
-        boolean held = texts.size() == 1
+        boolean held = texts.stream().map(SqlText::text).distinct().count() == 1
                 && !writes.isEmpty()
-                && writes.stream()
-                        .allMatch(call ->
-                                new HeldLocks(variables, result.query(), call).holds(method, isTransactional()));
-        return held
-                ? Optional.of(
-                        parser.parse(texts.get(0)).resultColumn(result.column().orElse("1")))
-                : Optional.empty();
-    }
-
-    /** A proxy starts the transaction, so a private method, or a call from the same class, gets none of its own. */
-    private boolean isTransactional() {
-        List<Method> callers = new ArrayList<>(List.of(method));
-        for (Method other : type.methods()) {
-            Trees.forEachExpression(other, each -> {
-                if (each instanceof Expression.Call call
-                        && call.name().equals(method.name())
-                        && call.receiver()
-                                .map(target -> file.written(target.span()))
-                                .orElse("this")
-                                .equals("this")) {
-                    callers.add(other);
-                }
-            });
+                && writes.stream().allMatch(write -> transactions.holdsLocks(column.query(), write));
+        if (!held) {
+            return Optional.empty();
         }
-        return callers.stream()
-                .allMatch(each -> !each.isPrivate()
-                        && Stream.concat(each.annotations().stream(), type.annotations().stream())
-                                .filter(annotation -> annotation.is(Transactions.ANNOTATION))
-                                .findFirst()
-                                .filter(annotation -> Transactions.isRequiredBy(file.written(annotation.span())))
-                                .isPresent());
+        SqlText text = texts.get(0);
+        return Optional.of(new BoundValue.Selected(
+                evaluated.parse(text).tokens(),
+                column.label(),
+                uses.size() == 1 ? evaluated.bindings(uses.get(0), text) : token -> Optional.empty()));
     }
 }

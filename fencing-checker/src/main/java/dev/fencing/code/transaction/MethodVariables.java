@@ -1,10 +1,13 @@
 package dev.fencing.code.transaction;
 
+import dev.fencing.code.library.Transactions;
 import dev.fencing.code.scope.BodySyntax;
 import dev.fencing.code.scope.LocalVariable;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Field;
 import dev.fencing.code.tree.Method;
+import dev.fencing.code.tree.Parameter;
+import dev.fencing.code.tree.SourceFile;
 import dev.fencing.code.tree.Statement;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeDeclaration;
@@ -16,7 +19,7 @@ import java.util.stream.Stream;
 /** Resolves the variables of a method that have a single definition. */
 final class MethodVariables {
 
-    private static final Set<String> NUMBERS = Set.of("long", "int", "Long", "Integer");
+    private static final Set<String> IMMUTABLE = Set.of("long", "int", "Long", "Integer", "String", "UUID");
 
     private final BodySyntax scopes;
 
@@ -53,13 +56,44 @@ final class MethodVariables {
         return scopes.variable(name);
     }
 
-    /**
-     * Like {@link #source}, but stops at a variable that holds the result of a call, which another call need not
-     * repeat.
-     */
-    Expression definition(Expression value) {
-        Expression source = source(value);
-        return source instanceof Expression.Call && isStable(value) ? value : source;
+    BodySyntax syntax() {
+        return scopes;
+    }
+
+    /** Returns the only value that is added to a list which starts empty. */
+    Optional<Expression> onlyElement(LocalVariable list) {
+        List<Expression> changed = changes(list);
+        return list.initialValue().orElse(null) instanceof Expression.New created
+                        && created.arguments().stream().allMatch(Expression.Value.class::isInstance)
+                        && changed.size() == 1
+                        && changed.get(0) instanceof Expression.Call add
+                        && add.name().equals("add")
+                        && add.arguments().size() == 1
+                ? Optional.of(add.arguments().get(0))
+                : Optional.empty();
+    }
+
+    /** Whether a variable may keep its value from an earlier execution of the expression. */
+    boolean outlives(LocalVariable variable, Expression repeated) {
+        return scopes.nodes(Statement.Loop.class)
+                .map(Statement::span)
+                .anyMatch(loop -> loop.contains(repeated.span()) && !loop.contains(variable.span()));
+    }
+
+    /** Returns a name that two expressions share only if they have the same value. A parameter's is its own. */
+    String identity(Expression value, SourceFile file) {
+        Expression stable = value;
+        for (Optional<Expression> next = Optional.of(value); next.isPresent(); next = step(next.get())) {
+            stable = isStable(next.get()) ? next.get() : stable;
+        }
+        if (!isStable(stable)) {
+            return "@" + value.span();
+        }
+        LocalVariable variable = scopes.variable(Trees.root(stable)).orElseThrow();
+        boolean ofMethod = variable.declaration() instanceof Parameter
+                && scopes.inputOf(Trees.root(stable)).isEmpty();
+        return file.written(stable.span())
+                + (ofMethod ? "" : "@" + variable.span().start());
     }
 
     /** Follows local variables to the expression that gives them their value, or over which they iterate. */
@@ -97,14 +131,15 @@ final class MethodVariables {
                         && changed.size() == 1
                         && changed.get(0) instanceof Expression.Assignment assignment
                         && assignment.operator().equals("=")
-                        && scopes.nodes(Statement.Loop.class)
-                                .map(Statement::span)
-                                .noneMatch(loop -> loop.contains(assignment.span()) && !loop.contains(variable.span()))
+                        && !outlives(variable, assignment)
                 ? Optional.of(assignment.value())
                 : Optional.empty();
     }
 
-    /** Whether the expression is a numeric variable that is never reassigned, or an accessor of such an object. */
+    /**
+     * Whether the expression is a variable of an immutable type that is never reassigned, or an accessor of such an
+     * object.
+     */
     boolean isStable(Expression value) {
         boolean accessor = value instanceof Expression.Call call
                 && call.arguments().isEmpty()
@@ -113,7 +148,8 @@ final class MethodVariables {
                 .flatMap(scopes::variable)
                 .filter(variable -> !(variable.declaration() instanceof Field)
                         && changes(variable).isEmpty())
-                .filter(variable -> accessor || NUMBERS.contains(variable.type().name()))
+                .filter(variable ->
+                        accessor || IMMUTABLE.contains(variable.type().name()))
                 .isPresent();
     }
 
@@ -121,7 +157,13 @@ final class MethodVariables {
     Optional<LocalVariable> connection(Expression call) {
         Expression current = call;
         while (true) {
-            if (current instanceof Expression.Call chained && chained.receiver().isPresent() && !opens(chained)) {
+            if (current instanceof Expression.Call wrapper
+                    && Transactions.wraps(wrapper.name())
+                    && !wrapper.arguments().isEmpty()) {
+                current = wrapper.arguments().get(0);
+            } else if (current instanceof Expression.Call chained
+                    && chained.receiver().isPresent()
+                    && !opens(chained)) {
                 current = chained.receiver().get();
             } else if (step(current)
                     .filter(next -> !(next instanceof Expression.Call made && opens(made)))

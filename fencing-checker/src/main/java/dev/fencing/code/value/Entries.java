@@ -127,7 +127,7 @@ public final class Entries {
 
     /** Puts a value under an unknown one of these names. Equal predicates share one entry. */
     public Entries put(Predicate<String> names, Bound value) {
-        return edit(next -> next.nameless.merge(names, value, Entries::blur));
+        return inexact(names).edit(next -> next.nameless.merge(names, value.inexact(), Entries::blur));
     }
 
     /** Puts a value, but keeps the origin of the one that was put before. */
@@ -162,6 +162,11 @@ public final class Entries {
             next.values.replaceAll((name, value) -> replaced.test(name) ? value.unproved() : value);
             next.texts.keySet().removeIf(replaced);
         });
+    }
+
+    /** Keeps only the origins of some entries, and forgets their exact values. */
+    Entries inexact(Predicate<String> names) {
+        return edit(next -> next.values.replaceAll((name, value) -> names.test(name) ? value.inexact() : value));
     }
 
     /** Notes that any entry may have been added or replaced. */
@@ -203,7 +208,11 @@ public final class Entries {
             for (Entries side : List.of(this, other)) {
                 next.values.replaceAll((name, value) -> value.source() instanceof Source.Other
                                 && !value.source().equals(Lattice.NULL)
-                        ? value
+                        ? (side.find(name)
+                                        .filter(each -> !each.or(value).equals(value))
+                                        .isPresent()
+                                ? value.inexact()
+                                : value)
                         : side.find(name).map(value::or).orElse(value));
                 next.definite.retainAll(side.definite);
                 next.texts.keySet().removeIf(name -> side.values.containsKey(name) && !side.texts.containsKey(name));

@@ -122,6 +122,7 @@ public final class PositionalBindings {
         Stream<Bound> certain =
                 Stream.concat(known.stream(), Stream.ofNullable(computed.get(position))).reduce(Bound::or).stream();
         return known.filter(each -> each.source() instanceof Source.Other)
+                .map(each -> possible.isEmpty() && !computed.containsKey(position) ? each : each.inexact())
                 .or(() -> Stream.concat(certain, possible.stream())
                         .reduce((one, other) -> new Bound(Lattice.blur(one.source(), other.source()), one.at())));
     }

@@ -6,6 +6,7 @@ import dev.fencing.code.tree.Span;
 import dev.fencing.rule.Bindings;
 import dev.fencing.rule.parse.Placeholders;
 import dev.fencing.rule.parse.SqlParser;
+import dev.fencing.sql.BoundValue;
 import dev.fencing.table.TableName;
 import dev.fencing.text.Expansion;
 import dev.fencing.text.TextExpression;
@@ -24,8 +25,22 @@ import java.util.stream.Stream;
 /** One use of a SQL string, with the bindings that are recorded during evaluation. */
 public final class SqlUse {
 
-    /** A value that is bound, and the statement that binds it. */
-    public record Bound(Bindings.Source source, Span at) {
+    /**
+     * A value that is bound, and the statement that binds it.
+     *
+     * @param exact whether no other statement may bind the parameter
+     * @param constant the value, if every path binds the same constant
+     */
+    public record Bound(Bindings.Source source, Span at, boolean exact, Optional<BoundValue.Constant> constant) {
+
+        public Bound(Bindings.Source source, Span at) {
+            this(source, at, false, Optional.empty());
+        }
+
+        /** Returns this binding where another one may replace it. */
+        public Bound inexact() {
+            return new Bound(source, at);
+        }
 
         public Bound unproved() {
             return or(new Bound(new Bindings.Source.Unknown(), at));
@@ -36,7 +51,12 @@ public final class SqlUse {
             int order = Comparator.comparingInt((Bound each) -> Lattice.rank(each.source))
                     .thenComparingInt(each -> each.at.start())
                     .compare(this, next);
-            return order == 0 ? new Bound(Lattice.join(source, next.source), at) : order > 0 ? this : next;
+            Bound worse = order >= 0 ? this : next;
+            return new Bound(
+                    order == 0 ? Lattice.join(source, next.source) : worse.source,
+                    worse.at,
+                    exact && next.exact && at.equals(next.at),
+                    constant.equals(next.constant) ? constant : Optional.empty());
         }
     }
 
@@ -164,6 +184,11 @@ public final class SqlUse {
                     .map(bound -> bound.source() instanceof Bindings.Source.Claim)
                     .orElse(true)) {
                 bind(prefix + name, value);
+            } else if (named.get(prefix + name)
+                    .filter(bound -> !bound.equals(value))
+                    .isPresent()) {
+                named = named.put(
+                        prefix + name, named.get(prefix + name).orElseThrow().inexact());
             }
         }));
         positional.complete();
@@ -176,7 +201,9 @@ public final class SqlUse {
 
     public void bindAll(Value.Keyed source, String prefix) {
         sources.put(source, prefix);
-        Entries values = source.entries().withPrefix(prefix);
+        // Only the epoch of a bean is followed through every change.
+        Entries values = (source instanceof Value.Bean ? source.entries().inexact(any -> true) : source.entries())
+                .withPrefix(prefix);
         if (values.hasOthers()) {
             rebinding.open();
             mayRebind(name -> values.find(name)

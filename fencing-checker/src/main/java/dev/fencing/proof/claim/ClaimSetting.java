@@ -37,6 +37,10 @@ public record ClaimSetting(
         return new ClaimSetting(inClaimMethod, assignsInOrder, bound, earlier);
     }
 
+    public ClaimSetting asClaimMethod() {
+        return new ClaimSetting(true, assignsInOrder, bound, locks);
+    }
+
     Optional<BoundValue> boundTo(Term term) {
         if (term instanceof Term.Cast cast) {
             return boundTo(cast.value());
@@ -44,8 +48,8 @@ public record ClaimSetting(
         return term instanceof Term.Parameter parameter ? bound.apply(parameter.token()) : Optional.empty();
     }
 
-    /** Returns the setting of another statement, whose parameters have these values. */
-    static ClaimSetting of(Function<Token, Optional<BoundValue>> bound) {
+    /** Returns the setting of a statement whose parameters have these values. */
+    public static ClaimSetting of(Function<Token, Optional<BoundValue>> bound) {
         return new ClaimSetting(false, true, bound, List.of());
     }
 
@@ -66,7 +70,9 @@ public record ClaimSetting(
     boolean isPresentTime(Tokens expression) {
         return parameter(expression)
                 .filter(token -> PRESENT_TIME.matcher(token.value()).matches()
-                        || bound.apply(token).filter(BoundValue::presentTime).isPresent())
+                        || bound.apply(token)
+                                .filter(value -> value.kind() == BoundValue.Kind.PRESENT_TIME)
+                                .isPresent())
                 .isPresent();
     }
 

@@ -2,6 +2,7 @@ package dev.fencing.rule.check;
 
 import dev.fencing.proof.ProofRules;
 import dev.fencing.proof.claim.ClaimProof;
+import dev.fencing.proof.claim.ClaimSetting;
 import dev.fencing.proof.claim.ClaimVerdict;
 import dev.fencing.proof.fence.ClaimCheck;
 import dev.fencing.rule.WriteContext;
@@ -28,9 +29,10 @@ public final class UpdateCountRules {
 
     /** Whether the caller must test the update count. A non-job writer need not, because it is never fenced out. */
     public boolean matters(ParsedSql sql, WriteContext context) {
+        ParsedSql resolved = ConfiguredTables.resolve(sql, context.configuredTables(), declarations);
+        ClaimSetting setting = new ClaimStatements(declarations).setting(resolved, context);
         return anyWrite(
-                ConfiguredTables.resolve(sql, context.configuredTables(), declarations),
-                (write, table) -> context.nonJobReason(table).isEmpty() && matters(write, table));
+                resolved, (write, table) -> context.nonJobReason(table).isEmpty() && matters(write, table, setting));
     }
 
     /** Whether any statement writes a fenced table, including by a plain insert. */
@@ -45,7 +47,7 @@ public final class UpdateCountRules {
                         && test.test(toTable, known.table()));
     }
 
-    private boolean matters(Write.ToTable write, TableName table) {
+    private boolean matters(Write.ToTable write, TableName table, ClaimSetting setting) {
         if (declarations
                 .fenced(table)
                 .filter(fenced -> !fenced.hasEpochColumn())
@@ -61,7 +63,7 @@ public final class UpdateCountRules {
         }
         Optional<ClaimTable> claims = declarations.claim(table);
         return claims.isPresent()
-                && ClaimProof.judge(write, claims.get(), ProofRules.CODE) instanceof ClaimVerdict.Sound sound
+                && ClaimProof.judge(write, claims.get(), ProofRules.CODE, setting) instanceof ClaimVerdict.Sound sound
                 && sound.acknowledges();
     }
 }

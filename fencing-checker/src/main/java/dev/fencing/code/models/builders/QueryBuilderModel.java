@@ -94,7 +94,9 @@ public record QueryBuilderModel(MethodState body, Evaluator evaluator) implement
     Value onBuilding(Expression.Call call, Value.Building building, List<Operation> steps) {
         List<Expression> arguments = call.arguments();
         for (Operation step : steps) {
-            if (step instanceof Operation.Assigns) {
+            if (step instanceof Operation.Assigns && call.name().equals("setNull") && arguments.size() == 1) {
+                assign(building, fragment(arguments.get(0)), Fragment.of("NULL", call.span()), true);
+            } else if (step instanceof Operation.Assigns) {
                 assigned(arguments, building, call.span());
             } else if (step instanceof Operation.AddsColumns) {
                 List<Fragment> columns = fragments(arguments);
@@ -169,7 +171,7 @@ public record QueryBuilderModel(MethodState body, Evaluator evaluator) implement
     }
 
     /** {@code row(A, B)}, {@code List.of(A, B)} */
-    private static List<Expression> row(Expression expression) {
+    static List<Expression> row(Expression expression) {
         return expression instanceof Expression.Call call && ROWS.contains(call.name()) ? call.arguments() : List.of();
     }
 
@@ -237,7 +239,10 @@ public record QueryBuilderModel(MethodState body, Evaluator evaluator) implement
     Optional<Value> onColumn(Expression.Call call) {
         Optional<Expression> receiver = call.receiver();
         boolean compares = receiver.orElse(null) instanceof Expression.Select
-                && Libraries.ALL.onPart(call.name()).stream().anyMatch(Operation.Compares.class::isInstance);
+                && Libraries.ALL.onPart(call.name()).stream()
+                        .anyMatch(each -> each instanceof Operation.Compares
+                                || each instanceof Operation.Calculates
+                                || each instanceof Operation.TestsMembership);
         return compares && receiver.isPresent()
                 ? names().column(receiver.get()).flatMap(column -> onPart(call, column))
                 : Optional.empty();
@@ -259,6 +264,10 @@ public record QueryBuilderModel(MethodState body, Evaluator evaluator) implement
             return Optional.of(value(arguments.get(0)));
         } else if (operation instanceof Operation.Compares compares) {
             return Optional.of(compared(operands(receiver, arguments, true), compares, at));
+        } else if (operation instanceof Operation.Calculates calculates) {
+            return Optional.of(new BuilderTerms(this).calculated(receiver, arguments, calculates.operator(), at));
+        } else if (operation instanceof Operation.TestsMembership lists && receiver.isPresent()) {
+            return Optional.of(new BuilderTerms(this).listed(receiver.get(), arguments, lists.operator(), at));
         } else if (operation instanceof Operation.Combines combines) {
             return Optional.of(combined(operands(receiver, arguments, false), combines.joiner(), at));
         } else if (operation instanceof Operation.ConstantFragment says) {
@@ -285,7 +294,12 @@ public record QueryBuilderModel(MethodState body, Evaluator evaluator) implement
             return Fragment.unknown(at);
         }
         Fragment so = operands.get(0).then(" " + compares.operator() + " ", at);
-        return operands.size() < 2 ? so : so.then(operands.get(1));
+        return operands.size() < 2
+                ? so
+                : so.then(
+                        JooqQueryModel.isQuery(operands.get(1))
+                                ? operands.get(1).enclosed(at)
+                                : operands.get(1));
     }
 
     private static Fragment combined(List<Fragment> operands, String joiner, Span at) {
@@ -299,7 +313,7 @@ public record QueryBuilderModel(MethodState body, Evaluator evaluator) implement
         return all;
     }
 
-    private List<Fragment> fragments(List<Expression> expressions) {
+    List<Fragment> fragments(List<Expression> expressions) {
         List<Fragment> all = new ArrayList<>();
         for (Expression expression : expressions) {
             Optional<Fragment> column = names().column(expression);

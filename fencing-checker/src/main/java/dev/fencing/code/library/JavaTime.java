@@ -1,0 +1,39 @@
+package dev.fencing.code.library;
+
+import java.util.Set;
+
+/** The methods of the JDK that read the clock, or convert a point in time without moving it. */
+public final class JavaTime {
+
+    private static final Set<String> CLOCKS = Set.of("now", "currentTimeMillis", "instant", "millis");
+    private static final Set<String> OF_ARGUMENT = Set.of("from", "valueOf", "ofInstant", "ofEpochMilli");
+    private static final Set<String> OF_RECEIVER = Set.of(
+            "toEpochMilli",
+            "getEpochSecond",
+            "getTime",
+            "toInstant",
+            "atOffset",
+            "atZone",
+            "toLocalDateTime",
+            "toOffsetDateTime",
+            "truncatedTo");
+
+    private JavaTime() {}
+
+    public static boolean readsClock(String method) {
+        return CLOCKS.contains(method);
+    }
+
+    public static boolean convertsArgument(String method) {
+        return OF_ARGUMENT.contains(method);
+    }
+
+    public static boolean convertsReceiver(String method) {
+        return OF_RECEIVER.contains(method);
+    }
+
+    /** Whether the type's constructor takes the time, or reads the clock if it has no argument. */
+    public static boolean isTimeType(String written) {
+        return written.matches("(java\\.\\w+\\.)?(Date|Timestamp)");
+    }
+}

@@ -1,0 +1,64 @@
+package dev.fencing.code.models.builders;
+
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Span;
+import dev.fencing.code.value.Value.Fragment;
+import dev.fencing.sql.TokenKind;
+import dev.fencing.text.Expansion;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Renders the arithmetic and the value lists of a query builder. */
+record BuilderTerms(QueryBuilderModel builders) {
+
+    /** Renders {@code a.plus(b)} or {@code timestampAdd(a, b, unit)}. */
+    Fragment calculated(Optional<Fragment> receiver, List<Expression> arguments, String operator, Span at) {
+        List<Fragment> operands = Stream.concat(
+                        receiver.stream(), arguments.stream().map(this::amount))
+                .toList();
+        return operands.size() < 2
+                ? Fragment.unknown(at)
+                : operands.get(0)
+                        .then(" " + operator + " ", at)
+                        .then(operands.get(1))
+                        .enclosed(at);
+    }
+
+    /** A number stays a literal, so that its size and sign are known. */
+    private Fragment amount(Expression value) {
+        if (value instanceof Expression.Operation sign
+                && sign.operator().equals("-")
+                && sign.operands().size() == 1) {
+            return Fragment.of("-", value.span())
+                    .then(amount(sign.operands().get(0)))
+                    .enclosed(value.span());
+        }
+        Fragment fragment = builders.value(value);
+        boolean parameter = fragment.bound().size() == 1
+                && Expansion.only(fragment.text())
+                        .filter(text -> text.matches(":\\w+"))
+                        .isPresent();
+        return fragment.bound().values().stream()
+                .filter(any -> parameter)
+                .flatMap(bound -> bound.constant().stream())
+                .filter(constant -> constant.kind() == TokenKind.NUMBER)
+                .map(constant -> Fragment.of(constant.value(), value.span()))
+                .findFirst()
+                .orElse(fragment);
+    }
+
+    /** Renders {@code a.in(b, c)}, {@code a.in(List.of(b, c))} or {@code a.in(query)}. */
+    Fragment listed(Fragment operand, List<Expression> arguments, String operator, Span at) {
+        List<Expression> elements = arguments.size() == 1
+                        && !QueryBuilderModel.row(arguments.get(0)).isEmpty()
+                ? QueryBuilderModel.row(arguments.get(0))
+                : arguments;
+        return elements.isEmpty()
+                ? Fragment.unknown(at)
+                : operand.then(" " + operator + " ", at)
+                        .then(Fragment.listed(
+                                        elements.stream().map(builders::value).toList(), at)
+                                .enclosed(at));
+    }
+}

@@ -1,0 +1,146 @@
+package dev.fencing.code.summary;
+
+import dev.fencing.code.resolve.ProgramIndex;
+import dev.fencing.code.state.MethodState;
+import dev.fencing.code.transaction.LockedValues;
+import dev.fencing.code.tree.Expression;
+import dev.fencing.code.tree.Field;
+import dev.fencing.code.tree.TypeDeclaration;
+import dev.fencing.code.value.SqlUse;
+import dev.fencing.rule.check.ClaimStatements;
+import dev.fencing.rule.parse.ParsedSql;
+import dev.fencing.rule.parse.Placeholders;
+import dev.fencing.sql.BoundValue;
+import dev.fencing.sql.SqlText;
+import dev.fencing.sql.Token;
+import dev.fencing.sql.TokenKind;
+import dev.fencing.text.Expansion;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Describes the values of an evaluated method for the proofs about claim tables. */
+public final class ClaimValues implements LockedValues.Evaluated {
+
+    private final MethodState body;
+    private @Nullable LockedValues traced;
+
+    public ClaimValues(MethodState body) {
+        this.body = body;
+    }
+
+    /** Returns the analysis of the method's variables; empty for a member that is not a method with a body. */
+    public Optional<LockedValues> traced() {
+        if (traced == null) {
+            traced = body.place()
+                    .method()
+                    .filter(method -> method.body().isPresent())
+                    .map(method ->
+                            new LockedValues(body.file(), body.place().in().type(), method, this))
+                    .orElse(null);
+        }
+        return Optional.ofNullable(traced);
+    }
+
+    /** Returns the value of a parameter, which is identified as in {@link dev.fencing.rule.Bindings#boundTo}. */
+    public Optional<BoundValue> boundTo(SqlUse use, String name, int ordinal) {
+        List<Placeholders> forms = Expansion.of(use.text()).stream()
+                .map(each -> Placeholders.in(parse(each.atUse())))
+                .distinct()
+                .toList();
+        // With optional parts, only a name identifies a parameter.
+        if (forms.isEmpty() || (forms.size() > 1 && name.isEmpty())) {
+            return Optional.empty();
+        }
+        Placeholders all = forms.get(0);
+        return use.bound(name, ordinal, all).flatMap(bound -> {
+            // An array or list binds several parameters at one position in the source.
+            boolean alone = IntStream.range(0, all.count())
+                            .filter(other -> use.bound("", other, all)
+                                    .filter(each -> each.at().equals(bound.at()))
+                                    .isPresent())
+                            .count()
+                    <= 1;
+            Optional<BoundValue> value = traced().filter(any -> bound.exact() && alone)
+                    .flatMap(values -> values.argumentAt(bound.at()).map(argument -> values.of(argument, use)));
+            return bound.constant().isEmpty()
+                    ? value
+                    : Optional.of(value.orElseGet(() -> BoundValue.named("@" + bound.at() + ordinal))
+                            .with(bound.constant()));
+        });
+    }
+
+    @Override
+    public List<SqlUse> executedBy(Expression call) {
+        return body.executedBy(call).stream()
+                .map(MethodState.Execution::use)
+                .filter(SqlUse::isRun)
+                .distinct()
+                .toList();
+    }
+
+    @Override
+    public Function<Token, Optional<BoundValue>> bindings(SqlUse use, SqlText text) {
+        // Only constants matter, which also keeps queries that depend on each other from being traced in turn.
+        return ClaimStatements.bindings(
+                parse(text),
+                (name, ordinal) -> use.bound(name, ordinal, Placeholders.in(parse(text)))
+                        .filter(bound -> bound.constant().isPresent())
+                        .map(bound ->
+                                BoundValue.named("@" + bound.at() + ordinal).with(bound.constant())));
+    }
+
+    @Override
+    public Optional<BoundValue.Constant> constant(Expression value) {
+        if (value instanceof Expression.Call call && call.arguments().isEmpty()) {
+            return call.receiver()
+                    .filter(any -> call.name().equals("toString") || call.name().equals("name"))
+                    .flatMap(body.types()::field)
+                    .filter(known -> enumNames(known).contains(known.field().name()))
+                    .filter(known -> call.name().equals("name")
+                            || body.module()
+                                    .methods()
+                                    .of(known.in(), "toString")
+                                    .isEmpty())
+                    .map(known -> BoundValue.Constant.string(known.field().name()));
+        }
+        return body.types()
+                .field(value)
+                .filter(known -> known.field().isFinal())
+                .flatMap(known -> {
+                    List<String> names = enumNames(known);
+                    if (names.contains(known.field().name())) {
+                        return Optional.of(new BoundValue.Constant(
+                                TokenKind.STRING, known.field().name(), names));
+                    }
+                    return known.field().initializer().orElse(null) instanceof Expression.Value literal
+                            ? BoundValue.Constant.ofLiteral(literal.asWritten())
+                            : Optional.empty();
+                });
+    }
+
+    private static List<String> enumNames(ProgramIndex.KnownField known) {
+        TypeDeclaration type = known.in().type();
+        return type.fields().stream()
+                .filter(field -> type.kind() == TypeDeclaration.Kind.ENUM
+                        && field.type().equals(type.name())
+                        && field.initializer().orElse(null) instanceof Expression.New)
+                .map(Field::name)
+                .toList();
+    }
+
+    @Override
+    public Optional<TypeDeclaration> type(String written) {
+        return body.types()
+                .syntax()
+                .localType(written)
+                .or(() -> body.module().type(body.qualified(written)).map(ProgramIndex.Known::type));
+    }
+
+    @Override
+    public ParsedSql parse(SqlText text) {
+        return body.module().sql().parse(text);
+    }
+}

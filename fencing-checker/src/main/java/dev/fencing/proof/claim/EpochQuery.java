@@ -1,0 +1,94 @@
+package dev.fencing.proof.claim;
+
+import dev.fencing.proof.Term;
+import dev.fencing.proof.TermParser;
+import dev.fencing.sql.Token;
+import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.BooleanExpression;
+import dev.fencing.sql.syntax.Query;
+import dev.fencing.sql.syntax.Select;
+import dev.fencing.sql.syntax.SelectItem;
+import dev.fencing.sql.syntax.TableSource;
+import dev.fencing.table.ClaimTable;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A query that returns the epoch of a claim table.
+ *
+ * @param labels the labels and positions, counted from 1, of the result columns that are the epoch
+ * @param equalities the columns that it requires to equal a parameter
+ */
+public record EpochQuery(Kind kind, Set<String> labels, Map<String, Token> equalities) {
+
+    /** Where the epoch comes from. */
+    public enum Kind {
+        /** It names the epoch column. */
+        COLUMN,
+        /** It returns whole rows or entities. */
+        ROW,
+        /** It returns the last value that the session stored or drew from a sequence. */
+        SESSION
+    }
+
+    private static final Set<String> OF_SESSION = Set.of("last_insert_id", "currval", "lastval", "previous");
+
+    public static Optional<EpochQuery> of(Tokens statement, ClaimTable table) {
+        return Query.of(statement).branches().stream()
+                .flatMap(select -> of(select, table).stream())
+                .findFirst();
+    }
+
+    private static Optional<EpochQuery> of(Select select, ClaimTable table) {
+        Optional<TableSource> source = select.from().sources().stream()
+                .filter(each -> new QuerySource(each)
+                        .table()
+                        .filter(table.name()::matches)
+                        .isPresent())
+                .findFirst();
+        if (source.isEmpty()) {
+            boolean session = select.items().stream()
+                    .map(SelectItem::value)
+                    .anyMatch(value -> value.list().stream()
+                            .map(value::nameOf)
+                            .anyMatch(name -> OF_SESSION.contains(name) || name.startsWith("@")));
+            return Optional.of(new EpochQuery(Kind.SESSION, Set.of("1"), Map.of()))
+                    .filter(any -> session);
+        }
+        Set<String> labels = new HashSet<>();
+        boolean named = false;
+        boolean rows = false;
+        for (int i = 0; i < select.items().size(); i++) {
+            SelectItem item = select.items().get(i);
+            named |= item.value().list().stream().map(item.value()::nameOf).anyMatch(table.epochColumn()::equals);
+            rows |= item.isStar()
+                    || (item.column().isPresent()
+                            && item.column().equals(source.get().exposedName()));
+            if (item.column().equals(Optional.of(table.epochColumn()))) {
+                labels.add(String.valueOf(i + 1));
+                item.name().ifPresent(labels::add);
+            } else if (item.isStar()) {
+                labels.add(table.epochColumn());
+            }
+        }
+        return named || rows
+                ? Optional.of(new EpochQuery(named ? Kind.COLUMN : Kind.ROW, labels, equalities(select.where())))
+                : Optional.empty();
+    }
+
+    private static Map<String, Token> equalities(Tokens condition) {
+        Map<String, Token> found = new HashMap<>();
+        for (Tokens part : BooleanExpression.conjuncts(condition)) {
+            if (BooleanExpression.of(part, true) instanceof BooleanExpression.Comparison each
+                    && each.operator() == BooleanExpression.Operator.EQUAL
+                    && TermParser.read(each.left()) instanceof Term.Column column
+                    && TermParser.read(each.right()) instanceof Term.Parameter value) {
+                found.put(column.name(), value.token());
+            }
+        }
+        return found;
+    }
+}

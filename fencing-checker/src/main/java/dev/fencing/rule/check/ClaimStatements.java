@@ -1,0 +1,104 @@
+package dev.fencing.rule.check;
+
+import dev.fencing.proof.ProofRules;
+import dev.fencing.proof.claim.ClaimProof;
+import dev.fencing.proof.claim.ClaimSetting;
+import dev.fencing.proof.claim.ClaimVerdict;
+import dev.fencing.proof.claim.EpochQuery;
+import dev.fencing.proof.claim.Grant;
+import dev.fencing.rule.Bindings;
+import dev.fencing.rule.WriteContext;
+import dev.fencing.rule.context.ConfiguredTables;
+import dev.fencing.rule.context.DeclaredTables;
+import dev.fencing.rule.context.EpochBindings;
+import dev.fencing.rule.parse.ParsedSql;
+import dev.fencing.sql.BoundValue;
+import dev.fencing.sql.Token;
+import dev.fencing.sql.Tokens;
+import dev.fencing.table.Declarations;
+import dev.fencing.write.Target;
+import dev.fencing.write.Write;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Finds the correct claims in a SQL string, and the queries that return a claim table's epoch. */
+public record ClaimStatements(Declarations declarations) {
+
+    /**
+     * A statement that takes a row and raises its epoch.
+     *
+     * @param stored the values that it stores, by column
+     */
+    public record Claim(Grant grant, Map<String, BoundValue> stored) {}
+
+    /**
+     * A query of the epoch.
+     *
+     * @param required the values that it requires, by column
+     * @param givenEpoch whether it selects the row by its epoch, and so cannot return another one
+     */
+    public record Read(EpochQuery query, Map<String, BoundValue> required, boolean givenEpoch) {}
+
+    public List<Claim> claimsIn(ParsedSql written, WriteContext context) {
+        ParsedSql text = ConfiguredTables.resolve(written, context.configuredTables(), declarations);
+
+        ClaimSetting setting = setting(text, context).asClaimMethod();
+        List<Claim> claims = new ArrayList<>();
+        for (Write write : text.writes()) {
+            if (write instanceof Write.ToTable toTable && toTable.target().name() instanceof Target.Name.Known known) {
+                declarations
+                        .claim(known.table())
+                        .map(table -> ClaimProof.judge(toTable, table, ProofRules.CODE, setting))
+                        .flatMap(verdict ->
+                                verdict instanceof ClaimVerdict.Sound sound ? sound.grant() : Optional.empty())
+                        .ifPresent(grant -> claims.add(new Claim(grant, values(grant.stored(), setting))));
+            }
+        }
+        return claims;
+    }
+
+    public List<Read> readsIn(ParsedSql text, WriteContext context) {
+        ClaimSetting setting = setting(text, context);
+        BoundValue result = BoundValue.named("").with(text.resultColumn("1"));
+        Tokens query = ConfiguredTables.resolve(
+                        result, context.configuredTables(), new DeclaredTables(declarations), text.dialect())
+                .selected()
+                .orElseThrow()
+                .query();
+        return declarations.claims().stream()
+                .flatMap(table -> EpochQuery.of(query, table).stream()
+                        .map(found -> new Read(
+                                found,
+                                values(found.equalities(), setting),
+                                found.equalities().containsKey(table.epochColumn()))))
+                .toList();
+    }
+
+    /** Returns the setting that the bindings of a string give its statements. */
+    ClaimSetting setting(ParsedSql text, WriteContext context) {
+        Function<Token, Optional<BoundValue>> bound = bindings(text, context.values());
+
+        return ClaimSetting.of(token -> bound.apply(token)
+                .map(value -> ConfiguredTables.resolve(
+                        value, context.configuredTables(), new DeclaredTables(declarations), text.dialect()))
+                .or(() -> ClaimSetting.NONE.bound().apply(token)));
+    }
+
+    /** Looks up values by the parameter tokens of a string. */
+    public static Function<Token, Optional<BoundValue>> bindings(ParsedSql text, WriteContext.Values values) {
+        EpochBindings parameters = EpochBindings.of(text, Bindings.unknown());
+        WriteContext context = WriteContext.NONE.with(List.of(), values);
+        return token -> parameters.value(token, context);
+    }
+
+    private static Map<String, BoundValue> values(Map<String, Token> parameters, ClaimSetting setting) {
+        Map<String, BoundValue> values = new HashMap<>();
+        parameters.forEach(
+                (column, token) -> setting.bound().apply(token).ifPresent(value -> values.put(column, value)));
+        return values;
+    }
+}
