@@ -40,6 +40,14 @@ public record BoundValue(
      */
     public record Constant(TokenKind kind, String value, List<String> enumNames) {
 
+        public static Constant ofEnum(String name, List<String> allNames) {
+            return new Constant(TokenKind.STRING, name, allNames);
+        }
+
+        public boolean isNumber() {
+            return kind == TokenKind.NUMBER;
+        }
+
         public static Constant string(String value) {
             return new Constant(TokenKind.STRING, value, List.of());
         }

@@ -12,12 +12,9 @@ import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.rule.parse.Placeholders;
 import dev.fencing.sql.BoundValue;
 import dev.fencing.sql.SqlText;
-import dev.fencing.sql.Token;
-import dev.fencing.sql.TokenKind;
 import dev.fencing.text.Expansion;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -82,11 +79,14 @@ public final class ClaimValues implements LockedValues.Evaluated {
     }
 
     @Override
-    public Function<Token, Optional<BoundValue>> bindings(SqlUse use, SqlText text) {
+    public BoundValue.Selected resultColumn(List<SqlUse> uses, SqlText text, String label) {
         // Only constants matter, which also keeps queries that depend on each other from being traced in turn.
-        return ClaimStatements.bindings(
+        return ClaimStatements.resultColumn(
                 parse(text),
-                (name, ordinal) -> use.bound(name, ordinal, Placeholders.in(parse(text)))
+                label,
+                (name, ordinal) -> uses.get(0)
+                        .bound(name, ordinal, Placeholders.in(parse(text)))
+                        .filter(any -> uses.size() == 1)
                         .filter(bound -> bound.constant().isPresent())
                         .map(bound ->
                                 BoundValue.named("@" + bound.at() + ordinal).with(bound.constant())));
@@ -112,8 +112,8 @@ public final class ClaimValues implements LockedValues.Evaluated {
                 .flatMap(known -> {
                     List<String> names = enumNames(known);
                     if (names.contains(known.field().name())) {
-                        return Optional.of(new BoundValue.Constant(
-                                TokenKind.STRING, known.field().name(), names));
+                        return Optional.of(
+                                BoundValue.Constant.ofEnum(known.field().name(), names));
                     }
                     return known.field().initializer().orElse(null) instanceof Expression.Value literal
                             ? BoundValue.Constant.ofLiteral(literal.asWritten())
@@ -139,8 +139,7 @@ public final class ClaimValues implements LockedValues.Evaluated {
                 .or(() -> body.module().type(body.qualified(written)).map(ProgramIndex.Known::type));
     }
 
-    @Override
-    public ParsedSql parse(SqlText text) {
+    private ParsedSql parse(SqlText text) {
         return body.module().sql().parse(text);
     }
 }

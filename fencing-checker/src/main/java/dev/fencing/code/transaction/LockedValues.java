@@ -9,15 +9,12 @@ import dev.fencing.code.tree.Span;
 import dev.fencing.code.tree.Trees;
 import dev.fencing.code.tree.TypeDeclaration;
 import dev.fencing.code.value.SqlUse;
-import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.sql.BoundValue;
 import dev.fencing.sql.SqlText;
-import dev.fencing.sql.Token;
 import dev.fencing.text.Expansion;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
 /** Describes the values that a method binds, and traces them back to a query of the same method and transaction. */
 public final class LockedValues {
@@ -28,10 +25,8 @@ public final class LockedValues {
         /** Returns the statements that a call executes. */
         List<SqlUse> executedBy(Expression call);
 
-        /** Returns what is bound to each parameter of a statement. */
-        Function<Token, Optional<BoundValue>> bindings(SqlUse use, SqlText text);
-
-        ParsedSql parse(SqlText text);
+        /** Returns a result column of a query, with the constants that its uses bind. */
+        BoundValue.Selected resultColumn(List<SqlUse> uses, SqlText text, String label);
 
         /** Returns the value of an expression that names a constant. */
         Optional<BoundValue.Constant> constant(Expression value);
@@ -146,13 +141,6 @@ public final class LockedValues {
         boolean held = texts.stream().map(SqlText::text).distinct().count() == 1
                 && !writes.isEmpty()
                 && writes.stream().allMatch(write -> transactions.holdsLocks(column.query(), write));
-        if (!held) {
-            return Optional.empty();
-        }
-        SqlText text = texts.get(0);
-        return Optional.of(new BoundValue.Selected(
-                evaluated.parse(text).tokens(),
-                column.label(),
-                uses.size() == 1 ? evaluated.bindings(uses.get(0), text) : token -> Optional.empty()));
+        return held ? Optional.of(evaluated.resultColumn(uses, texts.get(0), column.label())) : Optional.empty();
     }
 }

@@ -88,8 +88,13 @@ public record ClaimStatements(Declarations declarations) {
                 .or(() -> ClaimSetting.NONE.bound().apply(token)));
     }
 
+    /** Returns a result column of a query whose parameters have these values. */
+    public static BoundValue.Selected resultColumn(ParsedSql query, String label, WriteContext.Values values) {
+        return new BoundValue.Selected(query.tokens(), label, bindings(query, values));
+    }
+
     /** Looks up values by the parameter tokens of a string. */
-    public static Function<Token, Optional<BoundValue>> bindings(ParsedSql text, WriteContext.Values values) {
+    private static Function<Token, Optional<BoundValue>> bindings(ParsedSql text, WriteContext.Values values) {
         EpochBindings parameters = EpochBindings.of(text, Bindings.unknown());
         WriteContext context = WriteContext.NONE.with(List.of(), values);
         return token -> parameters.value(token, context);

@@ -3,7 +3,7 @@ package dev.fencing.code.models.builders;
 import dev.fencing.code.tree.Expression;
 import dev.fencing.code.tree.Span;
 import dev.fencing.code.value.Value.Fragment;
-import dev.fencing.sql.TokenKind;
+import dev.fencing.sql.BoundValue;
 import dev.fencing.text.Expansion;
 import java.util.List;
 import java.util.Optional;
@@ -42,7 +42,7 @@ record BuilderTerms(QueryBuilderModel builders) {
         return fragment.bound().values().stream()
                 .filter(any -> parameter)
                 .flatMap(bound -> bound.constant().stream())
-                .filter(constant -> constant.kind() == TokenKind.NUMBER)
+                .filter(BoundValue.Constant::isNumber)
                 .map(constant -> Fragment.of(constant.value(), value.span()))
                 .findFirst()
                 .orElse(fragment);
