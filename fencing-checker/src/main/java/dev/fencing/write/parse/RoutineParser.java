@@ -63,6 +63,12 @@ final class RoutineParser {
             if (code.is(i, "TABLE")) {
                 return table(at, i);
             }
+            if ((code.is(i, "SOURCE") || code.is(i, "MODULE"))
+                    && code.isAny(i - 1, "JAVA", "MLE", "EXISTS")
+                    && bodyString(i) >= 0) {
+                OracleSourceBody.parse(context, code.get(bodyString(i)));
+                return skipStatement(at);
+            }
             if (code.is(i, "ALIAS")) {
                 return alias(at, i);
             }
