@@ -6,6 +6,7 @@ import dev.fencing.proof.OperandParser;
 import dev.fencing.proof.ProofRules;
 import dev.fencing.proof.Scope;
 import dev.fencing.proof.Term;
+import dev.fencing.proof.TermParser;
 import dev.fencing.proof.fence.Verdict.TokenUse;
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.syntax.BooleanExpression;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -150,7 +152,9 @@ public final class ClaimCheck {
             return new Flawed("does not require " + table.epochColumn() + " to equal the claim's epoch");
         }
         BooleanExpression where = BooleanExpression.of(select.where(), rules.pipesMayBeOr());
-        if (!table.keyColumns().stream().allMatch(column -> requiresOneValue(where, scope, column))) {
+        if (!table.keyColumns().stream()
+                .allMatch(column ->
+                        requiresOneValue(where, scope, column) || equalsFixedColumn(select.where(), scope, column))) {
             String hint = table.declaredKey().isEmpty() ? "; the option claimTables can declare another" : "";
             return new Flawed("does not select the job by its key (" + String.join(", ", table.keyColumns()) + hint
                     + "), so another job with the same epoch passes it");
@@ -162,6 +166,46 @@ public final class ClaimCheck {
                 select.locks().stream().anyMatch(lock -> lock.mode() == LockClause.Mode.KEY_SHARE)
                         ? "uses FOR KEY SHARE, which does not block a takeover"
                         : "does not lock the job's row, so the job can be taken over before the commit");
+    }
+
+    /** Whether the job's column must equal a column of the written row, which the write compares with a parameter. */
+    private boolean equalsFixedColumn(Tokens condition, Scope job, String column) {
+        Scope written = Scope.of(write, job.epoch(), Optional.empty(), List.of(), rules);
+        List<Tokens> own = write instanceof Write.Update update
+                        && update.others().isEmpty()
+                ? update.condition().parts()
+                : write instanceof Write.Delete delete && delete.others().isEmpty()
+                        ? delete.condition().parts()
+                        : List.of();
+        Set<String> fixed = own.stream()
+                .flatMap(ClaimCheck::equalities)
+                .flatMap(sides -> sides.get(0) instanceof Term.Column left
+                                && written.isTarget(left.qualifiers())
+                                && sides.get(1) instanceof Term.Parameter
+                        ? Stream.of(left.name())
+                        : Stream.empty())
+                .collect(Collectors.toSet());
+        return equalities(condition)
+                .anyMatch(sides -> sides.get(0) instanceof Term.Column key
+                        && job.isTarget(key.qualifiers())
+                        && key.name().equals(column)
+                        && sides.get(1) instanceof Term.Column outer
+                        && !job.isTarget(outer.qualifiers())
+                        && written.isTarget(outer.qualifiers())
+                        && fixed.contains(outer.name()));
+    }
+
+    /** Returns the two sides of each equality that a condition requires, in both orders. */
+    private static Stream<List<Term>> equalities(Tokens condition) {
+        return BooleanExpression.conjuncts(condition).stream().flatMap(part -> {
+            if (BooleanExpression.of(part, true) instanceof BooleanExpression.Comparison each
+                    && each.operator() == BooleanExpression.Operator.EQUAL) {
+                Term left = TermParser.read(each.left());
+                Term right = TermParser.read(each.right());
+                return Stream.of(List.of(left, right), List.of(right, left));
+            }
+            return Stream.empty();
+        });
     }
 
     /** Whether the condition holds for only one value of the column. */

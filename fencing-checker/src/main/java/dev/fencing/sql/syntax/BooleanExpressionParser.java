@@ -153,6 +153,11 @@ final class BooleanExpressionParser {
         }
         if (operator >= 0) {
             Optional<Operator> kind = operator(tokens.get(operator).value());
+            if (between < 0 && tokens.is(operator, "<=>")) {
+                // MySQL's spelling of IS NOT DISTINCT FROM.
+                return new BooleanExpression.Distinction(
+                        tokens.part(from, operator), tokens.part(operator + 1, to), true);
+            }
             if (between >= 0 || kind.isEmpty()) {
                 return opaque(from, to);
             }
