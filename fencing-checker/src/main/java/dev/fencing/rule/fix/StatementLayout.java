@@ -3,8 +3,8 @@ package dev.fencing.rule.fix;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.TokenCursor;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -16,26 +16,15 @@ final class StatementLayout {
     private static final List<String> BEHIND_WHERE = List.of("RETURNING", "ORDER", "LIMIT", "OPTION");
 
     private final Tokens statement;
-    private final int[] close;
+    private final TokenCursor cursor;
 
-    private StatementLayout(Tokens statement, int[] close) {
+    private StatementLayout(Tokens statement) {
         this.statement = statement;
-        this.close = close;
+        this.cursor = TokenCursor.of(statement);
     }
 
     static StatementLayout of(Tokens statement) {
-        int[] close = new int[statement.size()];
-        Arrays.fill(close, -1);
-        int[] open = new int[statement.size()];
-        int depth = 0;
-        for (int i = 0; i < close.length; i++) {
-            if (statement.is(i, "(") || statement.is(i, "CASE")) {
-                open[depth++] = i;
-            } else if ((statement.is(i, ")") || statement.is(i, "END")) && depth > 0) {
-                close[open[--depth]] = i;
-            }
-        }
-        return new StatementLayout(statement, close);
+        return new StatementLayout(statement);
     }
 
     Tokens tokens() {
@@ -64,12 +53,12 @@ final class StatementLayout {
 
     /** The token behind the one at {@code index}, or behind the parenthesis or CASE that begins there. */
     int next(int index) {
-        return close[index] > index ? close[index] + 1 : index + 1;
+        return cursor.next(index);
     }
 
     /** Where the parenthesis that opens at {@code index} closes; negative if none does. */
     int closing(int index) {
-        return index < close.length && statement.is(index, "(") ? close[index] : -1;
+        return statement.is(index, "(") ? cursor.closing(index) : -1;
     }
 
     /** The places of a word outside parentheses. */
