@@ -75,6 +75,15 @@ final class CompilationTest {
     }
 
     @Test
+    void anUnknownDialectFailsTheCompilation() {
+        assertThat(errors(List.of("-XepOpt:Fencing:Dialect=postgres"), List.of(), new Source("A", "class A {}")))
+                .singleElement()
+                .asString()
+                .startsWith("Fencing: The option -XepOpt:Fencing:Dialect is invalid. Unknown dialect 'postgres'")
+                .contains("postgresql");
+    }
+
+    @Test
     void aTableThatIsMisspeltFailsTheCompilationWithOneSentence() {
         assertThat(errors(
                         List.of("-XepOpt:Fencing:Tables=inventory:writer_epoch:STRIKT"),

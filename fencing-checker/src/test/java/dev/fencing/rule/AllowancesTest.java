@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A comment directly before a statement allows what it says, and nothing else. */
+/** An allowance comment covers the named tables in the next statement, and nothing else. */
 final class AllowancesTest {
 
     private static final String WRITE = "UPDATE inventory SET quantity = 0;\n";
@@ -41,25 +41,25 @@ final class AllowancesTest {
     }
 
     @Test
-    void itCoversTheNextStatementOnly() {
+    void coversOnlyTheNextStatement() {
         assertThat(postgresql.script("-- fencing:allow inventory because stock take\n" + WRITE + WRITE))
                 .containsExactly("3 MissingEpochPredicate inventory");
     }
 
     @Test
-    void otherCommentsMayStandBetween() {
+    void otherCommentsMayPrecedeTheStatement() {
         assertThat(postgresql.script("-- fencing:allow inventory because stock take\n-- by hand\n\n" + WRITE))
                 .isEmpty();
     }
 
     @Test
-    void itCoversOnlyItsTables() {
+    void coversOnlyTheNamedTables() {
         assertThat(postgresql.script("-- fencing:allow report_line because stock take\n" + WRITE))
                 .containsExactly("1 UnusedAllowance report_line", "2 MissingEpochPredicate inventory");
     }
 
     @Test
-    void behindItsStatementItIsReportedInThePlaceOfTheWrite() {
+    void allowanceAfterItsStatementIsReportedInsteadOfTheWrite() {
         assertThat(postgresql.script(
                         "UPDATE inventory SET quantity = 0; -- fencing:allow inventory because x\nSELECT 1;"))
                 .containsExactly("1 InvalidAllowance inventory");
@@ -70,7 +70,7 @@ final class AllowancesTest {
     }
 
     @Test
-    void aFileIsAllowedFromItsTop() {
+    void fileAllowanceMustBeAtTheTop() {
         assertThat(postgresql.script("-- fencing:allow-file inventory because empty database\n" + WRITE + WRITE))
                 .isEmpty();
         assertThat(postgresql.script("SELECT 1;\n-- fencing:allow-file inventory because empty database\n" + WRITE))
@@ -78,7 +78,7 @@ final class AllowancesTest {
     }
 
     @Test
-    void inABodyItCoversTheNextStatementOfTheBody() {
+    void insideARoutineCoversTheNextStatementOfTheBody() {
         assertThat(postgresql.script("""
                 CREATE FUNCTION f() RETURNS void LANGUAGE plpgsql AS $$ BEGIN
                   -- fencing:allow inventory because stock take
@@ -89,7 +89,7 @@ final class AllowancesTest {
     }
 
     @Test
-    void beforeARoutineItCoversAllOfIt() {
+    void beforeARoutineCoversTheWholeBody() {
         assertThat(postgresql.script("""
                 -- fencing:allow inventory because stock take
                 CREATE FUNCTION f() RETURNS void LANGUAGE plpgsql AS $$ BEGIN

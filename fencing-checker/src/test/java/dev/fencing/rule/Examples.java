@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Given these tables and this SQL, these findings: each as {@code line rule table}. */
+/** Checks example SQL, and formats each finding as {@code line rule table}. */
 final class Examples {
 
     static final LocalDate TODAY = LocalDate.of(2026, 6, 1);
@@ -23,7 +23,7 @@ final class Examples {
         this.dialect = dialect;
     }
 
-    /** {@code inventory} and {@code report_line} are fenced, {@code jobs} is the arbiter. */
+    /** {@code inventory} and {@code report_line} are fenced tables, and {@code jobs} is the claim table. */
     static Examples in(String dialect) {
         return in(
                 dialect, "inventory:writer_epoch:STRICT,report_line:writer_epoch:REENTRANT", "jobs:lease_epoch:status");

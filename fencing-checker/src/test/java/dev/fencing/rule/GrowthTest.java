@@ -13,11 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Time grows as the text does, whatever is repeated in it. What is counted is the time of this thread on the processor,
- * so that a busy machine changes nothing: sixteen times the text takes about sixteen times as long, and takes 256 times
- * as long where each piece is read once for each other one.
- */
+/** The running time is linear in the length of the text: 16 times the text takes about 16 times as long, whereas a quadratic algorithm would take 256 times. It measures the thread's CPU time, so a busy machine does not affect it. */
 class GrowthTest {
 
     private static final int SHORT = 10_000;
@@ -25,7 +21,7 @@ class GrowthTest {
     private static final int MOST_GROWTH = 4 * TIMES;
     private static final int TRIES = 4;
 
-    /** Below it the clock and the compiler are measured, not the reading. */
+    /** Shorter times measure the clock and the JIT compiler instead of the check. */
     private static final long LEAST_NANOSECONDS = 3_000_000;
 
     private static final FenceChecker CHECKER = new FenceChecker(
@@ -56,7 +52,7 @@ class GrowthTest {
                 "sqlserver||EXEC('DELETE FROM inventory WHERE a = ''b'); |",
             })
     @Tag("long")
-    void timeGrowsAsTheTextDoes(String dialect, String head, String piece, String tail) {
+    void timeIsLinearInTheLengthOfTheText(String dialect, String head, String piece, String tail) {
         long small = shortest(source(dialect, head, piece, tail, SHORT));
         long large = shortest(source(dialect, head, piece, tail, SHORT * TIMES));
 
@@ -65,7 +61,7 @@ class GrowthTest {
 
     @ParameterizedTest
     @CsvSource({"1", "2000"})
-    void aLongTextIsNotReadForEachPlaceThatRunsIt(int runs) {
+    void longDynamicSqlIsNotParsedForEachExecution(int runs) {
         String text = "DECLARE @s varchar(max) = 'DELETE FROM inventory WHERE " + "a = 1 OR ".repeat(20_000) + "a = 1';"
                 + " EXEC(@s);".repeat(runs);
 

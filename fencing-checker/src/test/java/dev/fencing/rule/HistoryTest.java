@@ -5,10 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.fencing.schema.Schema;
 import org.junit.jupiter.api.Test;
 
-/**
- * Migrations are read in their order; what counts depends on what came before, and of what lives on, on what comes
- * after.
- */
+/** Migrations are checked in order. Routines, triggers and constraints are checked in their final state. */
 final class HistoryTest {
 
     private static final String CREATE =
@@ -20,13 +17,13 @@ final class HistoryTest {
     private final Examples postgresql = Examples.in("postgresql");
 
     @Test
-    void protectionBeginsAtTheEndOfTheMigrationThatGivesTheEpochColumn() {
+    void protectionStartsAfterTheMigrationThatAddsTheEpochColumn() {
         assertThat(postgresql.history(UNFENCED + WRITE, WRITE, WRITE + FENCE + WRITE, WRITE))
                 .containsExactly("V4 1 MissingEpochPredicate inventory");
     }
 
     @Test
-    void aRenamedColumnGivesTheEpochColumnToo() {
+    void renamingAColumnToTheEpochColumnStartsProtection() {
         assertThat(postgresql.history(
                         "CREATE TABLE inventory (sku text, version bigint NOT NULL);",
                         WRITE + "ALTER TABLE inventory RENAME COLUMN version TO writer_epoch;",
@@ -35,13 +32,13 @@ final class HistoryTest {
     }
 
     @Test
-    void aColumnThatABlockAddsIsGiven() {
+    void epochColumnAddedInABlockStartsProtection() {
         assertThat(postgresql.history(UNFENCED, "DO $$ BEGIN " + FENCE + " END $$;", WRITE))
                 .containsExactly("V3 1 MissingEpochPredicate inventory");
     }
 
     @Test
-    void aTableThatNeverGetsItsColumnIsReportedWhereItIsCreatedAndItsWritesCountFromTheStart() {
+    void missingEpochColumnIsReportedAtCreationAndAllWritesAreChecked() {
         assertThat(postgresql.history(UNFENCED + "\n" + WRITE, WRITE))
                 .containsExactly(
                         "V1 1 EpochColumnMissing inventory",
@@ -50,12 +47,12 @@ final class HistoryTest {
     }
 
     @Test
-    void aTableThatWasThereBeforeTheFirstMigrationIsProtectedFromTheStart() {
+    void preexistingTableIsProtectedFromTheStart() {
         assertThat(postgresql.history(WRITE)).containsExactly("V1 1 MissingEpochPredicate inventory");
     }
 
     @Test
-    void aClaimTableIsHeldToItsRulesFromTheEndOfTheMigrationThatGivesItsCounter() {
+    void claimRulesApplyAfterTheMigrationThatAddsTheCounter() {
         assertThat(postgresql.history(
                         "CREATE TABLE jobs (id bigint PRIMARY KEY, status text);",
                         "UPDATE jobs SET status = 'done' WHERE id = 1;",
@@ -65,7 +62,7 @@ final class HistoryTest {
     }
 
     @Test
-    void aRoutineMadeBeforeProtectionIsReportedWhereItIsDefined() {
+    void routineCreatedBeforeProtectionIsReportedAtItsDefinition() {
         String routine = "CREATE FUNCTION zero() RETURNS void LANGUAGE sql AS $$ UPDATE inventory SET quantity = 0 $$;";
         assertThat(postgresql.history(UNFENCED + "\n" + routine, FENCE))
                 .containsExactly("V1 2 MissingEpochPredicate inventory");
@@ -79,7 +76,7 @@ final class HistoryTest {
     }
 
     @Test
-    void anotherFunctionOfTheSameNameMendsNothing() {
+    void anOverloadDoesNotReplaceAnUnfencedFunction() {
         assertThat(
                         postgresql.history(
                                 CREATE,
@@ -89,14 +86,14 @@ final class HistoryTest {
     }
 
     @Test
-    void aRoutineThatWasCalledBeforeItWasDroppedHasWritten() {
+    void droppedRoutineIsReportedIfItWasCalled() {
         String routine = "CREATE FUNCTION zero() RETURNS void LANGUAGE sql AS $$ UPDATE inventory SET quantity = 0 $$;";
         assertThat(postgresql.history(CREATE, routine + "SELECT zero(); DROP FUNCTION zero();"))
                 .containsExactly("V2 1 MissingEpochPredicate inventory");
     }
 
     @Test
-    void aTriggerCountsUntilALaterMigrationDropsIt() {
+    void triggerIsReportedUnlessALaterMigrationDropsIt() {
         String function = """
                 CREATE FUNCTION taken() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
                   UPDATE inventory SET quantity = quantity - NEW.amount WHERE sku = NEW.sku; RETURN NEW;
@@ -111,7 +108,7 @@ final class HistoryTest {
     }
 
     @Test
-    void aCascadeCountsUntilALaterMigrationDropsItsConstraint() {
+    void cascadeIsReportedUnlessALaterMigrationDropsIt() {
         String key = "ALTER TABLE inventory ADD FOREIGN KEY (sku) REFERENCES product (sku) ON DELETE CASCADE;";
         assertThat(postgresql.history(UNFENCED, key, FENCE)).containsExactly("V2 1 IndirectWrite inventory");
         assertThat(postgresql.history(
@@ -120,7 +117,7 @@ final class HistoryTest {
     }
 
     @Test
-    void aNullableEpochColumnCountsUntilALaterMigrationMendsIt() {
+    void nullableEpochColumnIsReportedUnlessALaterMigrationFixesIt() {
         String nullable = "ALTER TABLE inventory ADD COLUMN writer_epoch bigint;";
         assertThat(postgresql.history(UNFENCED, nullable)).containsExactly("V2 1 EpochColumnNullable inventory");
         assertThat(postgresql.history(
@@ -167,7 +164,7 @@ final class HistoryTest {
     }
 
     @Test
-    void partitionsAndChildrenAreTheTable() {
+    void partitionsAndChildTablesAreProtected() {
         assertThat(postgresql.history(
                         CREATE,
                         "CREATE TABLE inventory_eu PARTITION OF inventory FOR VALUES IN ('eu');"
@@ -181,7 +178,7 @@ final class HistoryTest {
     }
 
     @Test
-    void aTableIsRebuiltUnderAnotherNameAndTakesTheOldOnesPlace() {
+    void replacementTableIsCheckedAsTheDeclaredTable() {
         assertThat(Examples.in("sqlite").history(CREATE, """
                                 CREATE TABLE inventory_new (sku text PRIMARY KEY, quantity int NOT NULL, note text,
                                   writer_epoch bigint NOT NULL DEFAULT 0);
@@ -217,7 +214,7 @@ final class HistoryTest {
     }
 
     @Test
-    void anEpochColumnMayGrowAndMayNotShrinkOrGo() {
+    void epochColumnMayBeWidenedButNotNarrowedOrDropped() {
         String small = "CREATE TABLE inventory (sku text, writer_epoch int NOT NULL DEFAULT 0);";
         assertThat(postgresql.history(small, "ALTER TABLE inventory ALTER COLUMN writer_epoch TYPE bigint;"))
                 .isEmpty();
@@ -240,7 +237,7 @@ final class HistoryTest {
     }
 
     @Test
-    void whatTheMigrationsTeachHelpsToReadScriptsAndJava() {
+    void schemaFromMigrationsAppliesToScriptsAndJava() {
         Schema schema = postgresql
                 .checker()
                 .schemaAfter(postgresql.migrations(

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** In Java it matters where a text stands, and what is bound to its parameters. */
+/** The findings for a Java string depend on its enclosing method and on the values bound to it. */
 final class JavaTextTest {
 
     private static final String FENCED =
@@ -21,7 +21,7 @@ final class JavaTextTest {
     private final Examples postgresql = Examples.in("postgresql");
 
     @Test
-    void outsideAFencedWriteMethodNoWriteIsRight() {
+    void everyWriteOutsideAFencedWriteMethodIsReported() {
         assertThat(postgresql.java(outside(), FENCED)).containsExactly("1 UnfencedWrite inventory");
         assertThat(postgresql.java(outside(), "UPDATE product SET title = ?")).isEmpty();
         assertThat(postgresql.java(outside(), "SELECT quantity FROM inventory")).isEmpty();
@@ -39,7 +39,7 @@ final class JavaTextTest {
     }
 
     @Test
-    void aTableWithARepositoryIsWrittenThereOnly() {
+    void onlyTheDeclaredRepositoryMayWriteItsTable() {
         FencedTable table = new FencedTable(
                 TableName.of("inventory"),
                 "writer_epoch",
@@ -66,14 +66,14 @@ final class JavaTextTest {
     }
 
     @Test
-    void anAcknowledgementMustCarryTheClaimsTokenToo() {
+    void acknowledgementMustBindTheClaimsEpoch() {
         String complete = "UPDATE jobs SET status = 'done' WHERE id = ? AND lease_epoch = ?";
         assertThat(postgresql.java(bound("id", "token"), complete)).isEmpty();
         assertThat(postgresql.java(bound("id", "attempt"), complete)).containsExactly("1 EpochNotFromClaim jobs");
     }
 
     @Test
-    void onceAModuleHasAClaimStatementMethodNoClaimStandsElsewhere() {
+    void claimsOutsideClaimStatementMethodsAreReportedIfTheModuleHasOne() {
         String claim =
                 "UPDATE jobs SET status = 'claimed', lease_epoch = lease_epoch + 1 WHERE id = ? AND status = 'ready'";
         assertThat(postgresql.java(claims(true, true), claim)).isEmpty();
@@ -82,7 +82,7 @@ final class JavaTextTest {
     }
 
     @Test
-    void aSentenceIsNoStatement() {
+    void englishSentencesAreIgnored() {
         JavaPlace label = new JavaPlace(new Permission.None(), false, false, false, Bindings.unknown());
         assertThat(postgresql.java(label, "Update inventory before closing")).isEmpty();
         assertThat(postgresql.java(label, "Delete from inventory everything that is old"))
@@ -98,19 +98,19 @@ final class JavaTextTest {
     }
 
     @Test
-    void textOfWhichTheVerbIsMissingIsUnverifiable() {
+    void sqlWithAnUnknownVerbIsUnverifiable() {
         assertThat(postgresql.java(outside(), "§")).containsExactly("1 UnverifiableSql");
         assertThat(postgresql.java(outside(), "SELECT § FROM product")).isEmpty();
     }
 
     @Test
-    void anInsertInJavaCarriesTheToken() {
+    void insertInJavaMustStoreTheEpoch() {
         assertThat(postgresql.java(inside("inventory"), "INSERT INTO inventory (sku, quantity) VALUES (?, 0)"))
                 .containsExactly("1 EpochNotAdvanced inventory");
     }
 
     @Test
-    void aMappersStatementIsHeldToItsMethodWhereThatIsKnown() {
+    void mapperStatementIsCheckedWithItsMethodIfAvailable() {
         assertThat(postgresql.mapper(Optional.of(outside()), FENCED)).containsExactly("1 UnfencedWrite inventory");
         assertThat(postgresql.mapper(Optional.empty(), FENCED)).isEmpty();
         assertThat(postgresql.mapper(Optional.empty(), "INSERT INTO inventory (sku) VALUES (#{sku})"))

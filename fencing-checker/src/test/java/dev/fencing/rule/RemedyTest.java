@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** A message shows the statement as it should be, in the writing of its author. */
+/** A fix shows the corrected statement in the author's formatting. */
 final class RemedyTest {
 
     private final Examples postgresql = Examples.in("postgresql");
@@ -20,7 +20,7 @@ final class RemedyTest {
     }
 
     @Test
-    void theLinesOfTheAuthorStay() {
+    void fixKeepsTheLineBreaks() {
         assertThat(fix(postgresql, """
                 SELECT 1;
                   UPDATE inventory
@@ -42,7 +42,7 @@ final class RemedyTest {
     }
 
     @Test
-    void theTokenIsWrittenAsTheOtherPlaceholdersAre() {
+    void epochParameterUsesTheStyleOfTheOtherParameters() {
         assertThat(fix(postgresql, "DELETE FROM inventory WHERE sku = ?;")).endsWith("writer_epoch < ?");
         assertThat(fix(postgresql, "DELETE FROM inventory WHERE sku = $1;")).endsWith("writer_epoch < $2");
         assertThat(fix(postgresql, "DELETE FROM inventory WHERE sku = #{sku};")).endsWith("writer_epoch < #{epoch}");
@@ -53,7 +53,7 @@ final class RemedyTest {
     }
 
     @Test
-    void aValueThatIsNoTokenGivesWayToIt() {
+    void fixReplacesAValueThatIsNotTheEpoch() {
         assertThat(
                         fix(
                                 postgresql,
@@ -85,7 +85,7 @@ final class RemedyTest {
     }
 
     @Test
-    void anOracleMergeAsksBehindItsBranch() {
+    void oracleMergeGetsItsConditionAfterTheBranch() {
         assertThat(fix(Examples.in("oracle"), """
                 MERGE INTO inventory t USING delivery s ON (t.sku = s.sku AND s.id = :delivery)
                 WHEN MATCHED THEN UPDATE SET t.quantity = s.quantity
@@ -94,19 +94,19 @@ final class RemedyTest {
     }
 
     @Test
-    void anAcknowledgementCarriesTheEpochOfItsClaim() {
+    void acknowledgementGetsTheEpochPredicate() {
         assertThat(fix(postgresql, "UPDATE jobs SET status = 'done' WHERE id = :job;"))
                 .isEqualTo("UPDATE jobs SET status = 'done' WHERE id = :job AND lease_epoch = :epoch");
     }
 
     @Test
-    void anAcknowledgementOfNoJobInParticularIsToldToNameOne() {
+    void fixSuggestsAKeyForAnAcknowledgementWithoutACondition() {
         assertThat(fix(postgresql, "UPDATE jobs SET status = 'done', result = :result;"))
                 .isEqualTo("Select the job by key and epoch: WHERE <its key> AND lease_epoch = :epoch");
     }
 
     @Test
-    void aClaimCountsAndGivesTheEpochBackWithTheRest() {
+    void fixedClaimIncrementsAndReturnsTheEpoch() {
         assertThat(fix(postgresql, """
                 WITH due AS (SELECT id FROM jobs WHERE status = 'new' LIMIT 9 FOR UPDATE SKIP LOCKED)
                 UPDATE jobs j SET (status, worker) = ('claimed', :me) FROM due WHERE j.id = due.id RETURNING j.id;
@@ -136,7 +136,7 @@ final class RemedyTest {
     }
 
     @Test
-    void anUpsertOfAJobCountsFromTheRowThatIsThere() {
+    void fixedUpsertIncrementsTheEpochOfTheExistingRow() {
         assertThat(fix(postgresql, """
                 INSERT INTO jobs (id, status) VALUES (:id, 'claimed')
                 ON CONFLICT (id) DO UPDATE SET status = 'claimed' WHERE jobs.status = 'new' RETURNING id;
@@ -148,7 +148,7 @@ final class RemedyTest {
     }
 
     @Test
-    void theEditsOfTheFileMakeTheStatementThatIsShown() {
+    void editsProduceTheSuggestedStatement() {
         String script = "SELECT 1;\nDELETE FROM inventory WHERE sku = :a OR sku = :b; -- both\n";
         Finding finding = postgresql.scriptResult(script).findings().get(0);
         assertThat(Edit.apply(script, finding.edits()))
@@ -156,7 +156,7 @@ final class RemedyTest {
     }
 
     @Test
-    void aScriptThatNobodyBindsAnythingToIsToldToStopTheWorkers() {
+    void fixForAScriptWithoutParametersSuggestsStoppingTheWorkers() {
         Finding finding = postgresql
                 .scriptResult("UPDATE inventory SET quantity = 0;")
                 .findings()
@@ -193,7 +193,7 @@ final class RemedyTest {
     }
 
     @Test
-    void aRoutineWithoutATokenIsToldToTakeOne() {
+    void fixSuggestsAnEpochParameterForARoutine() {
         assertThat(fix(postgresql, """
                 CREATE FUNCTION take(p_sku text) RETURNS void LANGUAGE sql AS $$
                   DELETE FROM inventory WHERE sku = p_sku;
@@ -213,7 +213,7 @@ final class RemedyTest {
     }
 
     @Test
-    void aTriggerIsToldOfTheSessionsEpochWhereItCanReadIt() {
+    void fixForATriggerSuggestsTheSessionEpochIfTheDialectHasOne() {
         String trigger = "CREATE TRIGGER t AFTER DELETE ON item FOR EACH ROW UPDATE inventory SET quantity = 0;";
 
         assertThat(fix(Examples.in("mysql"), trigger)).isEqualTo("Write inventory from the code that holds the claim.");
@@ -222,7 +222,7 @@ final class RemedyTest {
     }
 
     @Test
-    void aViewThatHidesTheEpochIsToBePassedByOrToShowIt() {
+    void fixSuggestsBypassingAViewOrExposingItsEpoch() {
         CheckResult result = postgresql
                 .checker()
                 .history(postgresql.migrations(
@@ -240,8 +240,8 @@ final class RemedyTest {
     }
 
     @Test
-    void whatNoChangeOfTheStatementMendsIsAdvice() {
-        // Oracle binds by position: one more :2 in the text would be one value too few behind USING.
+    void fixGivesInstructionsIfNoEditHelps() {
+        // Oracle binds by position, so a second :2 in the text would need another value after USING.
         Finding finding = Examples.in("oracle").scriptResult("""
                         CREATE PROCEDURE p (sku VARCHAR2) AS BEGIN
                           EXECUTE IMMEDIATE 'UPDATE inventory SET quantity = 0 WHERE sku = :1' USING sku;

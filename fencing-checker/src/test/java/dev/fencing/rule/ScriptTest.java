@@ -5,13 +5,13 @@ import static org.assertj.core.groups.Tuple.tuple;
 
 import org.junit.jupiter.api.Test;
 
-/** A script has no history: every write in it counts, and one write gives one finding. */
+/** A script has no migration history, so every write is checked. Each write has at most one finding. */
 final class ScriptTest {
 
     private final Examples postgresql = Examples.in("postgresql");
 
     @Test
-    void aWriteIsNamedByTheFirstRuleThatApplies() {
+    void onlyTheFirstApplicableRuleIsReported() {
         assertThat(postgresql.script("""
                 UPDATE inventory SET quantity = 0;
                 DELETE FROM inventory WHERE writer_epoch < 42;
@@ -29,7 +29,7 @@ final class ScriptTest {
     }
 
     @Test
-    void everyWriteToADeclaredTableIsOnTheMapRightOrWrong() {
+    void everyWriteToADeclaredTableIsListedWithItsStatus() {
         CheckResult result = postgresql.scriptResult("""
                 UPDATE inventory SET quantity = 0, writer_epoch = :e WHERE writer_epoch < :e;
                 DELETE FROM inventory;
@@ -45,7 +45,7 @@ final class ScriptTest {
     }
 
     @Test
-    void anEpochSetByHandIsAResetUnlessTheOtherSideIsSetWithIt() {
+    void settingEpochsIsAResetUnlessTheCounterIsSetToo() {
         assertThat(postgresql.script("UPDATE inventory SET writer_epoch = 0;"))
                 .containsExactly("1 EpochReset inventory");
         assertThat(postgresql.script("UPDATE jobs SET lease_epoch = 0;")).containsExactly("1 EpochReset jobs");
@@ -58,7 +58,7 @@ final class ScriptTest {
     }
 
     @Test
-    void anInstallScriptMayDropATableThatItCreatesAnewWithItsEpochColumn() {
+    void scriptMayDropATableThatItRecreatesWithTheEpochColumn() {
         String anew = "CREATE TABLE inventory (sku text, writer_epoch bigint NOT NULL DEFAULT 0);";
         assertThat(postgresql.script("DROP TABLE IF EXISTS inventory;" + anew)).isEmpty();
         assertThat(postgresql.script("DROP TABLE IF EXISTS inventory;\nCREATE TABLE inventory (sku text);"))
@@ -68,7 +68,7 @@ final class ScriptTest {
     }
 
     @Test
-    void aNameOfWhichPartIsMissingMayBeATableThatBeginsAndEndsSo() {
+    void partlyUnknownNameMatchesTablesByPrefixAndSuffix() {
         Examples quartz = Examples.in("postgresql", "qrtz_triggers:epoch:STRICT,orders:epoch:STRICT", "");
         assertThat(quartz.script("DELETE FROM §TRIGGERS;")).containsExactly("1 UnverifiableWrite qrtz_triggers");
         assertThat(quartz.script("DELETE FROM §FIRED_TRIGGERS;")).isEmpty();
@@ -78,7 +78,7 @@ final class ScriptTest {
     }
 
     @Test
-    void aMessageSaysWhichTableWhatIsMissingAndWhatWouldFixIt() {
+    void messageNamesTheTableTheProblemAndTheFix() {
         Finding finding = postgresql
                 .scriptResult("UPDATE inventory SET quantity = 0;")
                 .findings()
@@ -93,7 +93,7 @@ final class ScriptTest {
     }
 
     @Test
-    void aThousandDeclaredTablesFindTheirsAsOneDoes() {
+    void findingsAreTheSameWithAThousandDeclaredTables() {
         StringBuilder tables = new StringBuilder("inventory:writer_epoch");
         for (int i = 0; i < 1_000; i++) {
             tables.append(",table_").append(i).append(":writer_epoch");

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Skipping the second parse of a statement gives the same steps as parsing it. */
-final class UnitTest {
+final class ParsedScriptTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"postgresql", "mysql", "sqlserver", "oracle"})
@@ -24,10 +24,10 @@ final class UnitTest {
             List<Path> scripts = files.filter(Files::isRegularFile).toList();
             assertThat(scripts).isNotEmpty();
             for (Path script : scripts) {
-                ParsedScript unit = ParsedScript.of(
+                ParsedScript parsed = ParsedScript.of(
                         new SqlSource("a.sql", SqlText.of(Files.readString(script)), Dialects.named(dialect)), 0);
-                unit.forEachStep(
-                        step -> assertThat(content(step)).as("%s", script).isEqualTo(content(unit.step(step.index()))));
+                parsed.forEachStep(
+                        step -> assertThat(content(step)).as("%s", script).isEqualTo(content(parsed.step(step.index()))));
             }
         }
     }
