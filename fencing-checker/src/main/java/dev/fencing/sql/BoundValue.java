@@ -16,6 +16,11 @@ import java.util.function.Function;
 public record BoundValue(
         String identity, long increment, Optional<Selected> selected, Optional<Constant> constant, Kind kind) {
 
+    /** Creates a value that is not constant. If {@code incremented}, the increment is 1. */
+    public BoundValue(String identity, boolean incremented, Optional<Selected> selected) {
+        this(identity, incremented ? 1 : 0, selected, Optional.empty(), Kind.OTHER);
+    }
+
     /** How a value was produced. */
     public enum Kind {
         /** It is a reading of the program's clock. */
@@ -30,7 +35,13 @@ public record BoundValue(
      *
      * @param bound returns what is bound to a parameter of the query
      */
-    public record Selected(Tokens query, String column, Function<Token, Optional<BoundValue>> bound) {}
+    public record Selected(Tokens query, String column, Function<Token, Optional<BoundValue>> bound) {
+
+        /** Creates the column of a query whose parameter values are unknown. */
+        public Selected(Tokens query, String column) {
+            this(query, column, token -> Optional.empty());
+        }
+    }
 
     /**
      * A value as the SQL literal that could replace the parameter.

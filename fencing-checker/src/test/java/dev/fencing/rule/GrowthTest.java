@@ -13,7 +13,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The running time is linear in the length of the text: 16 times the text takes about 16 times as long, whereas a quadratic algorithm would take 256 times. It measures the thread's CPU time, so a busy machine does not affect it. */
+/**
+ * The running time is linear in the length of the text: 16 times the text takes about 16 times as long, whereas a
+ * quadratic algorithm would take 256 times. It measures the thread's CPU time, so a busy machine does not affect it.
+ */
 class GrowthTest {
 
     private static final int SHORT = 10_000;

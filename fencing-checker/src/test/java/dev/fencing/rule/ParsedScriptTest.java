@@ -26,8 +26,8 @@ final class ParsedScriptTest {
             for (Path script : scripts) {
                 ParsedScript parsed = ParsedScript.of(
                         new SqlSource("a.sql", SqlText.of(Files.readString(script)), Dialects.named(dialect)), 0);
-                parsed.forEachStep(
-                        step -> assertThat(content(step)).as("%s", script).isEqualTo(content(parsed.step(step.index()))));
+                parsed.forEachStep(step ->
+                        assertThat(content(step)).as("%s", script).isEqualTo(content(parsed.step(step.index()))));
             }
         }
     }

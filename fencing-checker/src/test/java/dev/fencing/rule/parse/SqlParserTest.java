@@ -25,7 +25,11 @@ final class SqlParserTest {
         Write first = parser.parse(at(10, UPDATE)).writes().get(0);
 
         assertThat(Placeholders.in(parser.parse(at(10, UPDATE))).count()).isEqualTo(2);
-        assertThat(ParsedScript.of("A.java", parser.parse(at(10, UPDATE)), 0).step(0).writes()).singleElement().isSameAs(first);
+        assertThat(ParsedScript.of("A.java", parser.parse(at(10, UPDATE)), 0)
+                        .step(0)
+                        .writes())
+                .singleElement()
+                .isSameAs(first);
         assertThat(parsed).hasSize(1);
     }
 
