@@ -10,8 +10,12 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.NotEmpty;
 import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class TableIndexTest {
+
+    private static final String WITHOUT_LEASE_KIND = "fencing-tables 1\nclaim\t\tjobs\tepoch\tstatus\tclaimed\tseen\n";
 
     @Test
     void writesOneLinePerTable() {
@@ -44,6 +48,25 @@ class TableIndexTest {
                                 .toList(),
                         column)));
         assertThat(TableIndex.read(TableIndex.write(declarations))).isEqualTo(declarations);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"EXPIRY, expiry", "HEARTBEAT, heartbeat"})
+    void declaredLeaseKindAddsOneLineAndSurvivesARoundTrip(ClaimTable.LeaseKind kind, String line) {
+        Declarations declared = TableOptions.parse("", "jobs:epoch:status:claimed:seen:-:-:" + kind);
+        String text = TableIndex.write(declared);
+
+        assertThat(text).isEqualTo(WITHOUT_LEASE_KIND + line + "\t\tjobs\t\t\t\t\n");
+        assertThat(TableIndex.read(text)).isEqualTo(declared);
+        assertThat(TableIndex.read(text).claims().get(0).leaseKind()).isEqualTo(kind);
+    }
+
+    @Test
+    void indexWithoutLeaseKindKeepsTheReleasedFormat() {
+        Declarations declared = TableOptions.parse("", "jobs:epoch:status:claimed:seen");
+
+        assertThat(TableIndex.write(declared)).isEqualTo(WITHOUT_LEASE_KIND);
+        assertThat(TableIndex.read(WITHOUT_LEASE_KIND)).isEqualTo(declared);
     }
 
     @Test
