@@ -23,7 +23,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Decides whether a write to a claim table keeps the order of the claims. See {@link Transition} for the rules. */
+/**
+ * Checks a write to a claim table: a new claim must raise the job's epoch, and any other change to a held job must
+ * compare the epoch. {@link Transition} has the rules for updates and deletes, {@link NewRow} those for inserts.
+ */
 public final class ClaimProof {
 
     private final Write.ToTable write;
@@ -40,20 +43,23 @@ public final class ClaimProof {
     }
 
     /**
-     * Returns the verdict on one write.
+     * Checks one write, knowing nothing about the code around it.
      *
-     * @param table the claim table that it writes
+     * @param table the claim table that the statement writes
      */
     public static ClaimVerdict judge(Write.ToTable write, ClaimTable table, ProofRules rules) {
         return judge(write, table, rules, ClaimSetting.NONE);
     }
 
-    /** The same, with what the surrounding code establishes. */
+    /** Checks one write, using what {@code setting} says about the code around it, such as its parameter values. */
     public static ClaimVerdict judge(Write.ToTable write, ClaimTable table, ProofRules rules, ClaimSetting setting) {
         return new ClaimProof(write, table, rules, setting).verdict();
     }
 
-    /** Returns what a write, correct or not, shows about the table's kind of lease. */
+    /**
+     * Returns what a write, correct or not, suggests about whether the table's lease column holds an expiry time or the
+     * time of the last heartbeat.
+     */
     public static Set<LeaseEvidence> leaseEvidence(
             Write.ToTable write, ClaimTable table, ProofRules rules, ClaimSetting setting) {
         ClaimProof proof = new ClaimProof(write, table, rules, setting);
@@ -159,7 +165,11 @@ public final class ClaimProof {
         return verdict;
     }
 
-    /** @param existing the verdict on what the statement does to a row that exists */
+    /**
+     * Checks the rows that an INSERT or MERGE adds, and returns the verdict on the whole statement.
+     *
+     * @param existing the verdict on what the statement does to existing rows, as in {@code ON CONFLICT DO UPDATE}
+     */
     private ClaimVerdict added(List<String> columns, List<Select> rows, Scope scope, ClaimVerdict existing) {
         if (rows.isEmpty() || rows.stream().anyMatch(row -> row.values().size() != columns.size())) {
             return columns.contains(table.epochColumn())
@@ -173,7 +183,10 @@ public final class ClaimProof {
                 .toList());
     }
 
-    /** {@code COPY jobs (id, status) FROM …} enqueues, as an INSERT does, if it lists its columns. */
+    /**
+     * Whether the write is a COPY whose column list leaves out the epoch, as in {@code COPY jobs (id, status) FROM …}.
+     * Such a COPY is treated as adding unclaimed jobs.
+     */
     private boolean addsRowsWithoutEpoch(Write.NeverFenced never) {
         Tokens at = never.at();
         int open = 0;

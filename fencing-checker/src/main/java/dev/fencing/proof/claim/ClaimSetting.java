@@ -12,12 +12,12 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * What the code around a write to a claim table establishes.
+ * What is known about the code around a write to a claim table.
  *
  * @param inClaimMethod whether the write is in a {@code @ClaimStatement} method
- * @param assignsInOrder whether an assignment of an UPDATE may see the ones before it, as in MySQL
- * @param bound returns what is bound to a parameter
- * @param locks the earlier queries of the enclosing routine
+ * @param assignsInOrder whether {@code SET a = 1, b = a} may give {@code b} the new value of {@code a}, as in MySQL
+ * @param bound returns the value that the program binds to a SQL parameter, if known
+ * @param locks the queries that the enclosing stored routine runs before the write, in the same transaction
  */
 public record ClaimSetting(
         boolean inClaimMethod,
@@ -25,11 +25,17 @@ public record ClaimSetting(
         Function<Token, Optional<BoundValue>> bound,
         List<RoutineLock> locks) {
 
-    /** The usual names of a parameter for the present time. They can add a finding, but never remove one. */
+    /**
+     * Matches the usual names of a parameter that holds the current time, such as {@code :now} or
+     * {@code p_current_time}. A name is only a guess, so a match can add a finding but never remove one.
+     */
     private static final Pattern PRESENT_TIME =
             Pattern.compile("(?i)([pv]?_)?(now|current_?time(stamp)?)(_?(ms|millis|utc))?");
 
-    /** A statement on its own. As in every script, two {@code ?} may be taken for one value. */
+    /**
+     * The setting for a statement without surrounding code. Parameters with the same name count as the same value; as
+     * in any SQL script, this includes all {@code ?} placeholders.
+     */
     public static final ClaimSetting NONE =
             new ClaimSetting(false, true, token -> Optional.of(BoundValue.named(token.value())), List.of());
 
@@ -48,13 +54,14 @@ public record ClaimSetting(
         return term instanceof Term.Parameter parameter ? bound.apply(parameter.token()) : Optional.empty();
     }
 
-    /** Returns the setting of a statement whose parameters have these values. */
+    /** Returns a setting that knows only which value the program binds to each SQL parameter. */
     public static ClaimSetting of(Function<Token, Optional<BoundValue>> bound) {
         return new ClaimSetting(false, true, bound, List.of());
     }
 
     /**
-     * Replaces a parameter that is bound to a constant with its literal. Any other expression is returned unchanged.
+     * If the expression is a SQL parameter to which the program binds a constant, returns that constant as a literal,
+     * such as {@code 'RUNNING'} for {@code :status}. Returns any other expression unchanged.
      */
     Tokens inlined(Tokens expression, ClaimTable table) {
         return parameter(expression)
@@ -66,7 +73,10 @@ public record ClaimSetting(
                 .orElse(expression);
     }
 
-    /** Whether the expression is a parameter that holds the caller's present time. */
+    /**
+     * Whether the expression is a SQL parameter that holds the application's current time, judging by its name (such as
+     * {@code :now}) or by the value bound to it.
+     */
     boolean isPresentTime(Tokens expression) {
         return parameter(expression)
                 .filter(token -> PRESENT_TIME.matcher(token.value()).matches()
@@ -77,7 +87,8 @@ public record ClaimSetting(
     }
 
     /**
-     * An enum may be stored as its ordinal or as a code. Its names count only if the declared statuses are among them.
+     * Whether the database stores the Java constant as it is spelled. An enum might be stored as an ordinal or a code
+     * instead, so its name is trusted only if every claimed status of the table is the name of one of its constants.
      */
     private static boolean isStoredAsWritten(BoundValue.Constant constant, ClaimTable table) {
         return constant.enumNames().isEmpty()

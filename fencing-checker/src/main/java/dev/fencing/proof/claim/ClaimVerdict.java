@@ -4,20 +4,21 @@ import dev.fencing.proof.fence.Verdict;
 import java.util.List;
 import java.util.Optional;
 
-/** Whether a write to a claim table keeps the order of the claims. */
+/** The result of checking a write to a claim table: a correct write, a faulty claim or a faulty acknowledgement. */
 public sealed interface ClaimVerdict {
 
     /**
-     * It does.
+     * The write is correct.
      *
-     * @param grant present if it is a claim, and so belongs in a {@code @ClaimStatement} method
-     * @param acknowledges whether it compares the epoch of a claim, so that its count shows whether that claim still
-     *     holds
-     * @param startsAtConstant whether it creates the row for a claim, with an epoch that is the same every time
+     * @param grant present if the write claims a job, and so belongs in a {@code @ClaimStatement} method
+     * @param acknowledges whether the write compares the row's epoch with a claim's epoch, so that its update count
+     *     shows whether that claim is still current
+     * @param startsAtConstant whether the write inserts the row for a claim with a constant epoch, such as 0 or 1
+     * @param uses the SQL parameters that must be bound to the claim's epoch
      */
     record Sound(Optional<Grant> grant, boolean acknowledges, List<Verdict.TokenUse> uses, boolean startsAtConstant)
             implements ClaimVerdict {
-        /** A write that neither claims nor needs a claim. */
+        /** The verdict on a write that neither claims a job nor needs a claim, such as inserting a waiting job. */
         static final Sound UNCLAIMED = new Sound(Optional.empty(), false, List.of(), false);
 
         public boolean claims() {
@@ -29,9 +30,12 @@ public sealed interface ClaimVerdict {
         }
     }
 
-    /** A claim that does not increment the epoch, or takes what is not free. {@code why} completes "… because …". */
+    /**
+     * A claim that does not raise the epoch, or that may take a job which another worker still holds. {@code why} is
+     * the reason, worded to follow "because" in the finding's message.
+     */
     record UnfencedClaim(String why) implements ClaimVerdict {}
 
-    /** A write to a held job that does not compare the epoch of its claim. */
+    /** A write that changes a held job without comparing the row's epoch with the epoch of the writer's claim. */
     record UnfencedAcknowledgement(String why) implements ClaimVerdict {}
 }

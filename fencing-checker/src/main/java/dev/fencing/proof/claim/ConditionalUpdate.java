@@ -16,20 +16,27 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Splits an update whose values are {@code IF} or {@code CASE} expressions into one transition for each outcome of
- * their conditions. MySQL's upsert has no WHERE clause and can be made conditional only in this way.
+ * Splits an update such as {@code SET epoch = IF(lease_until < NOW(), epoch + 1, epoch)} into one {@link Transition}
+ * for each outcome of its {@code IF} or {@code CASE} conditions. MySQL's {@code ON DUPLICATE KEY UPDATE} has no WHERE
+ * clause, so it can be made conditional only in this way.
  *
- * @param inOrder whether an assignment may see the ones before it
+ * @param inOrder whether {@code SET a = 1, b = a} may give {@code b} the new value of {@code a}, as in MySQL
  */
 record ConditionalUpdate(ClaimTable table, Scope scope, ClaimSetting setting, boolean inOrder) {
 
-    /** Values that depend on further conditions stay unknown. */
+    /** How many distinct IF or CASE conditions an update is split on. A value that depends on any others is unknown. */
     private static final int MOST_CONDITIONS = 4;
 
-    /** Functions that may return another value for each column of one row. */
+    /**
+     * Functions and operators whose result may differ each time they are evaluated. Two identical conditions that use
+     * one of them may disagree within a single row.
+     */
     private static final Set<String> VOLATILE = Set.of("clock_timestamp", "sysdate", "rand", "random", "nextval", ":=");
 
-    /** Returns the transition for each outcome that changes the row. */
+    /**
+     * Returns one transition for each combination of true and false IF or CASE conditions that changes the row. An
+     * update that has no such conditions, or is correct without splitting, gives a single transition.
+     */
     List<Transition> transitions(List<Assignment> assignments, List<Tokens> where) {
         Map<List<String>, Tokens> distinct = new LinkedHashMap<>();
         assignments.stream()

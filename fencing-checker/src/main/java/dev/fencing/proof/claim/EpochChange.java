@@ -21,10 +21,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Determines what an assignment does to the epoch of a claim table's row.
+ * Determines whether an assignment to a claim table's epoch column keeps the epoch, raises it or may lower it.
  *
- * @param facts what the condition establishes about the epoch
- * @param isLockedEpoch whether a value is the epoch that a locking query returned for the row
+ * @param facts what the write's condition proves about the row's epoch, such as {@code epoch = :seen}
+ * @param isLockedEpoch whether a value is the epoch that a {@code SELECT … FOR UPDATE} returned for the same row
  */
 record EpochChange(Scope scope, EpochBounds facts, ClaimSetting setting, Predicate<Term> isLockedEpoch) {
 
@@ -89,12 +89,18 @@ record EpochChange(Scope scope, EpochBounds facts, ClaimSetting setting, Predica
                                 .isPresent()));
     }
 
-    /** Whether a value of the program, without its increment, is the epoch that the row has before the write. */
+    /**
+     * Whether a Java value, ignoring any constant added to it, is the row's epoch before the write. For example, both
+     * {@code seen} and {@code seen + 1} qualify if the write has {@code WHERE epoch = :seen}.
+     */
     boolean isBefore(BoundValue value, Predicate<BoundValue> isLocked) {
         return isCompared(value.identity()) || isLocked.test(value);
     }
 
-    /** Whether a value of the program is the epoch that an assignment stores, given that it raises the epoch. */
+    /**
+     * Whether a Java value equals the new epoch that the assignment stores, as {@code seen + 1} does for {@code SET
+     * epoch = epoch + 1 WHERE epoch = :seen}. The assignment must be known to raise the epoch.
+     */
     boolean isAfter(BoundValue value, Assignment assignment, Predicate<BoundValue> isLocked) {
         Term term = assignment.value().isEmpty()
                 ? TermParser.read(assignment.added().orElseThrow())
@@ -114,7 +120,10 @@ record EpochChange(Scope scope, EpochBounds facts, ClaimSetting setting, Predica
         return value.incremented() && sameStep && isBefore(value, isLocked);
     }
 
-    /** Whether the term is exactly the row's epoch. */
+    /**
+     * Whether the term equals the row's epoch before the write: it is the epoch column, or a parameter that is known to
+     * hold the same value.
+     */
     private boolean isStored(Term term, Predicate<BoundValue> isLocked) {
         return scope.isEpoch(term)
                 || setting.boundTo(term)
@@ -122,7 +131,7 @@ record EpochChange(Scope scope, EpochBounds facts, ClaimSetting setting, Predica
                         .isPresent();
     }
 
-    /** Whether the value is at least the row's epoch. */
+    /** Whether the term is at least the row's epoch before the write, as {@code COALESCE(epoch, 0)} is. */
     private boolean isCurrent(Term term, Tokens at) {
         if (term instanceof Term.Call call
                 && List.of("coalesce", "ifnull", "nvl", "isnull").contains(call.name())) {
@@ -142,7 +151,10 @@ record EpochChange(Scope scope, EpochBounds facts, ClaimSetting setting, Predica
                 || isLockedEpoch.test(term);
     }
 
-    /** Two {@code ?} look alike; only their bindings tell whether they are one value. */
+    /**
+     * Whether the parameter that the write stores holds the same value as the parameters that it compares the epoch
+     * with. In {@code SET epoch = ? WHERE epoch < ?}, only the values that the program binds can show this.
+     */
     private boolean isSameBinding(EpochRef stored, List<TokenUse> compared) {
         if (!stored.key().equals("?")) {
             return true;

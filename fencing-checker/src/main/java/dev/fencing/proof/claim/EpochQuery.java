@@ -17,20 +17,23 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A query that returns the epoch of a claim table.
+ * A query that reads the epoch of a claim table, such as {@code SELECT epoch FROM jobs WHERE id = ?}.
  *
- * @param labels the labels and positions, counted from 1, of the result columns that are the epoch
- * @param equalities the columns that it requires to equal a parameter
+ * @param labels the names and 1-based positions of the result columns that hold the epoch
+ * @param equalities the {@code column = parameter} conditions of the WHERE clause, by column name
  */
 public record EpochQuery(Kind kind, Set<String> labels, Map<String, Token> equalities) {
 
-    /** Where the epoch comes from. */
+    /** How the query obtains the epoch. */
     public enum Kind {
-        /** It names the epoch column. */
+        /** The select list names the epoch column. */
         COLUMN,
-        /** It returns whole rows or entities. */
+        /** The query returns whole rows or entities, as {@code SELECT *} does. */
         ROW,
-        /** It returns the last value that the session stored or drew from a sequence. */
+        /**
+         * The query returns a value that the database session remembers, such as {@code LAST_INSERT_ID()} or
+         * {@code currval('epochs')}.
+         */
         SESSION
     }
 

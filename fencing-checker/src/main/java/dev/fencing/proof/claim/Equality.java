@@ -12,7 +12,10 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** A conjunct {@code column = value} that holds for every row which a condition admits. */
+/**
+ * A test {@code column = value} that every selected row passes, such as {@code id = :id} in {@code WHERE id = :id AND
+ * attempts < 3}.
+ */
 record Equality(String column, Tokens value) {
 
     static List<Equality> in(List<Tokens> condition, Scope scope) {
@@ -35,14 +38,17 @@ record Equality(String column, Tokens value) {
         return column(TermParser.read(column), scope).map(name -> new Equality(name, value)).stream();
     }
 
-    /** Returns the column of the scope's own row that a term names. */
+    /** Returns the column name if the term is a column of the scope's target table, and empty for any other term. */
     static Optional<String> column(Term term, Scope scope) {
         return term instanceof Term.Column column && scope.isTarget(column.qualifiers())
                 ? Optional.of(column.name())
                 : Optional.empty();
     }
 
-    /** Returns a key that two expressions share if they are written alike. Each {@code ?} is a value of its own. */
+    /**
+     * Returns a key for comparing expressions: two expressions that consist of the same tokens have equal keys. The
+     * exception is {@code ?}, since each occurrence may be bound to a different value.
+     */
     static List<String> key(Tokens value) {
         return TermParser.withoutParentheses(value).list().stream()
                 .map(token -> switch (token.kind()) {
@@ -54,7 +60,9 @@ record Equality(String column, Tokens value) {
                 .toList();
     }
 
-    /** Whether a condition is a conjunction of equalities that all pass the test. */
+    /**
+     * Whether the condition consists only of {@code column = value} tests joined by AND, all accepted by {@code test}.
+     */
     static boolean consistsOf(List<Tokens> condition, Scope scope, Predicate<Equality> test) {
         return condition.stream()
                 .allMatch(part -> consistsOf(
@@ -67,7 +75,10 @@ record Equality(String column, Tokens value) {
                 : in(logic, scope).anyMatch(test);
     }
 
-    /** Whether both require the same value. Two statements may bind different values to parameters of the same name. */
+    /**
+     * Whether both equalities require the same column to have the same value. If they come from different SQL texts,
+     * the value must be a literal, because {@code :id} may be bound differently in each text.
+     */
     boolean isSameAs(Equality other) {
         return column.equals(other.column)
                 && key(value).equals(key(other.value))

@@ -6,12 +6,13 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * What the code that executes a correct claim may conclude.
+ * Describes a correct claim statement, so that the Java code which executes it can be checked.
  *
- * @param certain whether the statement changes its row or fails, so that its update count reveals nothing
- * @param isNewEpoch whether a value of the program equals the epoch that the statement stores
- * @param isOldEpoch whether a value is the epoch that the row had before
- * @param stored the columns that are set to a parameter
+ * @param certain whether the statement always either changes its row or throws, so that its update count need not be
+ *     checked
+ * @param isNewEpoch whether a Java value equals the epoch that the statement stores
+ * @param isOldEpoch whether a Java value equals the epoch that the row had before the statement
+ * @param stored the {@code SET column = parameter} assignments, by column name
  */
 public record Grant(
         boolean certain,
@@ -19,7 +20,7 @@ public record Grant(
         Predicate<BoundValue> isOldEpoch,
         Map<String, Token> stored) {
 
-    /** Returns a grant whose epoch only the database knows. */
+    /** Returns a grant for which no Java value is known to equal the row's old or new epoch. */
     static Grant opaque(boolean certain) {
         return new Grant(certain, value -> false, value -> false, Map.of());
     }

@@ -6,10 +6,13 @@ import dev.fencing.table.ClaimTable;
 import java.util.List;
 import java.util.Set;
 
-/** Decides whether the columns that join a write to its locking query identify the locked row. */
+/**
+ * Decides whether a write selects only rows that a query has locked. In {@code UPDATE jobs … WHERE id IN (SELECT id
+ * FROM jobs … FOR UPDATE)}, that is so if the join column {@code id} is the table's key.
+ */
 final class JoinKey {
 
-    /** The physical row addresses of PostgreSQL, Oracle, SQLite, H2 and MySQL. */
+    /** The pseudo-columns that identify a row in PostgreSQL, Oracle, SQLite, H2 and MySQL. */
     private static final Set<String> ROW_IDS = Set.of("ctid", "rowid", "_rowid_", "_rowid");
 
     private final ClaimTable table;
@@ -25,15 +28,19 @@ final class JoinKey {
         return !table.declaredKey().isEmpty();
     }
 
-    /** Without a declared key, any column that has no other role is assumed to be unique. */
+    /**
+     * Whether the column may be part of the table's key: any column but the epoch, status and lease. If the table
+     * declares no key, every such column is assumed to be unique.
+     */
     boolean mayInclude(String column) {
         return !List.of(table.epochColumn(), table.statusColumn(), table.leaseColumn())
                 .contains(column);
     }
 
     /**
-     * Whether only the locked row matches. A column of a composite key need not be joined if both statements require it
-     * to have the same value.
+     * Whether joining the write to its locking query on the {@code joined} columns matches only the locked row. A
+     * column of a composite key need not be joined if both statements require the same value for it, as with
+     * {@code queue = 'mail'}.
      *
      * @param inWrite the equalities that the write requires
      * @param inQuery the equalities that the locking query requires
@@ -50,12 +57,15 @@ final class JoinKey {
         return identifies;
     }
 
-    /** Returns the columns of the last join, if they did not identify the row. */
+    /** Returns the join columns that the last call of {@link #identifies} rejected for not covering the table's key. */
     List<String> rejected() {
         return rejected;
     }
 
-    /** Only a literal or a named parameter means the same in both places. */
+    /**
+     * Whether the write and the locking query both require the column to equal the same literal or named parameter.
+     * Other expressions might have a different value in each of them.
+     */
     private boolean isFixed(String column, List<Equality> inWrite, List<Equality> inQuery) {
         return inWrite.stream()
                 .filter(each -> each.column().equals(column))

@@ -8,20 +8,32 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What one write shows about whether the lease column holds an expiry or a heartbeat. */
+/**
+ * What one write suggests about the meaning of a claim table's lease column. The column holds either an expiry (the
+ * time when the lease ends) or a heartbeat (the time when the holder last reported).
+ */
 public enum LeaseEvidence {
-    /** A claim stores the present time together with a claimed status or a holder. */
+    /** A claim sets the lease column to the current time, along with a claimed status or a holder: a heartbeat. */
     CLAIMS_AT_PRESENT,
-    /** It stores a future time. */
+    /** The write sets the lease column to a future time, such as {@code now() + INTERVAL '1 minute'}: an expiry. */
     STORES_FUTURE,
-    /** A claim stores the caller's value, and takes a held row only some time after the stored one. */
+    /**
+     * The write sets the lease column to a value of unknown meaning, but takes a held row only after a timeout, as in
+     * {@code WHERE locked_at < now() - :timeout}. This suggests a heartbeat.
+     */
     WAITS_FOR_TIMEOUT,
-    /** It stores the caller's value, which may be either. */
+    /** The write sets the lease column to a value, such as a parameter, that may be an expiry or a heartbeat. */
     STORES_UNKNOWN,
-    /** It stores the present time, as a heartbeat does, but also a holder that ends its lease early. */
+    /**
+     * The write sets the lease column to the current time. This suggests a heartbeat, but only weakly: a holder may
+     * also end its lease early by setting the expiry to the current time.
+     */
     STORES_PRESENT;
 
-    /** Returns the kind of lease that the strongest evidence shows. The constants are in that order. */
+    /**
+     * Returns whether the table's lease column holds an expiry or a heartbeat. Unless the table says so itself, the
+     * strongest evidence decides; the constants of this enum are declared from strongest to weakest.
+     */
     public static ClaimTable.LeaseKind kindOf(ClaimTable table, Set<LeaseEvidence> seen) {
         if (table.leaseKind() != ClaimTable.LeaseKind.UNKNOWN) {
             return table.leaseKind();
@@ -37,7 +49,11 @@ public enum LeaseEvidence {
         };
     }
 
-    /** @param before the states of the rows that the write changes */
+    /**
+     * Returns what a write suggests about the lease column, or empty if it starts or renews no lease.
+     *
+     * @param before the states that a row can be in before the write changes it
+     */
     static Optional<LeaseEvidence> of(RowChange change, List<RowState> before, ClaimSetting setting) {
         ClaimTable table = change.table();
         StatusValue status = change.status();

@@ -22,16 +22,18 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Traces a value to the locking query that returned it: a subquery, a joined query, or an earlier query of the same
- * transaction. A row that is selected by such a value is still in a state which that query admitted.
+ * Finds out what is known about a row that is locked before it is written. In {@code UPDATE jobs … WHERE id IN (SELECT
+ * id FROM jobs WHERE status = 'NEW' FOR UPDATE)}, the lock ensures that the updated row still has the status
+ * {@code NEW}. The locking query may be a subquery, a joined query or an earlier query of the same transaction.
  */
 final class LockedRows {
 
     /**
-     * A column of a locked row.
+     * The column of a locked row from which a value was read.
      *
-     * @param row identifies the result row, so that two columns can be known to belong together
+     * @param row identifies the query's result row; two origins with the same {@code row} are columns of the same row
      * @param required the equalities that the locking query requires of the row
+     * @param states the states in which the locking query selects a row
      */
     private record Origin(String column, Predicate<RowState> states, String row, List<Equality> required) {}
 
@@ -44,10 +46,13 @@ final class LockedRows {
     private final List<Equality> required;
     private final JoinKey key;
 
-    /** Queries left to follow. They may refer to each other; past this, a row does not count as locked. */
+    /**
+     * How many more queries may be followed when tracing a value. The limit is needed because queries may refer to each
+     * other in a cycle. Once it is used up, a row does not count as locked.
+     */
     private int budget = 64;
 
-    /** @param required the equalities that the write requires of its rows */
+    /** @param required the {@code column = value} tests in the write's condition */
     LockedRows(RowChange change, ClaimSetting setting, Optional<List<TokenUse>> uses, List<Equality> required) {
         this.required = required;
         this.key = new JoinKey(change.table(), change.scope());
@@ -62,7 +67,10 @@ final class LockedRows {
         return setting;
     }
 
-    /** Returns the columns that join the write to a locking query, if they were rejected for not being the key. */
+    /**
+     * Returns the columns on which the write is joined to a locking query, if they are not the table's key and so may
+     * also match rows that were not locked. Otherwise returns an empty list.
+     */
     List<String> rejectedJoin() {
         return key.rejected();
     }
@@ -71,7 +79,10 @@ final class LockedRows {
         return new RowCondition(names, change, this, term -> Equality.column(term, names), uses);
     }
 
-    /** Returns the states of a row whose column equals the value, or one of the values. */
+    /**
+     * Returns the states that a row can be in if it passes {@code column = expression} or {@code column IN (query)}.
+     * The test rules out states only if the value comes from a query that locked the row.
+     */
     Predicate<RowState> equalTo(String column, Tokens expression, Scope names) {
         Tokens value = TermParser.withoutParentheses(
                 expression.is(0, "ANY") || expression.is(0, "SOME")
@@ -99,7 +110,10 @@ final class LockedRows {
                 .orElse(RowCondition.ANY);
     }
 
-    /** Returns what the earlier queries of a routine, and the tests of their results, establish about the row. */
+    /**
+     * Returns the states that the written row can be in, given the queries that locked it earlier in the same stored
+     * routine and the IF statements that test their results.
+     */
     Predicate<RowState> inRoutine() {
         List<Predicate<RowState>> known = new ArrayList<>();
         for (RoutineLock lock : setting.locks()) {
@@ -115,7 +129,10 @@ final class LockedRows {
         return RowCondition.all(known);
     }
 
-    /** Whether the value is the epoch that a locking query returned for the row that is written. */
+    /**
+     * Whether the SQL value is the epoch that a locking query, such as {@code SELECT … FOR UPDATE}, read from the row
+     * that is being written.
+     */
     boolean isEpoch(Term value) {
         return origin(value)
                 .filter(epoch -> epoch.column().equals(table.epochColumn()))
@@ -125,7 +142,10 @@ final class LockedRows {
                 .isPresent();
     }
 
-    /** The same for a value of the program, apart from its increment. */
+    /**
+     * Whether the Java value is the epoch that a locking query read from the row that is being written. A constant
+     * added to the value, as in {@code epoch + 1}, is ignored.
+     */
     boolean isEpoch(BoundValue value) {
         return value.selected()
                 .flatMap(this::selected)
@@ -134,8 +154,9 @@ final class LockedRows {
     }
 
     /**
-     * Whether the condition is certain to select a row that an earlier statement has locked: it names the row's key,
-     * and otherwise only repeats what the query required or returned.
+     * Whether the write's condition is certain to match a row that an earlier query has locked. The condition must
+     * compare the row's key with the key that the query returned; any other test in it must only repeat a value that
+     * the query required or returned.
      */
     boolean findsLockedRow(List<Tokens> condition) {
         Optional<Origin> row = required.stream()
@@ -153,7 +174,7 @@ final class LockedRows {
                                 || row.get().required().stream().anyMatch(each.inlined(setting, table)::isSameAs));
     }
 
-    /** Whether the write selects the row to which the column belongs. */
+    /** Whether the locked row from which {@code column} was read is the row that the write changes. */
     private boolean isWritten(Origin column) {
         List<String> joined = required.stream()
                 .filter(each -> joined(each)
@@ -178,7 +199,8 @@ final class LockedRows {
                         joined.get(0).required())) {
             return true;
         }
-        // Otherwise both statements must select the row by the same parameters. A query with a limit has no unique key.
+        // The write does not use a key that the query returned, so both statements must select the row by the same
+        // parameters, as in WHERE id = p_id. A LIMIT suggests that the query's condition matches several rows.
         Optional<QuerySource> source = QuerySource.of(lock.select(), List.of());
         if (!lock.found()
                 || source.isEmpty()
@@ -201,7 +223,10 @@ final class LockedRows {
                         : key.mayInclude(column));
     }
 
-    /** Returns the origin of the value, if it is the same column of a locked row. */
+    /**
+     * For a test {@code column = value}, returns the origin of the value if it was read from that same column of a
+     * locked row, as in {@code jobs.id = locked.id}.
+     */
     private Optional<Origin> joined(Equality equality) {
         String name = equality.value().start() + equality.column();
         Optional<Origin> known = joins.get(name);
@@ -229,7 +254,10 @@ final class LockedRows {
                         : Optional.empty());
     }
 
-    /** An unqualified name belongs to a joined query only if the query made that name up. */
+    /**
+     * Traces an unqualified name to a joined query that defines it as an alias, as {@code SELECT id AS next_id} does.
+     * Without an alias, the name could be a column of the written table instead.
+     */
     private Optional<Origin> renamed(String name) {
         return scope.others().stream()
                 .filter(other -> other.column(name).isPresent())
@@ -238,7 +266,10 @@ final class LockedRows {
                 .findFirst();
     }
 
-    /** The parameters of another statement are not those of the write, so its epoch comparisons do not count. */
+    /**
+     * Traces a Java value to the locked column from which an earlier query read it. That query has its own parameters,
+     * so a test such as {@code epoch = ?} in it does not count as an epoch comparison of the write.
+     */
     private Optional<Origin> selected(BoundValue.Selected value) {
         return new LockedRows(change, ClaimSetting.of(value.bound()), Optional.empty(), List.of())
                 .result(value.query(), value.column());
@@ -272,7 +303,11 @@ final class LockedRows {
                 .map(origin -> via(reference.alias().orElse(""), origin));
     }
 
-    /** @param column the label of a result column, or its position counted from 1 */
+    /**
+     * Traces a result column of a query to the column of a locked row that it returns, if any.
+     *
+     * @param column the name of the result column, or its 1-based position
+     */
     private Optional<Origin> result(Tokens query, String column) {
         List<Select> branches =
                 --budget < 0 ? List.of() : Query.of(query).knownBranches().orElse(List.of());

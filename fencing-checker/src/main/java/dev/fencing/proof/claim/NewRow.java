@@ -15,9 +15,10 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Checks a row that is inserted into a claim table. It either waits for a claim at epoch 0, or is the first claim.
+ * Checks a row that is inserted into a claim table. The row must be either an unclaimed job with epoch 0 or the job's
+ * first claim.
  *
- * @param takesOver whether the statement claims the row if it exists
+ * @param takesOver whether the statement is an upsert that claims the row if it already exists
  */
 record NewRow(
         Write.ToTable write,
@@ -27,7 +28,10 @@ record NewRow(
         boolean takesOver,
         ClaimSetting setting) {
 
-    /** Returns what the row shows about the lease. It may be a seed that nobody holds, so the evidence is weak. */
+    /**
+     * Returns what the inserted row suggests about whether the lease column holds an expiry or a heartbeat. The row may
+     * be initial data that nobody holds, so storing the current time counts only as weak evidence.
+     */
     Optional<LeaseEvidence> leaseEvidence(Select row) {
         RowChange change = change(row);
         boolean held = change.status() == StatusValue.CLAIMED || !table.hasStatus();
@@ -56,7 +60,8 @@ record NewRow(
         int index = columns.indexOf(table.epochColumn());
         Term epoch = index < 0 ? new Term.Default() : value(row.values().get(index));
         if (StoredEpoch.isZero(epoch) || epoch instanceof Term.Default) {
-            // A lock's row is often created on demand, and then claimed by an UPDATE.
+            // A table of named locks has no status column. A lock's row is often inserted at epoch 0 if it is missing
+            // (ON CONFLICT DO NOTHING) and then claimed by an UPDATE, so such an insert counts as part of a claim.
             boolean onDemand = !table.hasStatus()
                     && index >= 0
                     && !(write instanceof Write.Insert insert && insert.onExisting() instanceof Write.OnExisting.Fails);

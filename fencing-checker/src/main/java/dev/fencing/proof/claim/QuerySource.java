@@ -6,21 +6,24 @@ import dev.fencing.table.TableName;
 import java.util.List;
 import java.util.Optional;
 
-/** A table, common table expression or subquery whose columns can be traced. */
+/** An item of a FROM clause whose columns can be traced to a table: a table, common table expression or subquery. */
 record QuerySource(TableSource source) {
 
-    /** Returns the source to which a column with these qualifiers belongs, if that is certain. */
+    /**
+     * Returns the FROM item that a column belongs to, given the column's qualifiers ({@code j} in {@code j.id}).
+     * Returns empty if the item is uncertain or its columns cannot be traced.
+     */
     static Optional<QuerySource> of(Select select, List<String> qualifiers) {
         Optional<TableSource> source = qualifiers.isEmpty()
                 ? select.from().onlySource()
                 : select.from().named(qualifiers.get(qualifiers.size() - 1));
-        // A column list would rename the results.
+        // Skip an item with a column list, as in "jobs AS j (a, b)", because the list renames its columns.
         return source.filter(each -> each.columns().isEmpty())
                 .filter(each -> each.table().isPresent() || each.kind() == TableSource.Kind.SUBQUERY)
                 .map(QuerySource::new);
     }
 
-    /** Returns the table or common table expression; empty for a subquery. */
+    /** Returns the name of the table or common table expression, or empty if this FROM item is a subquery. */
     Optional<TableName> table() {
         return source.table().map(name -> new TableName(name.schema(), name.name()));
     }
@@ -29,9 +32,13 @@ record QuerySource(TableSource source) {
         return source.exposedName().orElse("");
     }
 
-    /** Whether the query locks the rows of this table exclusively. */
+    /**
+     * Whether the query locks this table's rows exclusively, as {@code FOR UPDATE} or SQL Server's {@code UPDLOCK}
+     * does.
+     */
     boolean isLockedBy(Select select) {
-        // Oracle lists columns after OF; with one table there is no doubt whose they are.
+        // Oracle's FOR UPDATE OF lists columns rather than tables. If the query reads only one table, the lock must
+        // apply to that table, whatever follows OF.
         boolean alone = select.from().onlySource().isPresent();
         return source.hasHint("UPDLOCK", "XLOCK")
                 || select.locks().stream()

@@ -6,10 +6,12 @@ import dev.fencing.sql.Tokens;
 import java.util.regex.Pattern;
 
 /**
- * A point in time, as an offset from a known one. A duration counts as positive unless it is written with a minus sign.
+ * A SQL time expression, described as a base time and the direction of an offset. For example, {@code now() - :timeout}
+ * is earlier than the database clock. A duration is assumed to be positive unless it is written with a minus sign.
  *
- * @param defaulted whether another value replaces a base that is NULL
- * @param hasDuration whether a duration other than 0 is added or subtracted, which rounding down is not
+ * @param defaulted whether a NULL base time is replaced by a default, as in {@code COALESCE(lease_until, 0)}
+ * @param hasDuration whether a duration other than 0 is added or subtracted; rounding down, as with {@code date_trunc},
+ *     does not count
  */
 record RelativeTime(Base base, boolean mayBeEarlier, boolean mayBeLater, boolean defaulted, boolean hasDuration) {
 
@@ -68,7 +70,9 @@ record RelativeTime(Base base, boolean mayBeEarlier, boolean mayBeLater, boolean
                 && ZERO.matcher(duration.asWritten()).matches();
     }
 
-    /** Whether the token is a binary plus or minus. */
+    /**
+     * Whether the token at index {@code i} is a plus or minus between two operands, rather than the sign of a number.
+     */
     static boolean isAdditive(Tokens tokens, int i) {
         return i > 0
                 && (tokens.is(i, "+") || tokens.is(i, "-"))

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Parses one expression into a {@link RelativeTime}. */
+/** Parses a SQL time expression, such as {@code now() - INTERVAL '1 minute'}, into a {@link RelativeTime}. */
 final class RelativeTimeParser {
 
     private static final Set<String> CLOCKS = Set.of(
@@ -38,7 +38,10 @@ final class RelativeTimeParser {
     private final Scope scope;
     private final Predicate<Tokens> isLease;
 
-    /** Subexpressions left to read. Variables may refer to each other; past this, the moment is unknown. */
+    /**
+     * How many more subexpressions may be parsed. The limit is needed because SQL variables may refer to each other in
+     * a cycle. Once it is used up, the result is {@link RelativeTime#UNKNOWN}.
+     */
     private int budget = 64;
 
     private RelativeTimeParser(Scope scope, Predicate<Tokens> isLease) {
@@ -69,7 +72,7 @@ final class RelativeTimeParser {
                     ? read(right).shifted(left, false)
                     : first.shifted(right, value.is(operator, "-"));
         }
-        // Conversions of the unit, type or time zone.
+        // Look through conversions of the unit, type or time zone, such as t * 1000 or t AT TIME ZONE 'UTC'.
         if (size > 2 && (value.is(size - 2, "*") || value.is(size - 2, "/")) && isNumber(value, size - 1)) {
             return read(value.part(0, size - 2));
         }
@@ -150,7 +153,8 @@ final class RelativeTimeParser {
                         : RelativeTime.UNKNOWN;
             case "timezone", "date_part", "convert" -> read(last);
             case "convert_tz", "round", "from_tz" -> read(first);
-            // A function of one moment converts it: CAST, EXTRACT, SYS_EXTRACT_UTC. AGE reverses the order.
+            // Assume that any other function of one argument only converts a time, as CAST, EXTRACT and SYS_EXTRACT_UTC
+            // do. AGE is the exception: a later time has a smaller age.
             default -> arguments.size() == 1 && !name.equals("age") ? read(first) : RelativeTime.UNKNOWN;
         };
     }
@@ -159,7 +163,7 @@ final class RelativeTimeParser {
         RelativeTime moment = time < arguments.size() ? read(arguments.get(time)) : RelativeTime.UNKNOWN;
         for (int i = time + 1; i < arguments.size(); i++) {
             Tokens modifier = arguments.get(i);
-            // SQLite's 'utc' and 'subsec' are not durations.
+            // Skip one-word modifiers, as in SQLite's datetime('now', 'utc'): they are not durations.
             moment = modifier.asWritten().matches("'[a-z]+'") ? moment : moment.shifted(modifier, subtracted);
         }
         return moment;

@@ -11,7 +11,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A query that a routine executes before a write, in the same transaction, so that any lock it takes is still held. */
+/**
+ * A query that a stored routine runs before a write, such as {@code SELECT id INTO v_id FROM jobs … FOR UPDATE}. Both
+ * run in one transaction, so any lock that the query takes is still held during the write.
+ */
 public final class RoutineLock {
 
     private final Tokens query;
@@ -21,7 +24,10 @@ public final class RoutineLock {
     private final List<Tokens> failed = new ArrayList<>();
     private boolean found;
 
-    /** @param variables the targets in the order of the result columns; blank for one that has other assignments */
+    /**
+     * @param variables the variables that receive the result columns, in order; a blank stands for a variable that may
+     *     hold something else, for example because the routine also assigns it elsewhere
+     */
     RoutineLock(Tokens query, Select select, List<String> variables) {
         this.query = query;
         this.select = select;
@@ -41,17 +47,26 @@ public final class RoutineLock {
         return found;
     }
 
-    /** Returns the conditions that are true where the write is executed. */
+    /**
+     * Returns the conditions of the IF statements between the query and the write that must be true for the write to
+     * run.
+     */
     List<Tokens> passed() {
         return passed;
     }
 
-    /** Returns the conditions that are not true there. */
+    /**
+     * Returns the conditions that must be false or NULL for the write to run, such as {@code c} in an earlier {@code IF
+     * c THEN RETURN; END IF}.
+     */
     List<Tokens> failed() {
         return failed;
     }
 
-    /** Returns the label or position of the result column that a variable, or a field of one, holds. */
+    /**
+     * If the term is a variable that this query assigns ({@code v_id}) or a field of such a variable
+     * ({@code v_job.id}), returns the 1-based position or the name of the result column that it holds.
+     */
     Optional<String> column(Term term) {
         if (term instanceof Term.Column field && !field.qualifiers().isEmpty()) {
             return field.qualifiers().equals(variables) ? Optional.of(field.name()) : Optional.empty();
@@ -65,9 +80,10 @@ public final class RoutineLock {
     }
 
     /**
-     * Records the IF statements between the query and the write. Any other control flow leaves nothing known.
+     * Records the conditions of the IF statements between the query and the write. If there is other control flow, such
+     * as an ELSE branch, no condition is recorded.
      *
-     * @param strict whether the query fails if it finds no row
+     * @param strict whether the query fails if it finds no row, as {@code SELECT … INTO STRICT} does
      */
     void readTests(Tokens between, boolean strict) {
         found = strict;
@@ -93,7 +109,10 @@ public final class RoutineLock {
         }
     }
 
-    /** Without a row the variables are NULL, and no comparison with them is true. */
+    /**
+     * Whether the IF condition can be true only if the query found a row. If the query finds none, its variables are
+     * NULL, so a test such as {@code v_id > 0} or {@code v_id IS NOT NULL} is not true.
+     */
     private boolean needsRow(BooleanExpression test) {
         if (test instanceof BooleanExpression.And and) {
             return and.parts().stream().anyMatch(this::needsRow);

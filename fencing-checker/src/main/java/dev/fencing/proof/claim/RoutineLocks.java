@@ -16,12 +16,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds the queries of a routine that precede a write in its transaction. A variable that only such a query assigns is
- * either NULL, which selects no row, or a value of a row that the query returned.
+ * Finds the queries that a stored routine runs before a write in the same transaction, such as {@code SELECT id INTO
+ * v_id FROM jobs … FOR UPDATE}. If nothing else assigns {@code v_id}, a later {@code WHERE id = v_id} selects either
+ * the row that the query returned or, if {@code v_id} is NULL, no row.
  */
 public final class RoutineLocks {
 
-    /** How many tokens before a write are searched. A lock that is taken earlier does not count. */
+    /** How many tokens before a write are searched for locking queries. Queries further back are ignored. */
     private static final int WINDOW = 2_000;
 
     private final Tokens code;
@@ -31,7 +32,11 @@ public final class RoutineLocks {
     private final int lastLoop;
     private final int commitInLoop;
 
-    /** Analyses code that, if {@code atomic}, runs in a transaction without starting one. */
+    /**
+     * Prepares to search the body of a stored routine.
+     *
+     * @param atomic whether the body always runs in a transaction, even without a {@code START TRANSACTION}
+     */
     public RoutineLocks(Tokens code, boolean atomic) {
         this.code = code;
         this.atomic = atomic;
@@ -48,7 +53,8 @@ public final class RoutineLocks {
     public List<RoutineLock> before(Write write) {
         int at = Collections.binarySearch(code.list(), write.at().get(0), Comparator.comparingInt(Token::start));
         if (at < 0 || (firstLoop < at && commitInLoop < lastLoop)) {
-            // A variable may keep its value from an iteration whose locks were released.
+            // If the write may be in a loop that commits or rolls back, no lock can be trusted: a variable may still
+            // hold a value from an earlier iteration, whose locks have been released.
             return List.of();
         }
         Tokens before = code.part(Math.max(0, at - WINDOW), at);
@@ -94,7 +100,9 @@ public final class RoutineLocks {
         List<Token> targets = new ArrayList<>(loop ? List.of(before.get(lead - 1)) : List.of());
         Tokens written = before.part(start, end - parenthesis);
         Tokens query = withoutTargets(written, targets);
-        // A variable that is named like a column hides it in MySQL, and a session variable outlives the call.
+        // Trust a variable to hold the query's result only if nothing else assigns it. Also exclude a name that the
+        // query uses, since in MySQL a variable hides a column of the same name, and INTO @name, since a session
+        // variable may keep its value from an earlier call.
         Set<String> mentioned = query.list().stream().map(query::nameOf).collect(Collectors.toSet());
         boolean into = find(written, 0, "INTO") < written.size();
         List<String> names = targets.stream()
@@ -116,7 +124,10 @@ public final class RoutineLocks {
                 });
     }
 
-    /** Removes {@code INTO a, b} and SQL Server's {@code @a =}, and collects those variables. */
+    /**
+     * Returns the query without its {@code INTO a, b} clause or SQL Server's {@code @a =} assignments, and adds the
+     * assigned variables to {@code targets}.
+     */
     private static Tokens withoutTargets(Tokens statement, List<Token> targets) {
         List<Token> query = new ArrayList<>();
         query.add(new Token(TokenKind.WORD, statement.start(), statement.start(), "SELECT"));
@@ -139,7 +150,10 @@ public final class RoutineLocks {
         return statement.standingFor(query);
     }
 
-    /** Returns the index of the first of the words from {@code from} on, or the size of the code. */
+    /**
+     * Returns the index of the first token at or after {@code from} that is one of {@code words}, or
+     * {@code code.size()} if there is none.
+     */
     static int find(Tokens code, int from, String... words) {
         for (int i = from; i < code.size(); i++) {
             for (String word : words) {

@@ -11,10 +11,16 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What the assignments of a write do to the status, lease and holder of a claim table's row. */
+/**
+ * Describes how the SET clause of a write changes a claim table's row: its status, its lease and its holder (the column
+ * that names the worker).
+ */
 record RowChange(ClaimTable table, Scope scope, List<Assignment> assignments) {
 
-    /** The usual names of the holder's column, for a table that declares none. */
+    /**
+     * Matches the usual names of the column that names the worker holding a job, such as {@code worker_id} or
+     * {@code locked_by}. Used only if the claim table does not declare that column.
+     */
     private static final Pattern HOLDER = Pattern.compile(
             "((lease|lock|claim|current|assigned)_?)?(worker|owner|holder|keeper|leader|claimant|who)(_?(id|name))?"
                     + "|(locked|claimed|leased|held|owned|picked|taken|reserved|acquired)_?by|assigned_?to");
@@ -26,7 +32,7 @@ record RowChange(ClaimTable table, Scope scope, List<Assignment> assignments) {
                 .toList();
     }
 
-    /** Whether a column is assigned to itself. */
+    /** Whether the assignment sets a column to itself, as in {@code SET status = status}. */
     static boolean keeps(Assignment assignment, Scope scope) {
         Tokens value = assignment.value();
         return (value.size() == 1 ? !scope.tokens().names(assignment.column()) : value.is(1, "."))
@@ -45,7 +51,10 @@ record RowChange(ClaimTable table, Scope scope, List<Assignment> assignments) {
                 .orElse(StatusValue.KEPT);
     }
 
-    /** Whether the lease may run afterwards. The current time counts, since the column may hold a heartbeat. */
+    /**
+     * Whether the write may start or extend a lease. Storing the current time counts, because the lease column may hold
+     * a heartbeat, unless the write also clears the holder.
+     */
     boolean setsLease() {
         boolean releases = assignments.stream().anyMatch(each -> isHolder(each) && isCleared(each.value()));
         return to(table.leaseColumn())
@@ -64,7 +73,10 @@ record RowChange(ClaimTable table, Scope scope, List<Assignment> assignments) {
                                 || setting.isPresentTime(each.value()));
     }
 
-    /** Replaces the parameters that are bound to a constant status or to NULL with their literals. */
+    /**
+     * Returns the assignments with a literal in place of each parameter that is bound to a constant status or to an
+     * empty value such as NULL. For example, {@code status = :s} may become {@code status = 'DONE'}.
+     */
     static List<Assignment> inlined(List<Assignment> assignments, ClaimTable table, ClaimSetting setting) {
         return assignments.stream()
                 .map(each -> new Assignment(
@@ -80,7 +92,10 @@ record RowChange(ClaimTable table, Scope scope, List<Assignment> assignments) {
         return column.equals(table.statusColumn()) || isCleared(literal) ? literal : value;
     }
 
-    /** Whether it stores a holder other than one that the condition requires the row to have already. */
+    /**
+     * Whether the write may give the row a new holder. {@code SET owner = :me WHERE owner = :me} does not, because the
+     * row already has that holder.
+     */
     boolean setsHolder(List<Equality> required) {
         return assignments.stream()
                 .filter(each -> isHolder(each) && !isCleared(each.value()))
@@ -92,7 +107,8 @@ record RowChange(ClaimTable table, Scope scope, List<Assignment> assignments) {
     }
 
     /**
-     * Whether NULL in the column may mean that nobody holds the row. Where a status is set, only the status says so.
+     * Whether the write may store the job's holder in this column, so that {@code column IS NULL} may mean that nobody
+     * holds the job. Always false if the write sets the status, since then only the status shows whether a job is held.
      */
     boolean mayStoreHolder(String column) {
         return status() == StatusValue.KEPT

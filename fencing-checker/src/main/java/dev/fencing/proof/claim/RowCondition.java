@@ -17,7 +17,10 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Determines which states of a claim table's row a condition admits. What it cannot parse admits every state. */
+/**
+ * Determines the {@link RowState states} in which a claim table's row can satisfy a SQL condition. A part of the
+ * condition that cannot be parsed rules out no state.
+ */
 final class RowCondition {
 
     static final Predicate<RowState> ANY = row -> true;
@@ -31,10 +34,11 @@ final class RowCondition {
     private final StatusTest status;
 
     /**
-     * Analyses the conditions of one scope.
+     * Creates an analyser for the conditions of one statement or subquery, whose names {@code scope} resolves.
      *
-     * @param columns returns the column of the row that a name refers to
-     * @param uses collects the parameters that the epoch is compared with; empty if their bindings cannot be checked
+     * @param columns maps a name in a condition to the claim table's column that it refers to, if any
+     * @param uses collects the parameters that the epoch is compared with; empty if the values bound to them cannot be
+     *     checked
      */
     RowCondition(
             Scope scope,
@@ -63,7 +67,7 @@ final class RowCondition {
         return admitted(parse(condition), true, false);
     }
 
-    /** Returns the states in which the condition is false or unknown. */
+    /** Returns the states in which the condition can be false or NULL. */
     Predicate<RowState> whereNot(Tokens condition) {
         return admitted(parse(condition), false, true);
     }
@@ -144,7 +148,8 @@ final class RowCondition {
         if (operator == Operator.LESS || operator == Operator.LESS_OR_EQUAL) {
             return expired(left, right, false, orUnknown);
         }
-        // now() - lease > amount. Less than a whole unit may be rounded to 0, so >= proves nothing.
+        // Recognise an expiry test of the form now() - lease > timeout. The form with >= is not accepted: the database
+        // may round a short difference down to 0, so the test could pass while the lease is running.
         boolean overdue = operator == Operator.GREATER
                 && !RelativeTime.UNKNOWN.shifted(right, false).mayBeEarlier();
         return overdue
@@ -154,7 +159,13 @@ final class RowCondition {
                 : ANY;
     }
 
-    /** @param apart whether the condition requires some time to lie between the two */
+    /**
+     * Returns the states in which the time {@code earlier} can be before the time {@code later}. States are ruled out
+     * only if this is an expiry test, such as {@code lease_until < now()}.
+     *
+     * @param apart whether the condition also requires a gap between those times, as in {@code now() - locked_at >
+     *     :timeout}
+     */
     private Predicate<RowState> expired(Tokens earlier, Tokens later, boolean apart, boolean orUnknown) {
         RelativeTime lease = RelativeTimeParser.read(earlier, scope, this::isLease);
         if (!lease.isLeaseOrLater()) {
@@ -162,13 +173,15 @@ final class RowCondition {
         }
         RelativeTime time = RelativeTimeParser.read(later, scope, this::isLease);
         boolean timeout = apart || lease.hasDuration() || (time.hasDuration() && !time.mayBeLater());
-        // lease < :until only keeps the lease from getting shorter.
+        // A comparison with a time that the application passes counts as an expiry test, except in SET lease = :until
+        // WHERE lease < :until, which only keeps the lease from getting shorter.
         boolean byCaller =
                 time.base() == RelativeTime.Base.CALLER && (timeout || !change.stores(table.leaseColumn(), later));
         if (!time.isNowOrEarlier() && !byCaller) {
             return ANY;
         }
-        // The caller may have subtracted the timeout already, unless it is known to pass the present time.
+        // Without a timeout, the test also matches a lease time that has only just passed. But in lease < :cutoff,
+        // assume that the application has subtracted a timeout, unless :cutoff is known to be the current time.
         boolean admitsRecent = !timeout && (!byCaller || locked.setting().isPresentTime(later));
         return row -> switch (row.lease()) {
             case EXPIRED -> true;
@@ -189,7 +202,10 @@ final class RowCondition {
         return column(operand).filter(change::mayStoreHolder).isPresent() ? RowState::vacant : ANY;
     }
 
-    /** Parses {@code IN} and a boolean column. */
+    /**
+     * Returns the states that can pass a test which is not a comparison: {@code x IN (…)}, {@code status IS TRUE}, or a
+     * boolean status column on its own.
+     */
     private Predicate<RowState> other(Tokens tokens, boolean truth, boolean orUnknown) {
         TokenCursor cursor = TokenCursor.of(tokens);
         int size = tokens.size();

@@ -6,23 +6,27 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A state that a row of a claim table can have before a write. There are few, so a condition is described by the states
- * that it admits.
+ * A state that a row of a claim table can be in before a write. There are few enough states to list them all, so a
+ * WHERE condition is analysed by finding the states in which it can be true.
  *
- * @param status its claimed status; empty for every other status, and in a table without statuses
- * @param expected whether the status equals a value that the caller supplies
- * @param vacant whether a column in which the write stores a holder is NULL
- * @param ownEpoch whether the epoch equals one that the caller supplies
+ * @param status the row's status if it marks the job as claimed; empty for any other status, or if the table has no
+ *     status column
+ * @param expected whether the status equals a parameter of unknown value, as in {@code status = :expected}
+ * @param vacant whether the column in which the write stores the job's holder is NULL
+ * @param ownEpoch whether the row's epoch equals the epoch that the writer passes, as in {@code epoch = :epoch}
  */
 record RowState(Optional<String> status, Lease lease, boolean expected, boolean vacant, boolean ownEpoch) {
 
     enum Lease {
         NULL,
-        /** In the past by more than any timeout. */
+        /** The time in the lease column is in the past by more than any timeout, so the lease has certainly ended. */
         EXPIRED,
-        /** In the past by less than a timeout: an expiry has ended, but a heartbeat is fresh. */
+        /**
+         * The time in the lease column is in the past, but by less than a timeout. If the column holds an expiry, the
+         * lease has ended; if it holds a heartbeat, the lease is still running.
+         */
         JUST_PASSED,
-        /** Expired by the caller's clock, which may be ahead of the database's. */
+        /** The lease has expired by the application's clock, which may be ahead of the database's clock. */
         EXPIRED_FOR_CALLER,
         RUNNING
     }
@@ -46,7 +50,7 @@ record RowState(Optional<String> status, Lease lease, boolean expected, boolean 
         return table.hasStatus() && status.isEmpty();
     }
 
-    /** Whether it is certain that nobody holds the row. */
+    /** Whether it is certain that no worker holds the job, judging by its status and lease. */
     boolean isFree(ClaimTable table) {
         return hasFreeStatus(table)
                 || lease == Lease.EXPIRED
@@ -54,14 +58,20 @@ record RowState(Optional<String> status, Lease lease, boolean expected, boolean 
                 || (!table.hasStatus() && lease == Lease.NULL);
     }
 
-    /** Whether nothing suggests that the row is free. */
+    /**
+     * Whether everything indicates that a worker holds the job: its lease is running, and neither its status nor a NULL
+     * holder marks it as free. A row can be neither held nor {@link #isFree free}.
+     */
     boolean isHeld(ClaimTable table) {
         return !hasFreeStatus(table)
                 && (lease == Lease.RUNNING || (lease == Lease.JUST_PASSED && table.hasHeartbeat()))
                 && !vacant;
     }
 
-    /** Whether a claim may take the row. A mistake here only ends a lease early, since the epoch still rises. */
+    /**
+     * Whether a claim may take a row in this state. The test is lenient, because a claim that wrongly takes a held row
+     * only ends a lease early: it still raises the epoch, which fences out the previous holder.
+     */
     boolean isClaimable(ClaimTable table) {
         return !isHeld(table) || expected;
     }

@@ -11,10 +11,15 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Determines which row states pass a test of the status column. */
+/**
+ * Determines the {@link RowState states} in which a row can pass a test of its status, such as {@code status = 'NEW'}.
+ */
 record StatusTest(ClaimTable table, ClaimSetting setting) {
 
-    /** Compares with one value, or with PostgreSQL's {@code ANY (…)} or {@code ALL (…)}. */
+    /**
+     * Returns the states that can pass a comparison of the status column with one value, or with an array as in
+     * PostgreSQL's {@code status = ANY (…)} and {@code status <> ALL (…)}.
+     */
     Predicate<RowState> compared(Operator operator, Tokens value) {
         boolean list = operator == Operator.EQUAL
                 ? value.is(0, "ANY") || value.is(0, "SOME")
@@ -24,12 +29,16 @@ record StatusTest(ClaimTable table, ClaimSetting setting) {
                 : compared(operator, literal(value));
     }
 
-    /** Returns the status, if the value is a literal or a parameter that is bound to a constant. */
+    /** Returns the status that the value stands for, if it is a literal or a parameter that is bound to a constant. */
     Optional<String> literal(Tokens value) {
         return StatusValue.literal(setting.inlined(value, table));
     }
 
-    /** @param values the literals of the list; empty for a value that the caller supplies */
+    /**
+     * Returns the states that can pass {@code status IN (…)}, or {@code status NOT IN (…)} if {@code truth} is false.
+     *
+     * @param values the items of the list; an item is empty if its value is unknown
+     */
     Predicate<RowState> in(List<Optional<String>> values, boolean truth) {
         List<Predicate<RowState>> tests = values.stream()
                 .distinct()
@@ -38,7 +47,7 @@ record StatusTest(ClaimTable table, ClaimSetting setting) {
         return truth ? RowCondition.any(tests) : RowCondition.all(tests);
     }
 
-    /** The column is used as a boolean. */
+    /** Returns the states in which a boolean status column can equal {@code truth}, as in {@code WHERE NOT locked}. */
     Predicate<RowState> is(boolean truth) {
         boolean flag = table.claimedStatuses().size() == 1 && StatusValue.isClaimed("1", table);
         return truth && flag
@@ -59,7 +68,8 @@ record StatusTest(ClaimTable table, ClaimSetting setting) {
     }
 
     private static boolean mayHold(String status, Operator operator, String value) {
-        // The order of different names depends on the collation or the enum type.
+        // Only numeric statuses have a known order. The order of names depends on the collation or enum type, so assume
+        // that < and > may both be true for two different names.
         Optional<Integer> order = status.equals(value)
                 ? Optional.of(0)
                 : StatusValue.number(status)

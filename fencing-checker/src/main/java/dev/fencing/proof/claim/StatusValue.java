@@ -14,7 +14,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What a write stores in the status column, ordered by how much it suggests a claim. */
+/**
+ * The kind of value that a write stores in a claim table's status column. The constants are ordered from least to most
+ * likely to claim the job.
+ */
 enum StatusValue {
     FREE,
     KEPT,
@@ -55,7 +58,7 @@ enum StatusValue {
         return table.claimedStatuses().stream().map(StatusValue::normalize).anyMatch(literal::equals);
     }
 
-    /** Returns the normalized status, if the value is a literal. */
+    /** If the expression is a literal, returns its value in the form that {@link #normalize} gives it. */
     static Optional<String> literal(Tokens expression) {
         Tokens value = withoutCast(expression);
         if (value.size() == 1 && (value.is(0, "TRUE") || value.is(0, "FALSE"))) {
@@ -71,7 +74,10 @@ enum StatusValue {
         return term instanceof Term.Numeral numeral ? Optional.of(normalize(numeral.text())) : Optional.empty();
     }
 
-    /** Gives all spellings of a boolean or number one form. */
+    /**
+     * Returns the form in which statuses are compared: lower case, with one spelling for each boolean and number. For
+     * example, {@code TRUE}, {@code t} and {@code 1.0} all become {@code 1}.
+     */
     static String normalize(String status) {
         String lower = status.toLowerCase(Locale.ROOT);
         return switch (lower) {
@@ -88,7 +94,10 @@ enum StatusValue {
         return status.matches("-?\\d{1,30}(\\.\\d{1,30})?") ? Optional.of(new BigDecimal(status)) : Optional.empty();
     }
 
-    /** Returns the values of a column of an incoming row or a derived table. */
+    /**
+     * Returns the expressions that supply a column of a derived table or of the row that an upsert tries to insert. For
+     * {@code EXCLUDED.status}, these are the statuses in the VALUES clause.
+     */
     static Optional<List<Tokens>> derived(Term term, Scope scope) {
         if (term instanceof Term.Incoming incoming) {
             return scope.derivedValues(Scope.INCOMING, incoming.column());

@@ -6,10 +6,13 @@ import dev.fencing.sql.syntax.TokenCursor;
 import java.util.List;
 import java.util.Optional;
 
-/** The time that has gone by between two moments, as each database asks for it. */
+/** A SQL expression for the time elapsed between {@code from} and {@code to}, such as {@code now() - locked_at}. */
 record TimeBetween(Tokens from, Tokens to) {
 
-    /** Reads {@code to - from}, {@code TIMESTAMPDIFF(SECOND, from, to)} and their like. */
+    /**
+     * Parses {@code to - from}, {@code TIMESTAMPDIFF(SECOND, from, to)}, {@code DATEDIFF} or {@code AGE}. Returns empty
+     * for any other expression.
+     */
     static Optional<TimeBetween> read(Tokens value) {
         Tokens time = inSeconds(TermParser.withoutParentheses(value));
         TokenCursor cursor = TokenCursor.of(time);
@@ -30,7 +33,10 @@ record TimeBetween(Tokens from, Tokens to) {
         return time.is(0, "TIMESTAMPDIFF") || time.is(0, "DATEDIFF") ? between(arguments, 1, 2) : Optional.empty();
     }
 
-    /** What PostgreSQL's {@code EXTRACT(EPOCH FROM …)} measures. */
+    /**
+     * Returns {@code x} for PostgreSQL's {@code EXTRACT(EPOCH FROM x)}, which only converts an interval to seconds.
+     * Returns any other expression unchanged.
+     */
     private static Tokens inSeconds(Tokens time) {
         boolean extracts = time.is(0, "EXTRACT") && time.is(2, "EPOCH") && time.is(3, "FROM");
         return extracts && time.is(time.size() - 1, ")")

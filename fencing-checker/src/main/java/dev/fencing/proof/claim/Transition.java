@@ -42,10 +42,10 @@ final class Transition {
     private final boolean setsHolder;
 
     /**
-     * The transition of the rows that a condition selects.
+     * Analyses a change to the rows that a condition selects.
      *
-     * @param condition what is true of those rows
-     * @param excluded what is false or unknown for them
+     * @param condition the conditions that are true for those rows, such as the WHERE clause
+     * @param excluded the conditions that are false or NULL for those rows, such as those of CASE branches not taken
      */
     Transition(RowChange change, List<Tokens> condition, List<Tokens> excluded, ClaimSetting setting) {
         this.table = change.table();
@@ -87,7 +87,8 @@ final class Transition {
             }
             if (effect == EpochChange.Effect.KEEPS) {
                 raises = false;
-                // Only the bindings tell whether the stored ? is the compared one.
+                // The write keeps the epoch, as in SET epoch = ? WHERE epoch = ?, but only if both parameters get the
+                // same value. Record the parameter in the SET clause, so that the value bound to it is checked too.
                 new OperandParser(change.scope())
                         .read(assignment.value())
                         .token()
@@ -100,7 +101,7 @@ final class Transition {
         return raises ? claim() : renewal();
     }
 
-    /** Whether the write may give the row a holder or a lease. */
+    /** Whether the write may give the job a holder, or start or extend its lease. */
     private boolean grants(boolean raises) {
         if (status != StatusValue.KEPT) {
             return status != StatusValue.FREE;
@@ -108,7 +109,8 @@ final class Transition {
         if (raises && change.assignments().size() == 1 && always(row -> !row.isHeld(table))) {
             return true;
         }
-        // With a free status, the lease column may merely record the last change.
+        // If the status shows that the job is unclaimed and stays so, setting the lease column may only record the time
+        // of the last change. It then takes a future time or a new holder to count as a claim.
         return always(row -> row.hasFreeStatus(table))
                 ? change.setsFutureLease() || (setsHolder && (setsLease || raises))
                 : setsLease || setsHolder;
@@ -116,7 +118,8 @@ final class Transition {
 
     private ClaimVerdict claim() {
         if (always(RowState::ownEpoch) && !takesOver() && !setting.inClaimMethod()) {
-            // The holder uses the epoch as a row version.
+            // This is not a new claim: the current holder compares the epoch and increments it, like the version column
+            // of optimistic locking.
             return accepted();
         }
         if (!always(row -> row.ownEpoch() || row.isClaimable(table))) {
@@ -147,7 +150,10 @@ final class Transition {
                 stored);
     }
 
-    /** Explains a condition that is meant to select free rows, but admits held ones. */
+    /**
+     * Returns an explanation if the write's condition seems meant to select free jobs but also matches held jobs: it
+     * treats a heartbeat as an expiry, or joins its locking query on columns other than the key.
+     */
     private Optional<String> flaw() {
         if (table.hasHeartbeat()
                 && always(row -> row.ownEpoch() || !row.isHeld(table) || row.lease() == RowState.Lease.JUST_PASSED)
@@ -166,7 +172,8 @@ final class Transition {
         if (always(RowState::ownEpoch) && !takesOver()) {
             return accepted();
         }
-        // A status that the caller supplies for a row that is already claimed is the outcome of the job.
+        // If every selected row is already claimed, a status of unknown value (SET status = :result) is taken to be the
+        // job's result rather than a new claim.
         boolean outcome = status == StatusValue.UNKNOWN
                 && !setsHolder
                 && !change.setsFutureLease()
@@ -180,9 +187,14 @@ final class Transition {
                         "it may give the row a new holder or lease without raising " + table.epochColumn());
     }
 
-    /** Whether a write that compares the epoch is nevertheless not the current holder's. */
+    /**
+     * Whether the write takes the job for a new holder even though it compares the epoch, as in {@code SET owner = :me
+     * WHERE epoch = :seen}.
+     */
     private boolean takesOver() {
-        // With several claimed statuses, a holder may move from one to the next.
+        // Setting a claimed status on a row that may be free counts as a new claim. If the table has several claimed
+        // statuses, the holder may just be moving on (CLAIMED to RUNNING), so it counts only in a @ClaimStatement
+        // method.
         boolean reclaims = status == StatusValue.CLAIMED
                 && !always(row -> !row.hasFreeStatus(table))
                 && (table.claimedStatuses().size() == 1 || setting.inClaimMethod());

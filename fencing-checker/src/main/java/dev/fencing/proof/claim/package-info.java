@@ -1,4 +1,7 @@
-/** Proves that a write to a claim table keeps the claims in order. */
+/**
+ * Checks writes to claim tables: a new claim must raise the job's epoch, and any other change to a held job must
+ * compare the epoch.
+ */
 @NullMarked
 package dev.fencing.proof.claim;
 
