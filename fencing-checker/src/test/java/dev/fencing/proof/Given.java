@@ -18,13 +18,13 @@ import dev.fencing.write.parse.WriteFinder;
 import java.util.List;
 
 /** A test fixture that runs the proofs on a statement with given tables, dialect and rules. */
-record Given(Declarations declarations, Dialect dialect, ProofRules rules) {
+public record Given(Declarations declarations, Dialect dialect, ProofRules rules) {
 
     static final Given STRICT = tables("inventory:writer_epoch:STRICT", "jobs");
     static final Given REENTRANT = tables("inventory:writer_epoch:REENTRANT", "jobs");
     static final Given SEQUENCED = tables("inventory:writer_epoch:STRICT:writer_seq", "jobs");
 
-    static Given tables(String fenced, String claims) {
+    public static Given tables(String fenced, String claims) {
         return new Given(TableOptions.parse(fenced, claims), Dialects.named("postgresql"), ProofRules.SCRIPT);
     }
 
@@ -41,7 +41,7 @@ record Given(Declarations declarations, Dialect dialect, ProofRules rules) {
         return FenceProof.prove(write, declarations.fenced(table(write)).orElseThrow(), rulesAt(write), declarations);
     }
 
-    ClaimVerdict claim(String sql) {
+    public ClaimVerdict claim(String sql) {
         Write.ToTable write = write(sql);
         return ClaimProof.judge(write, declarations.claim(table(write)).orElseThrow(), rulesAt(write));
     }

@@ -7,10 +7,10 @@ import dev.fencing.proof.claim.ClaimVerdict;
 import dev.fencing.proof.claim.RoutineLock;
 import dev.fencing.proof.claim.RoutineLocks;
 import dev.fencing.proof.fence.Verdict.TokenUse;
+import dev.fencing.rule.context.ClaimTableEvidence;
 import dev.fencing.rule.context.ConfiguredTables;
 import dev.fencing.rule.context.DeclaredTables;
 import dev.fencing.rule.context.EpochBindings;
-import dev.fencing.rule.context.EpochRestarts;
 import dev.fencing.rule.context.SqlOrigin;
 import dev.fencing.rule.fix.FixAdvisor;
 import dev.fencing.rule.message.ClaimMessages;
@@ -30,7 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Proves writes to claim tables with what the surrounding code establishes. */
+/** Proves writes to claim tables using facts from the surrounding code. */
 final class ClaimRules {
 
     private static final Set<String> SIMULTANEOUS_ASSIGNMENT =
@@ -38,15 +38,15 @@ final class ClaimRules {
 
     private final SqlOrigin origin;
     private final EpochBindings bindings;
-    private final EpochRestarts restarts;
+    private final ClaimTableEvidence evidence;
 
-    /** The last routine, by its statement and the text of its body. */
+    /** Caches the locks of the most recent routine, keyed by its statement and body. */
     private final Map<List<Object>, RoutineLocks> routine = new HashMap<>();
 
-    ClaimRules(SqlOrigin origin, EpochBindings bindings, EpochRestarts restarts) {
+    ClaimRules(SqlOrigin origin, EpochBindings bindings, ClaimTableEvidence evidence) {
         this.origin = origin;
         this.bindings = bindings;
-        this.restarts = restarts;
+        this.evidence = evidence;
     }
 
     /** Proves a write to a claim table, and reports {@code UnfencedClaim} or {@code UnfencedAcknowledgement}. */
@@ -104,13 +104,13 @@ final class ClaimRules {
         if (table.leaseKind() != ClaimTable.LeaseKind.UNKNOWN || !table.hasLease()) {
             return table.leaseKind();
         }
-        restarts.addEvidence(table.name(), ClaimProof.leaseEvidence(write, seen, rules, setting));
+        evidence.addEvidence(table.name(), ClaimProof.leaseEvidence(write, seen, rules, setting));
         boolean indifferent = ClaimProof.judge(write, seen, rules, setting) instanceof ClaimVerdict.Sound expiry
                 && ClaimProof.judge(write, seen.withLease(ClaimTable.LeaseKind.HEARTBEAT), rules, setting)
                         instanceof ClaimVerdict.Sound heartbeat
                 && expiry.claims() == heartbeat.claims()
                 && !deletes(write);
-        return indifferent ? table.leaseKind() : restarts.assumeLease(table);
+        return indifferent ? table.leaseKind() : evidence.assumeLease(table);
     }
 
     private List<RoutineLock> locks(ParsedScript.Step step, Write write, Dialect dialect) {
@@ -133,7 +133,7 @@ final class ClaimRules {
     /** Checks what the statement alone does not show: its place, its bindings and the table's other statements. */
     Optional<Diagnostic> check(Write.ToTable write, ClaimTable table, ClaimVerdict.Sound sound) {
         if (sound.startsAtConstant()) {
-            restarts.addConstantClaim(table.name());
+            evidence.addConstantClaim(table.name());
         }
         if (sound.claims()
                 && origin instanceof SqlOrigin.Code code
@@ -146,7 +146,7 @@ final class ClaimRules {
                         .toList())
                 .map(value -> Messages.boundToOther(WriteKindNames.of(write), table.name(), value))
                 .or(() -> bindings.other(sound.uses()).map(value -> ClaimMessages.storesOther(table, value)))
-                .or(() -> deletes(write) && restarts.addDelete(table.name())
+                .or(() -> deletes(write) && evidence.addDelete(table.name())
                         ? Optional.of(ClaimMessages.restart(table))
                         : Optional.empty())
                 .or(() -> sound.acknowledges() && omitsKey(write, table)

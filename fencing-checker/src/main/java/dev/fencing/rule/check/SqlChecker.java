@@ -7,12 +7,12 @@ import dev.fencing.rule.Notation;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.allowance.Allowances;
 import dev.fencing.rule.allowance.SharedAllowances;
+import dev.fencing.rule.context.ClaimTableEvidence;
 import dev.fencing.rule.context.CommentStyle;
 import dev.fencing.rule.context.ConfiguredTables;
 import dev.fencing.rule.context.DeclaredTable;
 import dev.fencing.rule.context.DeclaredTables;
 import dev.fencing.rule.context.EpochBindings;
-import dev.fencing.rule.context.EpochRestarts;
 import dev.fencing.rule.context.ProtectionTimeline;
 import dev.fencing.rule.context.SqlOrigin;
 import dev.fencing.rule.context.TableResolver;
@@ -59,44 +59,44 @@ public final class SqlChecker {
     private final TableNamePrefilter prefilter;
 
     /** Present only for the duration of {@link #acrossStatements}. */
-    private final Optional<EpochRestarts> restarts;
+    private final Optional<ClaimTableEvidence> evidence;
 
     /** Creates a checker that uses {@code today} to expire allowances. */
     public SqlChecker(Declarations declarations, LocalDate today) {
         this(new DeclaredTables(declarations), today, Schema.unknown(), Optional.empty());
     }
 
-    private SqlChecker(DeclaredTables tables, LocalDate today, Schema schema, Optional<EpochRestarts> restarts) {
+    private SqlChecker(DeclaredTables tables, LocalDate today, Schema schema, Optional<ClaimTableEvidence> evidence) {
         this.tables = tables;
         this.today = today;
         this.schema = schema;
-        this.restarts = restarts;
+        this.evidence = evidence;
         this.relevantNames = TableResolver.relevantNames(tables, schema);
         this.prefilter = TableNamePrefilter.forNames(relevantNames);
     }
 
-    private SqlChecker(SqlChecker other, EpochRestarts restarts) {
+    private SqlChecker(SqlChecker other, ClaimTableEvidence evidence) {
         this.tables = other.tables;
         this.today = other.today;
         this.schema = other.schema;
-        this.restarts = Optional.of(restarts);
+        this.evidence = Optional.of(evidence);
         this.relevantNames = other.relevantNames;
         this.prefilter = other.prefilter;
     }
 
-    /** Runs checks that share their {@link EpochRestarts}, and repeats them if a later claim makes a delete wrong. */
+    /** Runs checks that share their {@link ClaimTableEvidence}, and repeats them if later evidence changes a result. */
     public <T> T acrossStatements(Function<SqlChecker, T> checks) {
-        if (restarts.isPresent()) {
+        if (evidence.isPresent()) {
             return checks.apply(this);
         }
-        EpochRestarts collected = new EpochRestarts();
+        ClaimTableEvidence collected = new ClaimTableEvidence();
         SqlChecker collecting = new SqlChecker(this, collected);
         T result = checks.apply(collecting);
         return collected.needsSecondPass() ? checks.apply(collecting) : result;
     }
 
     public SqlChecker withSchema(Schema other) {
-        return new SqlChecker(tables, today, other, restarts);
+        return new SqlChecker(tables, today, other, evidence);
     }
 
     /** Checks a script or a shell command, in which every declared table is protected. */
@@ -205,7 +205,7 @@ public final class SqlChecker {
     }
 
     private ScriptChecker scriptChecker(ProtectionTimeline timeline, SqlOrigin origin, EpochBindings bindings) {
-        WriteChecker writes = new WriteChecker(tables, timeline.resolver(), origin, bindings, restarts.orElseThrow());
+        WriteChecker writes = new WriteChecker(tables, timeline.resolver(), origin, bindings, evidence.orElseThrow());
         return new ScriptChecker(tables, timeline, origin, writes, schema);
     }
 

@@ -2,10 +2,10 @@ package dev.fencing.rule.check;
 
 import dev.fencing.proof.ProofRules;
 import dev.fencing.rule.classify.SqlStringClassifier;
+import dev.fencing.rule.context.ClaimTableEvidence;
 import dev.fencing.rule.context.DeclaredTable;
 import dev.fencing.rule.context.DeclaredTables;
 import dev.fencing.rule.context.EpochBindings;
-import dev.fencing.rule.context.EpochRestarts;
 import dev.fencing.rule.context.SqlOrigin;
 import dev.fencing.rule.context.TableResolver;
 import dev.fencing.rule.context.WrittenTable;
@@ -60,14 +60,14 @@ final class WriteChecker {
             TableResolver resolver,
             SqlOrigin origin,
             EpochBindings bindings,
-            EpochRestarts restarts) {
+            ClaimTableEvidence evidence) {
         this.tables = tables;
         this.resolver = resolver;
         this.origin = origin;
         this.unknownTargetRules = new UnknownTargetRules(tables, origin);
         this.claimCheckRules = new ClaimCheckRules(tables.declarations(), origin, bindings);
         this.rowFenceRules = new RowFenceRules(tables.declarations(), origin, bindings, claimCheckRules);
-        this.claimRules = new ClaimRules(origin, bindings, restarts);
+        this.claimRules = new ClaimRules(origin, bindings, evidence);
     }
 
     /** Returns no result if the write cannot reach a protected table. */

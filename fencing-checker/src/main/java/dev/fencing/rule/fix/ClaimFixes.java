@@ -8,7 +8,7 @@ import dev.fencing.write.Write;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The changes that make a claim count, and tell the worker the epoch that it has got. */
+/** Builds the edits that make a claim increment the epoch and return it to the worker. */
 final class ClaimFixes {
 
     private final EpochClauses clauses;
@@ -16,7 +16,7 @@ final class ClaimFixes {
     private final Dialect dialect;
     private final Tokens statement;
 
-    /** @param statement all of the statement that the claim is a part of */
+    /** @param statement the whole statement that contains the claim */
     ClaimFixes(EpochClauses clauses, Dialect dialect, Tokens statement) {
         this.statement = statement;
         this.clauses = clauses;
@@ -24,23 +24,23 @@ final class ClaimFixes {
         this.dialect = dialect;
     }
 
-    /** @param token how the statement would write a parameter that takes the epoch */
+    /** @param token the placeholder for an epoch parameter, in the statement's syntax */
     List<List<Edit>> ways(Write.ToTable write, String token) {
         String own = clauses.column(Fixes.nameOf(write.target()));
         if (write instanceof Write.Update update) {
             String column = update.others().isEmpty() ? clauses.epochColumn() : own;
-            return toldTo(counts(update.assignments(), column), column, token);
+            return withReturnedEpoch(increments(update.assignments(), column), column, token);
         }
         if (write instanceof Write.Insert insert) {
-            // Behind ON CONFLICT, a bare name could be the incoming row's.
+            // After ON CONFLICT, an unqualified name could refer to the incoming row.
             return insert.onExisting() instanceof Write.OnExisting.Updates updates
-                    ? toldTo(counts(updates.assignments(), own), clauses.epochColumn(), token)
+                    ? withReturnedEpoch(increments(updates.assignments(), own), clauses.epochColumn(), token)
                     : startsAtZero(insert);
         }
         return write instanceof Write.Merge merge ? merged(merge, own) : List.of();
     }
 
-    private List<List<Edit>> counts(List<Assignment> assignments, String column) {
+    private List<List<Edit>> increments(List<Assignment> assignments, String column) {
         return clauses.stores(assignments, dialect.nextEpoch(column));
     }
 
@@ -48,13 +48,13 @@ final class ClaimFixes {
         List<List<Edit>> all = EpochClauses.AS_IT_IS;
         for (Write.Branch branch : merge.branches()) {
             if (branch instanceof Write.Branch.Updates updates) {
-                all = EpochClauses.both(all, counts(updates.assignments(), column));
+                all = EpochClauses.both(all, increments(updates.assignments(), column));
             }
         }
         return all;
     }
 
-    /** A job that is new has not been claimed. */
+    /** A new job has not been claimed, so its epoch is 0. */
     private List<List<Edit>> startsAtZero(Write.Insert insert) {
         int epoch = insert.columns().orElse(List.of()).indexOf(clauses.epochColumn());
         if (epoch < 0 || !(insert.source() instanceof Write.Source.Values values)) {
@@ -70,17 +70,17 @@ final class ClaimFixes {
         return List.of(edits);
     }
 
-    private List<List<Edit>> toldTo(List<List<Edit>> ways, String column, String token) {
-        return EpochClauses.both(ways, List.of(told(column, token)));
+    private List<List<Edit>> withReturnedEpoch(List<List<Edit>> ways, String column, String token) {
+        return EpochClauses.both(ways, List.of(returnEpoch(column, token)));
     }
 
-    /** Puts the epoch among the columns that the statement gives back, if it gives any. */
-    private List<Edit> told(String column, String token) {
+    /** Adds the epoch to the columns that the statement returns, if it returns any. */
+    private List<Edit> returnEpoch(String column, String token) {
         for (String list : List.of("RETURNING", "OUTPUT")) {
             List<Integer> places = layout.places(list);
             if (!places.isEmpty()) {
                 String given = list.equals("OUTPUT") ? "inserted." + clauses.epochColumn() : column;
-                return listed(layout, places.get(0) + 1, given, token);
+                return addToColumnList(layout, places.get(0) + 1, given, token);
             }
         }
         // H2: SELECT id FROM FINAL TABLE (UPDATE …)
@@ -89,20 +89,20 @@ final class ClaimFixes {
                 && statement.is(0, "SELECT")
                 && statement.is(update - 2, "TABLE")
                 && statement.is(update - 3, "FINAL");
-        return read ? listed(StatementLayout.of(statement), 1, clauses.epochColumn(), token) : List.of();
+        return read ? addToColumnList(StatementLayout.of(statement), 1, clauses.epochColumn(), token) : List.of();
     }
 
-    /** @param first where the list begins */
-    private List<Edit> listed(StatementLayout whole, int first, String given, String token) {
+    /** @param first the index of the column list's first token */
+    private List<Edit> addToColumnList(StatementLayout whole, int first, String given, String token) {
         Tokens tokens = whole.tokens();
         int end = first;
-        boolean gives = false;
+        boolean returnsEpoch = false;
         while (end < tokens.size() && !whole.isAny(end, "INTO", "FROM", "WHERE", ";")) {
             boolean star = tokens.is(end, "*") && (tokens.is(end - 1, ".") || end == first);
-            gives |= star || whole.isNamed(end, clauses.epochColumn());
+            returnsEpoch |= star || whole.isNamed(end, clauses.epochColumn());
             end = whole.next(end);
         }
-        if (gives || end == first) {
+        if (returnsEpoch || end == first) {
             return List.of();
         }
         List<Edit> edits = new ArrayList<>();
@@ -113,7 +113,7 @@ final class ClaimFixes {
                 last += 2;
             }
             if (!whole.isParameter(last) || dialect.atNamesAreVariables()) {
-                // A variable or table that could take the epoch has to be made first.
+                // The user must first declare a variable or table to receive the epoch.
                 return List.of();
             }
             edits.add(Edits.insert(tokens.get(last).end(), ", " + token));

@@ -90,7 +90,7 @@ public final class ClaimMessages {
         return table.statusColumn() + " NOT IN " + claimed(table) + (table.hasLease() ? " OR " + expired : "");
     }
 
-    /** Explains why what the statement uses in place of an epoch is none. */
+    /** Explains why an owner name, ticket or attempt counter in the statement cannot replace an epoch. */
     private static String noOrder(ClaimTable table, List<Tokens> clauses) {
         String change = ": set " + table.epochColumn() + " = " + table.epochColumn()
                 + " + 1 in each claim and compare it afterwards.";
@@ -121,7 +121,7 @@ public final class ClaimMessages {
                         + " WHERE …, or draw every epoch from a sequence.");
     }
 
-    /** Whether the status comes from the caller, who may be done with the job. */
+    /** Whether the caller supplies the status, so that the write may complete the job. */
     private static boolean mayEndClaim(ClaimTable table, Write write) {
         return write instanceof Write.Update update
                 && update.assignments().stream()
@@ -232,7 +232,10 @@ public final class ClaimMessages {
         return write instanceof Write.Delete delete ? delete.condition().parts() : List.of();
     }
 
-    /** Whether the statement has no condition; the epoch alone would find the jobs of others, who count as it does. */
+    /**
+     * Whether the statement has no condition. The epoch alone would also select other workers' jobs with the same
+     * epoch.
+     */
     public static boolean reachesAll(Write write) {
         return (write instanceof Write.Update update
                         && update.condition().parts().isEmpty())

@@ -9,17 +9,17 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Collects what only several statements show about a claim table: whether its epoch restarts when a row is deleted, and
- * whether its lease is an expiry or a heartbeat.
+ * Collects the facts about a claim table that depend on several statements: whether its epoch restarts when a row is
+ * deleted, and whether its lease is an expiry or a heartbeat.
  */
-public final class EpochRestarts {
+public final class ClaimTableEvidence {
 
     private final Set<TableName> constant = ConcurrentHashMap.newKeySet();
     private final Set<TableName> acceptedDeletes = ConcurrentHashMap.newKeySet();
 
     private final Map<TableName, Set<LeaseEvidence>> leases = new ConcurrentHashMap<>();
 
-    /** The tables, each with a kind of lease on which a result depends. */
+    /** The kinds of lease that earlier results assumed. */
     private final Set<Assumption> assumed = ConcurrentHashMap.newKeySet();
 
     private record Assumption(ClaimTable declared, ClaimTable.LeaseKind kind) {}
@@ -52,7 +52,7 @@ public final class EpochRestarts {
         return false;
     }
 
-    /** Whether a statement was checked before another one that changes its result was seen. */
+    /** Whether later evidence changes the result of a statement that was already checked. */
     public boolean needsSecondPass() {
         return !Collections.disjoint(constant, acceptedDeletes)
                 || assumed.stream().anyMatch(each -> lease(each.declared()) != each.kind());

@@ -1,8 +1,8 @@
-package dev.fencing.proof;
+package dev.fencing.proof.claim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.proof.claim.ClaimVerdict;
+import dev.fencing.proof.Given;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
