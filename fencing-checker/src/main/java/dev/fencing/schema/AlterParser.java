@@ -30,7 +30,8 @@ final class AlterParser {
             case "VIEW" -> view(at, name.get(), reader, into);
             case "SCHEMA" -> transfer(at, name.get(), reader, into);
             case "FUNCTION", "PROCEDURE", "PROC" -> {
-                // In T-SQL, ALTER repeats the whole routine; in other dialects it only changes an option.
+                // In SQL Server, ALTER gives the routine a new body. In other databases it only changes an option,
+                // which can be ignored.
                 if (hasBody(reader)) {
                     into.add(new SchemaChange.Define(at, CreateParser.routine(name.get(), reader)));
                 }
@@ -80,7 +81,7 @@ final class AlterParser {
         for (Tokens part : actions(reader.rest())) {
             Reader action = new Reader(part);
             if (action.take("WITH")) {
-                // T-SQL: WITH CHECK ADD, WITH NOCHECK ADD
+                // Skip the CHECK or NOCHECK of SQL Server's ALTER TABLE t WITH CHECK ADD ...
                 action.skip();
             }
             Optional<String> keyword = action.peek()
@@ -107,7 +108,10 @@ final class AlterParser {
         }
     }
 
-    /** Splits the actions at commas. In Oracle, parenthesised actions may also follow each other without one. */
+    /**
+     * Splits the actions of an ALTER TABLE at commas. Oracle needs no comma after an action in parentheses, as in
+     * {@code ADD (a int) DROP (b)}.
+     */
     private static List<Tokens> actions(Tokens tokens) {
         List<Tokens> actions = new ArrayList<>();
         for (Tokens part : Reader.splitAtCommas(tokens)) {
@@ -161,7 +165,8 @@ final class AlterParser {
         }
         action.takeColumn().ifPresent(name -> {
             into.add(new SchemaChange.DropColumn(at, table, name));
-            // In T-SQL, the keyword CONSTRAINT is optional, so the name may be a constraint's.
+            // SQL Server allows DROP name without the keyword CONSTRAINT, so the name may be a constraint instead of a
+            // column.
             into.add(new SchemaChange.DropConstraint(at, table, name));
         });
     }
@@ -272,7 +277,7 @@ final class AlterParser {
         if (from.isPresent() && renames && to.isPresent()) {
             into.add(new SchemaChange.RenameColumn(at, table, from.get(), to.get()));
         } else if (from.isPresent() && !renames) {
-            // MySQL: ALTER TABLE inventory RENAME stock_item
+            // MySQL renames a table without TO: ALTER TABLE inventory RENAME stock_item
             new Reader(action.since(start)).takeName().ifPresent(name -> into.add(rename(at, table, name)));
         }
     }
@@ -302,7 +307,10 @@ final class AlterParser {
         }
     }
 
-    /** A computed name may be that of any trigger. */
+    /**
+     * Parses the trigger name after {@code ENABLE TRIGGER} or {@code DISABLE TRIGGER}. A name that is computed at run
+     * time may refer to any trigger, so it is treated like {@code ALL}.
+     */
     private static SchemaChange switchTrigger(Tokens at, TableName table, Reader action, boolean fires) {
         return new SchemaChange.SwitchTrigger(
                 at, table, action.takeOneOf("ALL", "USER") ? Optional.empty() : action.takeColumn(), fires);

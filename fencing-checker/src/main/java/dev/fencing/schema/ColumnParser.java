@@ -60,10 +60,15 @@ final class ColumnParser {
 
     private ColumnParser() {}
 
-    /** The columns and constraints of a table, limited to what the checks need. */
+    /**
+     * The parts of a table definition that the checks need.
+     *
+     * @param notNull the columns that a table constraint, such as the primary key, makes NOT NULL
+     * @param copied the tables whose columns are copied with {@code LIKE}
+     */
     record Elements(List<Column> columns, List<ForeignKey> foreignKeys, List<String> notNull, List<TableName> copied) {}
 
-    /** A column's definition. */
+    /** A parsed column definition. {@code nullable} is empty if the definition does not say whether NULL is allowed. */
     record Definition(Column column, boolean hasType, Optional<Boolean> nullable, List<ForeignKey> foreignKeys) {}
 
     static Elements elements(TableName table, Tokens inside) {
@@ -138,7 +143,8 @@ final class ColumnParser {
     }
 
     /**
-     * Matches MySQL's {@code KEY name (columns)}. Only what follows the name distinguishes it from a column called KEY.
+     * Matches MySQL's index definition {@code KEY name (columns)}. The parenthesis or USING after the name
+     * distinguishes it from a column named {@code key}, as in {@code key text}.
      */
     private static boolean isIndex(Reader reader) {
         if (!reader.takeOneOf("KEY", "INDEX")) {
@@ -191,7 +197,7 @@ final class ColumnParser {
     /** Parses a default value and returns whether it is 0. */
     private static boolean isZero(Reader reader) {
         Optional<Tokens> inside = reader.takeParentheses();
-        // SQL Server's tools generate ((0)).
+        // Remove any number of parentheses, because SQL Server's tools generate DEFAULT ((0)).
         while (inside.isPresent()) {
             Reader nested = new Reader(inside.get());
             inside = nested.takeParentheses();

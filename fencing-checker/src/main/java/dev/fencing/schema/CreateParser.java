@@ -48,12 +48,15 @@ final class CreateParser {
                         at, plain(body ? Definition.Kind.PACKAGE_BODY : Definition.Kind.PACKAGE, name)));
             case "FUNCTION", "PROCEDURE", "PROC" -> into.add(new SchemaChange.Define(at, routine(name, reader)));
             default -> {
-                // CREATE SCHEMA: the objects inside it are parsed as separate changes.
+                // CREATE SCHEMA itself changes nothing here. Any tables or views that it contains are parsed as
+                // separate changes.
             }
         }
     }
 
-    /** MariaDB's {@code CREATE OR REPLACE TABLE} drops the existing table. */
+    /**
+     * Returns whether the statement is MariaDB's {@code CREATE OR REPLACE TABLE}, which first drops the existing table.
+     */
     private static boolean replaces(Tokens at) {
         return at.is(1, "OR") && at.is(2, "REPLACE");
     }
@@ -88,7 +91,8 @@ final class CreateParser {
                 parents.addAll(inherited);
                 copied.addAll(inherited);
             } else if (reader.sees("SELECT") || reader.sees("WITH", "RECURSIVE") || isQuery(reader)) {
-                // The columns come from the query. They are known only for SELECT * from a single table.
+                // In CREATE TABLE ... AS SELECT, the columns come from the query. They are known only for SELECT * from
+                // a single table.
                 Optional<TableName> source = ViewParser.allColumnsOf(reader.rest());
                 source.ifPresent(copied::add);
                 known &= source.isPresent();
@@ -139,8 +143,8 @@ final class CreateParser {
 
     static Definition routine(TableName name, Reader reader) {
         Optional<List<String>> parameters = reader.takeParentheses().map(DropParser::parameters);
-        // Databases that require a LANGUAGE clause allow overloading by parameter types. In the others, a new routine
-        // replaces the one with the same name.
+        // A LANGUAGE clause indicates a database such as PostgreSQL, where routines with the same name but different
+        // parameter types coexist. In other databases, a new routine replaces the one with the same name.
         while (!reader.atEnd() && !reader.sees("LANGUAGE")) {
             reader.skip();
         }

@@ -37,7 +37,10 @@ public record DataType(String name, OptionalDouble digits) {
         return new DataType(name.toString(), digits(tokens));
     }
 
-    /** Returns whether this type holds every integer of {@code old}. */
+    /**
+     * Returns whether this is an integer type that is at least as wide as {@code old}. If {@code old} is not a known
+     * integer type, any integer type qualifies.
+     */
     public boolean holds(DataType old) {
         return digits.isPresent() && (old.digits.isEmpty() || digits.getAsDouble() >= old.digits.getAsDouble() - 1e-6);
     }
@@ -53,8 +56,8 @@ public record DataType(String name, OptionalDouble digits) {
             case "SMALLINT", "INT2", "SMALLSERIAL", "SERIAL2", "YEAR" -> 4.51;
             case "MEDIUMINT", "INT3", "MIDDLEINT" -> 6.92;
             case "INT", "INTEGER", "INT4", "SERIAL4", "SIGNED", "BINARY_INTEGER", "PLS_INTEGER" -> 9.33;
-            // SERIAL is a BIGINT UNSIGNED in MySQL and an integer in PostgreSQL. Assume the narrower one, which is
-            // safe.
+            // SERIAL has 64 bits in MySQL and 32 in PostgreSQL. Assume 32, so that a column is never taken for wider
+            // than it is.
             case "SERIAL" -> 9.33;
             case "BIGINT", "INT8", "BIGSERIAL", "SERIAL8", "LONG", "IDENTITY" -> 18.96;
             case "HUGEINT" -> 38;

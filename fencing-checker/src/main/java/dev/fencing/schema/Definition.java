@@ -28,7 +28,10 @@ public record Definition(
         parameters = List.copyOf(parameters);
     }
 
-    /** Returns a key that distinguishes definitions with the same name, ignoring their schemas. */
+    /**
+     * Returns a key that distinguishes definitions with the same name. It consists of the kind, the parameters, and the
+     * unqualified table name of a trigger or rule.
+     */
     String key() {
         return kind + " " + parameters + " " + on.map(TableName::name).orElse("");
     }

@@ -41,7 +41,7 @@ final class DropParser {
             case "FUNCTION", "PROCEDURE", "PROC", "ROUTINE" ->
                 into.add(undefine(at, Definition.Kind.ROUTINE, name, reader));
             default -> {
-                // DROP SCHEMA does not name the tables that it drops.
+                // DROP SCHEMA is ignored, because it does not name the tables that it drops.
             }
         }
     }

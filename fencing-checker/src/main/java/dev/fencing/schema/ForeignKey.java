@@ -22,7 +22,7 @@ public record ForeignKey(
         Action onDelete,
         Action onUpdate) {
 
-    /** A referential action. */
+    /** What happens to the referencing rows {@code ON DELETE} or {@code ON UPDATE} of the referenced row. */
     public enum Action {
         /** {@code RESTRICT} or {@code NO ACTION}. */
         REFUSE(""),

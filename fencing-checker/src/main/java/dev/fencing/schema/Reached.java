@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A table that a write affects: its direct target, the base table of a view or synonym, or a partition's parent.
+ * A table that a write affects: the table that the statement names, the table behind a view or synonym, or a parent or
+ * partition of such a table.
  *
  * @param name the table's current name
  * @param table its definition, if known
@@ -13,7 +14,10 @@ import java.util.Optional;
  */
 public record Reached(TableName name, Optional<Table> table, Optional<View> through) {
 
-    /** Returns the name under which a column is exposed to the statement, or empty if it is hidden. */
+    /**
+     * Returns the name by which the writing statement refers to a column of this table. A view in between may rename
+     * the column; the result is empty if a view leaves it out.
+     */
     public Optional<String> shows(String column) {
         Optional<String> name = Optional.of(column);
         Optional<View> view = through;
@@ -26,11 +30,11 @@ public record Reached(TableName name, Optional<Table> table, Optional<View> thro
     }
 
     /**
-     * A view between the statement and the table.
+     * A view through which a statement writes the table.
      *
-     * @param from the written table in the view's query
+     * @param from the entry of the view's FROM clause that is written
      * @param columns that table's columns, if known
-     * @param outer the view through which this one is written, if any
+     * @param outer the view that selects from this view, if the statement writes through several
      */
     public record View(ViewQuery query, ViewQuery.From from, Optional<List<String>> columns, Optional<View> outer) {}
 }

@@ -62,7 +62,7 @@ final class RenameParser {
         }
     }
 
-    /** Returns the new name, with the old schema if the new name is unqualified. */
+    /** Returns the new name of a renamed table. If it has no schema, the table stays in the schema of its old name. */
     static TableName inSchemaOf(TableName old, TableName renamed) {
         return renamed.schema().isPresent() ? renamed : new TableName(old.schema(), renamed.name());
     }

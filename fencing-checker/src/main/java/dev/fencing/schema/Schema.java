@@ -120,14 +120,18 @@ public final class Schema {
     }
 
     /**
-     * Returns the nearest table that matches the predicate and is affected by a write to this name. A write to a
-     * partition or child affects its parents, and the reverse.
+     * Returns the first table that a write to this name affects and that matches the predicate. The search starts at
+     * the name and follows views and synonyms. A write to a partition or an inheriting table also affects its parents,
+     * and a write to a parent affects its children.
      */
     public Optional<Reached> reached(TableName written, Predicate<Reached> predicate) {
         return search(written, predicate, new ArrayDeque<>());
     }
 
-    /** Returns whether resolving this name exceeds {@link Limit#ALIAS_DEPTH}. */
+    /**
+     * Returns whether the name leads through more levels of views, synonyms or partitions than
+     * {@link Limit#ALIAS_DEPTH} allows.
+     */
     public boolean exceedsLimit(TableName written) {
         if (tables.size() + views.size() + synonyms.size() < Limit.ALIAS_DEPTH.value()) {
             return false;
@@ -136,12 +140,15 @@ public final class Schema {
         return search(written, any -> false, open).isEmpty() && !open.isEmpty();
     }
 
-    /** Searches breadth first. Afterwards, {@code open} holds the entries that were not visited. */
+    /**
+     * Searches the tables that a write to the name affects, breadth first. Entries that were not visited, because of a
+     * match or the depth limit, remain in {@code open}.
+     */
     private Optional<Reached> search(TableName written, Predicate<Reached> predicate, Deque<Reached> open) {
         Set<Object> seen = new HashSet<>();
         Set<Integer> ancestors = new HashSet<>();
         open.add(new Reached(written, Optional.empty(), Optional.empty()));
-        // Resolving a name to its table takes one step, which does not count towards the limit.
+        // Allow one step more than the limit, because looking up the table for a name takes a step too.
         for (int depth = 0; depth <= Limit.ALIAS_DEPTH.value() + 1 && !open.isEmpty(); depth++) {
             for (int left = open.size(); left > 0; left--) {
                 Reached next = open.remove();
@@ -157,7 +164,10 @@ public final class Schema {
         return Optional.empty();
     }
 
-    /** Queues the tables, synonym targets and view sources that a name refers to. Returns false if it is unknown. */
+    /**
+     * Adds to {@code open} what a name refers to: its tables, the target of a synonym, or the tables that a view
+     * selects from. Returns false if the schema does not know the name.
+     */
     private boolean follow(Reached name, Deque<Reached> open) {
         List<Table> named = tables(name.name());
         for (Table table : named) {
@@ -188,7 +198,8 @@ public final class Schema {
 
     private void relatives(Reached reached, Set<Integer> ancestors, Deque<Reached> open) {
         Table table = reached.table().orElseThrow();
-        // A write to a partition does not affect its siblings.
+        // If this table was reached as the parent of a partition, skip its children: a write to one partition does not
+        // affect the others.
         Set<Integer> children = ancestors.contains(table.id()) ? Set.of() : table.children;
         ancestors.addAll(table.parents);
         Stream.concat(table.parents.stream(), children.stream())

@@ -57,7 +57,7 @@ public final class SchemaBuilder {
             create(create);
         } else if (change instanceof SchemaChange.DropTable drop) {
             dropTriggers(drop.table());
-            // Foreign tables are stored as synonyms.
+            // A foreign table is stored as a synonym of its remote table, so DROP TABLE must remove that too.
             dropSynonym(drop.table());
             schema.tables(drop.table()).forEach(this::drop);
         } else if (change instanceof SchemaChange.RenameTable rename) {
@@ -99,7 +99,8 @@ public final class SchemaBuilder {
         } else if (change instanceof SchemaChange.Undefine drop) {
             undefine(drop);
         } else if (!(change instanceof SchemaChange.ReplaceValues || change instanceof SchemaChange.SwitchTrigger)) {
-            // The schema holds neither row values nor whether a trigger is enabled.
+            // ReplaceValues and SwitchTrigger need no action, because the schema stores neither row values nor whether
+            // a trigger is enabled. Any other change should have been handled above.
             throw new AssertionError("unknown change: " + change);
         }
     }
@@ -222,7 +223,10 @@ public final class SchemaBuilder {
         return redefine.nullable().map(typed::nullable).orElse(typed);
     }
 
-    /** Applies a change to the tables with this name. An unknown table is assumed to exist already. */
+    /**
+     * Applies a change to the tables with this name. If there is none, the table is added first: it is assumed to have
+     * been created outside the analysed SQL.
+     */
     private void on(TableName name, Consumer<Table> change) {
         List<Table> named = schema.tables(name);
         (named.isEmpty() ? List.of(newTable(name)) : named).forEach(change);

@@ -8,7 +8,10 @@ import java.util.Optional;
 /** One change that a statement makes to the schema. Column and constraint names are unquoted and in lower case. */
 public sealed interface SchemaChange {
 
-    /** Returns the statement, or the action of an {@code ALTER}. Findings are reported at its first token. */
+    /**
+     * Returns the tokens that make the change: the statement, or one action of an {@code ALTER TABLE}. Findings are
+     * reported at the first of them.
+     */
     Tokens at();
 
     /**

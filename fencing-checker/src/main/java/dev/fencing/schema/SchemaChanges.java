@@ -96,7 +96,10 @@ public final class SchemaChanges {
         return in(WriteFinder.parse(statement, dialect), dialect);
     }
 
-    /** Returns the changes of a parsed statement, reusing the nested SQL that was found with its writes. */
+    /**
+     * Returns the changes of a statement that {@link WriteFinder} has parsed. The SQL that it found inside strings,
+     * such as dynamic SQL, is reused instead of being parsed again.
+     */
     public static List<SchemaChange> in(ParsedStatement statement, Dialect dialect) {
         List<SchemaChange> changes = new ArrayList<>();
         parse(statement.tokens(), statement.nested(), dialect, changes);
@@ -141,13 +144,19 @@ public final class SchemaChanges {
         parseNested(tokens, pending, tokens.end(), dialect, into);
     }
 
-    /** A quick test that rejects most tokens: all keywords that start a change begin with one of four letters. */
+    /**
+     * A quick test that rejects most tokens by their first letter: a schema change starts with CREATE, ALTER, DROP or
+     * EXEC.
+     */
     private static boolean mayStartChange(Token token) {
         return token.kind() == TokenKind.WORD
                 && "CADEcade".indexOf(token.value().charAt(0)) >= 0;
     }
 
-    /** Parses the nested SQL that starts before an offset. */
+    /**
+     * Adds the schema changes of each pending piece of nested SQL (SQL inside a string) that starts before the offset
+     * {@code before}.
+     */
     private static void parseNested(
             Tokens outer, Deque<NestedSql> pending, int before, Dialect dialect, List<SchemaChange> into) {
         while (!pending.isEmpty() && pending.element().origin().start() < before) {
@@ -157,8 +166,8 @@ public final class SchemaChanges {
     }
 
     /**
-     * Returns the end of a routine or trigger: the semicolon if its body is a string or a function call, otherwise the
-     * end of the code.
+     * Returns the index at which the definition of a routine or trigger ends. That is the next semicolon if the body is
+     * a string ({@code AS '…'}) or a call ({@code EXECUTE FUNCTION f()}), and otherwise the end of the tokens.
      */
     private static int endOfDefinition(Tokens tokens, int object) {
         boolean closed = false;
@@ -235,8 +244,8 @@ public final class SchemaChanges {
     }
 
     /**
-     * Locates changes inside a string with escapes at its opening quote, because version 1 baselines store that
-     * position.
+     * Returns the tokens of SQL inside a string. If the string contains escapes, every token gets the source position
+     * of the opening quote, because baseline files of version 1 store that position for such schema changes.
      */
     private static Tokens located(Tokens outer, NestedSql sql) {
         Token origin = sql.origin();

@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A table, as defined by the statements analysed so far. Renaming preserves its identity.
+ * A table, as defined by the statements analysed so far. A renamed table remains the same object, with the same id.
  *
- * <p>Only the {@link SchemaBuilder} that created it modifies it.
+ * <p>A table is modified only by the {@link SchemaBuilder} that created it.
  */
 public final class Table {
 
@@ -50,7 +50,7 @@ public final class Table {
         return copy;
     }
 
-    /** Returns a unique id that is deterministic for a given sequence of changes. */
+    /** Returns an id that is unique in the schema. The same sequence of schema changes always gives the same ids. */
     public int id() {
         return id;
     }
@@ -59,12 +59,15 @@ public final class Table {
         return name;
     }
 
-    /** Returns its former and current names, in order. */
+    /** Returns every name that the table has had, oldest first. */
     public Collection<TableName> names() {
         return Collections.unmodifiableSet(names);
     }
 
-    /** Returns the ids of its former and current parent tables, in order. */
+    /**
+     * Returns the ids of all tables that this table is or was a partition of, or inherits or inherited from, oldest
+     * first.
+     */
     public Collection<Integer> everParents() {
         return Collections.unmodifiableSet(everParents);
     }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The parts of a view's query that determine writes through it.
+ * The parts of a view's query that determine which tables and columns a write to the view affects.
  *
  * @param names the view's explicit column names, if any
  * @param items the select list
@@ -32,7 +32,10 @@ public record ViewQuery(Optional<List<String>> names, List<Item> items, List<Fro
         /** {@code *} or {@code alias.*}. */
         record Star(Optional<String> of) implements Item {}
 
-        /** A column, with or without an alias. */
+        /**
+         * A plain column in the select list, as in {@code qualifier.column AS name}. Without an alias, {@code as} is
+         * the column's own name.
+         */
         record Of(Optional<String> qualifier, String column, String as) implements Item {}
 
         /** A computed column, which cannot be written. */

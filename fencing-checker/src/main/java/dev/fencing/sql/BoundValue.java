@@ -5,13 +5,14 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The value that a program binds to a parameter.
+ * What is known about the Java value that a program binds to an SQL parameter. The value may be a base value plus a
+ * constant, as in {@code epoch + 1}.
  *
- * @param identity equal for two parameters only if they are computed from the same value
- * @param increment the positive constant that is added to that value, or 0
- * @param selected the query that returned that value earlier in the same transaction
+ * @param identity names the base value; two parameters have the same identity only if their base value is the same
+ * @param increment the positive constant that is added to the base value, or 0
+ * @param selected the query column from which the base value was read earlier in the same transaction
  * @param constant the value, if it is the same in every execution
- * @param kind what is known about how it was produced
+ * @param kind how the value was produced, as far as that is known
  */
 public record BoundValue(
         String identity, long increment, Optional<Selected> selected, Optional<Constant> constant, Kind kind) {
@@ -23,17 +24,18 @@ public record BoundValue(
 
     /** How a value was produced. */
     public enum Kind {
-        /** It is a reading of the program's clock. */
+        /** The value was read from the program's clock. */
         PRESENT_TIME,
-        /** It contains a random UUID that this execution of the method generated. */
+        /** The value contains a random UUID that was generated in the same call of the Java method. */
         UNIQUE,
         OTHER
     }
 
     /**
-     * A result column, by its label or by its position counted from 1.
+     * A result column of a query, from which the program read a value.
      *
-     * @param bound returns what is bound to a parameter of the query
+     * @param column the column's label, or its position counted from 1
+     * @param bound returns the value that is bound to a parameter of the query
      */
     public record Selected(Tokens query, String column, Function<Token, Optional<BoundValue>> bound) {
 
@@ -44,10 +46,10 @@ public record BoundValue(
     }
 
     /**
-     * A value as the SQL literal that could replace the parameter.
+     * A constant Java value, as the SQL literal that could replace the parameter.
      *
-     * @param enumNames if it is an enum constant, the names of all constants of its type. The value is then its name,
-     *     although the library may store something else.
+     * @param enumNames for an enum constant, the names of all constants of its enum; otherwise empty. {@code value} is
+     *     then the constant's name, although the database library may store something else, such as its ordinal.
      */
     public record Constant(TokenKind kind, String value, List<String> enumNames) {
 

@@ -7,12 +7,13 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Immutable text with the search methods of {@link String} that need not be on the heap. The text of a large file stays
- * in its buffer, and so do slices and concatenations of it; only {@link #substring} and {@link #toString} copy.
+ * Immutable text that has the search methods of {@link String} but may be stored outside the Java heap. The text of a
+ * large file stays in its buffer, which slices and concatenations share; only {@link #substring} and {@link #toString}
+ * copy it.
  */
 public final class Chars implements CharSequence {
 
-    /** Below this length a copy takes less memory than a view. */
+    /** A slice shorter than this is copied, because the copy takes less memory than a view of the buffer. */
     private static final int SHORTEST_VIEW = 256;
 
     private final @Nullable String string;
@@ -22,11 +23,15 @@ public final class Chars implements CharSequence {
     /** Caches the whole text as a string, because parsers of formats other than SQL request it many times. */
     private volatile @Nullable String copied;
 
-    /** The piece last accessed. A data race only costs a search, because pieces are immutable. */
+    /**
+     * The piece that was accessed last, which is tried first. It needs no lock: pieces are immutable, so a data race
+     * only costs another search.
+     */
     private Piece recent = Piece.EMPTY;
 
     /**
-     * Maps the range from {@code start} to {@code end} to {@code buffer}: character {@code i} is at {@code i + shift}.
+     * The characters from {@code start} to {@code end} of the text. Character {@code i} is stored in {@code buffer} at
+     * index {@code i + shift}.
      */
     private record Piece(CharBuffer buffer, int start, int end, int shift) {
         static final Piece EMPTY = new Piece(CharBuffer.allocate(0), 0, 0, 0);
@@ -197,7 +202,10 @@ public final class Chars implements CharSequence {
     /** Concatenates texts, copying strings and sharing buffers. */
     static final class Builder {
 
-        /** Growing one array and copying it would take three times the memory of the text. */
+        /**
+         * Pending text longer than this becomes a piece of its own. Collecting all text in one growing array and then
+         * copying it would take three times the memory of the text.
+         */
         private static final int LONGEST_PENDING = 1 << 20;
 
         private final List<Piece> pieces = new ArrayList<>();

@@ -9,9 +9,7 @@ import java.util.Optional;
  */
 public interface Dialect {
 
-    /**
-     * The name in options and reports: {@code postgresql}, {@code mysql}, {@code mariadb}, {@code h2}, …, {@code auto}.
-     */
+    /** Returns the dialect's name in options and reports, such as {@code postgresql}, {@code mysql} or {@code auto}. */
     String id();
 
     // ---- comments
@@ -31,7 +29,7 @@ public interface Dialect {
         return false;
     }
 
-    /** Whether the content of {@code /*! … *}{@code /} is run. */
+    /** Whether the database executes the SQL inside a comment that starts with {@code /*!}, as MySQL does. */
     default boolean runsExecutableComments() {
         return false;
     }
@@ -63,7 +61,7 @@ public interface Dialect {
         return DollarQuotes.NONE;
     }
 
-    /** Whether {@code q'[…]'} is a string. */
+    /** Whether Oracle's alternative quoting, as in {@code q'[it's]'}, is supported. */
     default boolean alternativeQuotes() {
         return false;
     }
@@ -88,24 +86,27 @@ public interface Dialect {
         return false;
     }
 
-    /** Whether operators may be made of any run of operator characters. */
+    /** Whether any sequence of operator characters is one operator, such as {@code <->} in PostgreSQL. */
     default boolean customOperators() {
         return false;
     }
 
-    /** Whether {@code &name} is replaced by the client before the statement is sent. */
+    /** Whether the client replaces {@code &name} with text before it sends the statement, as SQL*Plus does. */
     default boolean ampersandVariables() {
         return false;
     }
 
-    /** Whether {@code :new} and {@code :old} are the rows of a trigger. */
+    /**
+     * Whether {@code :new} and {@code :old} refer to the row in a trigger, as in Oracle, instead of being bind
+     * parameters.
+     */
     default boolean colonTriggerRows() {
         return false;
     }
 
     // ---- statements
 
-    /** The client commands that scripts may contain. */
+    /** Returns the command-line client, such as psql, whose commands a script may contain. */
     default ClientCommands clientCommands() {
         return ClientCommands.NONE;
     }
@@ -130,12 +131,19 @@ public interface Dialect {
         return false;
     }
 
-    /** Whether {@code SELECT … INTO name} creates a table, in a script and in the body of a routine. */
+    /**
+     * Whether {@code SELECT … INTO name} creates a table instead of assigning a variable.
+     *
+     * @param inRoutine whether the statement is in the body of a stored routine, and not directly in a script
+     */
     default boolean selectIntoCreatesTable(boolean inRoutine) {
         return !inRoutine;
     }
 
-    /** Whether the target of an UPDATE or DELETE is looked up in its own FROM clause. */
+    /**
+     * Whether the target of an UPDATE or DELETE may be an alias from the statement's own FROM clause, as in SQL
+     * Server's {@code UPDATE i SET … FROM inventory i}.
+     */
     default boolean fromExplainsTarget() {
         return false;
     }
@@ -145,7 +153,10 @@ public interface Dialect {
         return false;
     }
 
-    /** Whether a CTE hides a table of the same name as a write target. */
+    /**
+     * Whether {@code WITH c AS (…) UPDATE c} always means the common table expression, even if a table is also named
+     * {@code c}.
+     */
     default boolean queriesHideTables() {
         return updatesThroughQueries();
     }
@@ -160,7 +171,7 @@ public interface Dialect {
         return false;
     }
 
-    /** Returns the spelling of a routine parameter in suggested fixes. */
+    /** Returns how suggested fixes write a parameter of a stored routine, such as {@code p_epoch} for {@code epoch}. */
     default String parameter(String name) {
         return "p_" + name;
     }
@@ -171,7 +182,8 @@ public interface Dialect {
     }
 
     /**
-     * Returns an expression that increments the epoch in such a way that the claiming worker can read the new value.
+     * Returns the expression that a claim assigns to the epoch column. It adds 1 in such a way that the claiming worker
+     * can read the new value; MySQL needs {@code LAST_INSERT_ID(epoch + 1)} for that.
      */
     default String nextEpoch(String column) {
         return column + " + 1";
@@ -197,40 +209,43 @@ public interface Dialect {
     enum Brackets {
         SUBSCRIPT,
         NAME,
-        /** A subscript after a value, otherwise a quoted identifier. */
+        /**
+         * Either meaning: a subscript directly after a value ({@code tags[1]}), otherwise a quoted name
+         * ({@code [order]}).
+         */
         EITHER
     }
 
     /** The command-line clients whose commands may appear in a script. */
     enum ClientCommands {
         NONE,
-        /** Backslash commands, and the data of {@code COPY … FROM stdin}. */
+        /** PostgreSQL's psql: backslash commands, and the data lines after {@code COPY … FROM stdin}. */
         PSQL,
-        /** {@code DELIMITER}, {@code USE} and {@code SOURCE}. */
+        /** The mysql client: {@code DELIMITER}, {@code USE} and {@code SOURCE}. */
         MYSQL,
-        /** {@code /}, and the SQL*Plus commands that end at the end of the line. */
+        /** Oracle's SQL*Plus: a line with only {@code /}, and one-line commands such as {@code PROMPT}. */
         SQLPLUS,
-        /** {@code GO} and commands that begin with a colon. */
+        /** SQL Server's sqlcmd: {@code GO}, and commands that begin with a colon, such as {@code :setvar}. */
         SQLCMD,
-        /** Commands that begin with a dot. */
+        /** The SQLite shell: commands that begin with a dot, such as {@code .import}. */
         SQLITE,
-        /** Any of the above commands that is unambiguous. */
+        /** An unknown client: those commands of all the clients above that cannot be mistaken for SQL. */
         ANY
     }
 
     /** How the bodies of stored routines are written. */
     enum Bodies {
-        /** As a string, or between {@code BEGIN ATOMIC} and {@code END}. */
+        /** The body is a string, or is between {@code BEGIN ATOMIC} and {@code END}, as in PostgreSQL. */
         IN_STRINGS,
-        /** As compound statements of MySQL. */
+        /** The body is one statement, usually a {@code BEGIN … END} block, as in MySQL. */
         COMPOUND,
-        /** As PL/SQL units. */
+        /** The body is Oracle's PL/SQL: declarations, and then {@code BEGIN … END}. */
         PLSQL,
-        /** As the rest of the batch. */
+        /** The body is everything up to the next {@code GO}, as in SQL Server. */
         BATCH,
-        /** Only in triggers, between {@code BEGIN} and {@code END}. */
+        /** Only triggers have a body, which is between {@code BEGIN} and {@code END}, as in SQLite. */
         TRIGGERS,
-        /** Detected from the start of the statement. */
+        /** The database is unknown, so the form of the body is detected from the start of the statement. */
         ANY
     }
 }

@@ -15,7 +15,10 @@ import java.util.regex.Pattern;
  */
 public final class SqlText {
 
-    /** Represents text computed at run time. This character in the input is replaced by U+FFFD. */
+    /**
+     * The character that stands for text computed at run time. If the input itself contains this character, it is
+     * replaced by U+FFFD.
+     */
     public static final char HOLE = '\uE000';
 
     private final Chars text;
@@ -73,7 +76,7 @@ public final class SqlText {
         return text.indexOf(HOLE) >= 0;
     }
 
-    /** Returns the source offset of the character at {@code offset}, which may be the end of the text. */
+    /** Converts an offset in this text to the offset in the source file. {@code offset} may equal the text's length. */
     public int sourceOffset(int offset) {
         if (starts.length == 0) {
             return 0;
@@ -83,7 +86,7 @@ public final class SqlText {
         return linear[segment] ? sources[segment] + (offset - starts[segment]) : sources[segment];
     }
 
-    /** Returns whether the range appears unchanged and contiguous in the source. */
+    /** Returns whether the characters of the range appear in the source file unchanged and in one piece. */
     public boolean isVerbatim(int from, int to) {
         for (int at = from; at < to; at++) {
             int found = Arrays.binarySearch(starts, at);
@@ -110,7 +113,7 @@ public final class SqlText {
         return slice.build();
     }
 
-    /** Replaces each match. The replacement maps to the source position of the match. */
+    /** Replaces each match of the pattern. The new text gets the source position of the match. */
     public SqlText replace(Pattern wanted, String replacement) {
         return replace(wanted, match -> Optional.of(replacement));
     }
@@ -130,7 +133,10 @@ public final class SqlText {
         return at == 0 ? this : replaced.append(slice(at, text.length())).build();
     }
 
-    /** Maps text that was extracted from {@code outer} to the source positions of {@code outer}. */
+    /**
+     * Returns this text with positions in the source file of {@code outer}. This text must have been extracted from
+     * {@code outer}, so that its own source offsets are offsets in {@code outer}.
+     */
     public SqlText within(SqlText outer) {
         Builder placed = new Builder();
         for (int i = 0; i < starts.length; i++) {
@@ -160,12 +166,15 @@ public final class SqlText {
 
         private Builder() {}
 
-        /** Appends text that appears verbatim at the offset {@code source}. */
+        /** Appends text that appears unchanged in the source file, starting at the offset {@code source}. */
         public Builder append(String piece, int source) {
             return add(piece.replace(HOLE, '\uFFFD'), source, true);
         }
 
-        /** Appends derived text, such as an escape or a constant. Every character maps to {@code source}. */
+        /**
+         * Appends text that is written differently in the source file, such as a decoded escape or the value of a
+         * constant. Every character maps to the offset {@code source}.
+         */
         public Builder appendAt(String piece, int source) {
             return add(piece.replace(HOLE, '\uFFFD'), source, false);
         }
@@ -175,7 +184,7 @@ public final class SqlText {
             return add(piece, source, false);
         }
 
-        /** Appends a hole. */
+        /** Appends a {@link #HOLE}, which stands for text computed at run time, at the source offset {@code source}. */
         public Builder hole(int source) {
             return add(String.valueOf(HOLE), source, false);
         }

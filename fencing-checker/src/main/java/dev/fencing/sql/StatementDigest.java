@@ -7,8 +7,9 @@ import java.util.HexFormat;
 import java.util.stream.Stream;
 
 /**
- * Identifies a statement by its tokens, regardless of its position, layout, comments and length. Baselines store values
- * derived from it, so a change to the computation needs a new baseline version.
+ * A hash of a statement's tokens, which stays the same if the statement is moved, reformatted or commented. It has a
+ * fixed size however long the statement is. Baselines store values derived from it, so a change to the computation
+ * needs a new baseline version.
  *
  * @param hash 128 bits in hexadecimal
  * @param complete whether the whole statement is known before run time
@@ -27,7 +28,7 @@ public record StatementDigest(String hash, boolean complete) {
         return new StatementDigest(hex(digest), complete);
     }
 
-    /** Returns the digest of tokens of any language. */
+    /** Returns the digest of a sequence of tokens, which need not be SQL. */
     public static StatementDigest of(Stream<? extends CharSequence> tokens) {
         MessageDigest digest = sha256();
         tokens.forEachOrdered(token -> update(digest, token, 0, token.length()));

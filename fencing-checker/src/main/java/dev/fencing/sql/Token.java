@@ -13,7 +13,8 @@ public record Token(TokenKind kind, int start, int end, String value) {
 
     /** Returns whether this is the given keyword or symbol. Unquoted words match ignoring case. */
     public boolean is(String keyword) {
-        // Nearly all calls fail here, and a method this short is inlined.
+        // Compare the lengths first, which rejects nearly all calls. The rest is in hasText, so that this method is
+        // short enough for the JVM to inline.
         return value.length() == keyword.length() && hasText(keyword);
     }
 
@@ -24,7 +25,10 @@ public record Token(TokenKind kind, int start, int end, String value) {
         return (value.isEmpty() || mayMatch(value.charAt(0), keyword.charAt(0))) && value.equalsIgnoreCase(keyword);
     }
 
-    /** The two cases of an ASCII letter differ in one bit. */
+    /**
+     * A quick test of whether two characters may be equal ignoring case. An upper-case and a lower-case ASCII letter
+     * differ only in bit 0x20; other characters are left to the full comparison.
+     */
     private static boolean mayMatch(char one, char other) {
         return (one | 0x20) == (other | 0x20) || (one | other) > 127;
     }

@@ -8,9 +8,11 @@ import java.util.RandomAccess;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The immutable list inside {@link Tokens}: a slice of an array, which may be lexed on first access. Internal.
+ * The immutable list inside {@link Tokens}: a slice of a token array, which may be lexed only on first access. For use
+ * inside the SQL engine only.
  *
- * <p>Parsers access tokens millions of times. With one list class, and no views of views, the JVM inlines each access.
+ * <p>Parsers access tokens millions of times. The JVM can inline each access because there is only this one list class,
+ * and a sublist refers directly to the array instead of wrapping its parent list.
  */
 public final class TokenList extends AbstractList<Token> implements RandomAccess {
 
@@ -23,7 +25,10 @@ public final class TokenList extends AbstractList<Token> implements RandomAccess
         List<Token> lex();
     }
 
-    /** Its fields are final, so a data race on {@link #slice} can only cause a range to be lexed twice. */
+    /**
+     * A range of a token array. The fields are final, so threads can share it without a lock: a data race on
+     * {@link #slice} can only cause the text to be lexed twice.
+     */
     private static final class Slice {
         final Token[] array;
         final int offset;
@@ -38,7 +43,7 @@ public final class TokenList extends AbstractList<Token> implements RandomAccess
         }
     }
 
-    /** A value that was attached to the list which starts at {@code offset} of the array. */
+    /** A value passed to {@link #attach}, and the array index at which the list that it was attached to starts. */
     private record Attachment(Object value, int offset) {}
 
     private final @Nullable Source source;
@@ -66,7 +71,7 @@ public final class TokenList extends AbstractList<Token> implements RandomAccess
         return new Slice(tokens.toArray(new Token[tokens.size()]), 0, tokens.size(), null);
     }
 
-    /** Returns the source of a list that was created by {@link #lazy}. */
+    /** Returns the range of text that was passed to {@link #lazy}; empty if the list was created in another way. */
     public Optional<Source> source() {
         return Optional.ofNullable(source);
     }

@@ -29,7 +29,10 @@ public final class Tokens {
         return new Tokens(text, List.of());
     }
 
-    /** Returns a range that is not tokenised as one hole, so that a finding can refer to it. */
+    /**
+     * Returns a range of text as a single {@link TokenKind#HOLE} token, without lexing it, so that a finding can point
+     * to the range.
+     */
     public static Tokens opaque(SqlText text, int from, int to) {
         return new Tokens(text, List.of(new Token(TokenKind.HOLE, from, to, "")));
     }
@@ -76,15 +79,16 @@ public final class Tokens {
     }
 
     /**
-     * Returns a sequence with this one's start and end but other tokens of the same text, which need not be contiguous.
+     * Returns a sequence of the tokens {@code others} that keeps this sequence's start and end offsets. The tokens must
+     * belong to the same text, but need not be adjacent in it.
      */
     public Tokens standingFor(List<Token> others) {
         return new Tokens(text, TokenList.copyOf(others), start, end);
     }
 
     /**
-     * Returns the token's name in lower case. A variable keeps its prefix, so {@code @epoch} differs from
-     * {@code epoch}. An anonymous placeholder is named by its position.
+     * Returns the token's name in lower case. A variable keeps its {@code @}, so {@code @epoch} differs from
+     * {@code epoch}. A {@code ?} has no name, so it is named after its offset, as in "? at 42".
      */
     public String nameOf(Token token) {
         String name = token.value().toLowerCase(Locale.ROOT);

@@ -13,10 +13,16 @@ public final class DialectHints {
     /** Only this many characters are searched; a script that has no hint by then is unlikely to have one later. */
     private static final int MAX_SEARCHED = 200_000;
 
-    /** No hint begins inside a word or a run of blanks, so most positions are rejected before any hint is tried. */
+    /**
+     * Matches the positions where a hint can begin: not inside a word, and not at white space except at the start of a
+     * line. This rejects most positions before any hint is tried.
+     */
     private static final String OUTSIDE_WORDS = "(?:^|(?=\\S))(?!(?<=\\w)\\w)";
 
-    /** Each hint starts with a literal or at the start of a line, and has a bounded length, so matching is linear. */
+    /**
+     * Syntax that identifies a database, with one named group per dialect. Each alternative starts with fixed text or
+     * at the start of a line, and has a bounded length, so matching takes linear time.
+     */
     private static final Pattern HINTS = Pattern.compile(
             OUTSIDE_WORDS
                     + "(?:(?<mysql>^[ \\t]{0,20}DELIMITER[ \\t]|`\\w{1,64}`|ON[ \\t]{1,9}DUPLICATE[ \\t]{1,9}KEY\\b|ENGINE[ ]{0,3}=[ ]{0,3}InnoDB|AUTO_INCREMENT\\b|/\\*!\\d{5}|PREPARE[ ]{1,3}\\w{1,64}[ ]{1,3}FROM\\b)"

@@ -32,7 +32,10 @@ public final class Characters {
         return c == '\u00A0' || c == '\uFEFF' || c == '\u0085' || Character.isWhitespace(c) || Character.isSpaceChar(c);
     }
 
-    /** Accepts letters and the underscore. Databases differ beyond ASCII, so there any non-space character counts. */
+    /**
+     * Returns whether an unquoted word can start with the character: an ASCII letter, an underscore, or any non-ASCII
+     * character except white space. Databases differ in which non-ASCII characters they allow.
+     */
     static boolean isWordStart(char c) {
         return c < 128 ? (CLASSES[c] & START) != 0 : c != SqlText.HOLE && !isWideBlank(c);
     }

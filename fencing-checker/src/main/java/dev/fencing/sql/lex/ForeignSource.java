@@ -13,7 +13,10 @@ final class ForeignSource {
 
     static final int NONE = -1;
 
-    /** Bounds the search for AS, which would otherwise be repeated for every CREATE. */
+    /**
+     * The most characters after CREATE that are searched for AS. Without a limit, every CREATE could search the rest of
+     * the text.
+     */
     private static final int MAX_HEADER_LENGTH = 2_000;
 
     private static final Pattern HEADER = Pattern.compile(
@@ -24,15 +27,19 @@ final class ForeignSource {
 
     private ForeignSource() {}
 
-    /** Returns where the source starts if the CREATE that ends at {@code from} has one, otherwise {@link #NONE}. */
+    /**
+     * Returns the offset at which the Java or JavaScript code starts, or {@link #NONE} if the statement has no such
+     * code. {@code from} is the offset just after the keyword CREATE.
+     */
     static int start(Chars text, int from, int limit) {
         Matcher header = HEADER.matcher(text).region(from, Math.min(limit, from + MAX_HEADER_LENGTH));
         return header.lookingAt() ? header.end() : NONE;
     }
 
     /**
-     * Returns the end of the source: the line with only a slash, or the end of a text that ends with a brace. Otherwise
-     * SQL may follow, so the result is {@link Quotes#UNCLOSED}.
+     * Returns the offset at which the Java or JavaScript code ends: at a line with only a slash, or else at the end of
+     * the text if its last character is a closing brace. In any other case SQL may follow the code, so the result is
+     * {@link Quotes#UNCLOSED}.
      */
     static int end(Chars text, int from, int limit) {
         Matcher slash = SLASH_LINE.matcher(text);

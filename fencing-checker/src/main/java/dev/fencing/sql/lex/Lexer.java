@@ -17,7 +17,10 @@ import java.util.stream.IntStream;
 /** Splits SQL text into tokens. */
 public final class Lexer {
 
-    /** About half of all tokens are one ASCII character, and share these strings. */
+    /**
+     * One string for each ASCII character. About half of all tokens are one character long, and share these strings
+     * instead of allocating their own.
+     */
     private static final String[] SINGLE_CHARACTERS =
             IntStream.range(0, 128).mapToObj(Character::toString).toArray(String[]::new);
 
@@ -28,7 +31,7 @@ public final class Lexer {
         return new Tokens(text, list(text.chars(), 0, text.length(), dialect));
     }
 
-    /** Reports the start of each token of one kind, in constant memory. */
+    /** Passes the start offset of each token of the given kind to {@code start}. Uses constant memory. */
     public static void forEach(SqlText text, Dialect dialect, TokenKind kind, IntConsumer start) {
         Scanner scanner = new Scanner(text.chars(), 0, text.length(), dialect);
         while (scanner.next()) {
@@ -53,7 +56,10 @@ public final class Lexer {
         return false;
     }
 
-    /** Returns the size limit that lexing a lazy token sequence would exceed; empty for any other sequence. */
+    /**
+     * Returns the size limit, if any, that tokens created by {@link #lazily} exceed, without creating the tokens.
+     * Returns empty for tokens that were created in another way.
+     */
     public static Optional<Limit> exceeded(Tokens tokens) {
         return tokens.list() instanceof TokenList list && list.source().orElse(null) instanceof Range range
                 ? exceeded(tokens.text(), range.start, range.end, range.dialect)
@@ -124,7 +130,7 @@ public final class Lexer {
             to--;
         }
         String name = text.substring(from, to);
-        // MyBatis also accepts #{epoch:BIGINT}.
+        // The name ends at a comma, or at the colon in MyBatis's short form #{epoch:BIGINT}.
         int comma = (text.startsWith("#{", start) ? name.replace(':', ',') : name).indexOf(',');
         return (comma < 0 ? name : name.substring(0, comma)).strip();
     }

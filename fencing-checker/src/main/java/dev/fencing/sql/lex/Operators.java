@@ -18,7 +18,8 @@ final class Operators {
     static int length(Chars text, int from, int limit, boolean custom) {
         char c = text.charAt(from);
         if (c == '?') {
-            // The JSON operators ?| and ?&, or ??, which is JDBC's escape for a question mark.
+            // A lone ? is a parameter and does not get here. This is one of PostgreSQL's JSON operators ?| and ?&, or
+            // ??, which is JDBC's escape for a question mark.
             return 2;
         }
         return custom && CUSTOM.indexOf(c) >= 0 ? customLength(text, from, limit) : commonLength(text, from, limit);

@@ -7,8 +7,8 @@ import dev.fencing.sql.TokenKind;
 /**
  * Recognises bind parameters, and the placeholders that clients and libraries replace before sending the SQL.
  *
- * <p>Some styles bind a value and others substitute text. For {@code ${x}}, that depends on its position in the
- * statement.
+ * <p>Some styles stand for a value, such as {@code :epoch}, and others for any text, such as {@code %PREFIX%}.
+ * {@code ${x}} can be either, depending on its position in the statement.
  */
 final class Placeholders {
 
@@ -111,7 +111,10 @@ final class Placeholders {
         return isResourceFilter(from) ? dottedWord(name) + 1 : word(name);
     }
 
-    /** Matches a resource-filtering placeholder of a build tool, such as {@code @stock.table@}. */
+    /**
+     * Matches a placeholder that a build tool such as Maven replaces when it copies resources, as in
+     * {@code @stock.table@}.
+     */
     private boolean isResourceFilter(int from) {
         return text.charAt(from) == '@'
                 && Characters.isWordStart(charAt(from + 1))
@@ -145,7 +148,8 @@ final class Placeholders {
     /** Returns the end of {@code {…}}, which may contain nested braces. */
     private int braces(int from) {
         int depth = 0;
-        // Every unclosed brace adds a level, so bounding the depth keeps repeated searches linear.
+        // The depth is limited because a line of many unclosed braces would otherwise be searched to its end once per
+        // brace, which takes quadratic time.
         for (int i = from; i < limit && depth < MAX_LENGTH / 2; i++) {
             char c = text.charAt(i);
             if (c == '{') {
@@ -208,7 +212,8 @@ final class Placeholders {
             return NONE;
         }
         int close = word(name);
-        // In SQL*Plus, one full stop ends the variable name; a second one belongs to the SQL.
+        // In SQL*Plus, a dot after the variable only ends its name. In "&schema..inventory", the second dot is the one
+        // that belongs to the SQL.
         return charAt(close) == '.' ? close + 1 : close;
     }
 

@@ -38,7 +38,10 @@ final class Quotes {
         return endOf(']', from + 1, false);
     }
 
-    /** Returns the end of a quote that {@code mark} closes. A doubled mark is an escaped one. */
+    /**
+     * Returns the offset after the closing quote character {@code mark}, or {@link #UNCLOSED}. A doubled quote, as in
+     * {@code 'it''s'}, does not close the text.
+     */
     private int endOf(char mark, int from, boolean backslash) {
         int i = from;
         if (!backslash) {
@@ -101,7 +104,10 @@ final class Quotes {
         };
     }
 
-    /** Returns the end of {@code q'[…]'}. The character after the quote, or its matching bracket, closes it. */
+    /**
+     * Returns the end of an Oracle string such as {@code q'[…]'} or {@code q'!…!'}. The character after the opening
+     * quote is the delimiter; a bracket is closed by its counterpart.
+     */
     private int endOfAlternative(int from) {
         if (from >= limit) {
             return UNCLOSED;
@@ -111,7 +117,8 @@ final class Quotes {
     }
 
     /**
-     * Returns the next position of the mark, or -1. The search stops at the limit, since the text may be far longer.
+     * Returns the next offset of {@code mark}, or -1. The search stops at {@code limit}, because the text may go on far
+     * beyond the range that is being scanned.
      */
     private int find(String mark, int from) {
         int at = find(mark.charAt(0), from);

@@ -12,7 +12,10 @@ import dev.fencing.sql.TokenKind;
  */
 public final class Scanner {
 
-    /** Limits the unclosed dollar quotes that are tolerated, because detecting one searches the rest of the text. */
+    /**
+     * The most unclosed {@code $name$} tags that are treated as template placeholders. There is a limit because finding
+     * that a tag is unclosed takes a search through the rest of the text.
+     */
     private static final int MAX_UNCLOSED = 50;
 
     private final Chars text;
@@ -60,7 +63,10 @@ public final class Scanner {
         position = offset;
     }
 
-    /** Sets a custom statement delimiter, which is a token anywhere outside strings and comments; empty for none. */
+    /**
+     * Sets the statement delimiter, as MySQL's {@code DELIMITER //} does; empty for none. The delimiter becomes a token
+     * wherever it occurs outside strings and comments.
+     */
     public void delimitBy(String newDelimiter) {
         delimiter = newDelimiter;
     }
@@ -131,7 +137,8 @@ public final class Scanner {
                     return;
                 }
             } else if (c == '*' && runsExecutableComments && at(1) == '/') {
-                // Skip the end of an executable comment even if scanning started inside it.
+                // This closes one of MySQL's executable comments, /*! ... */. Skip it even if the opening was not seen,
+                // because scanning may have started inside the comment.
                 inExecutableComment = false;
                 position += 2;
             } else {
@@ -280,7 +287,10 @@ public final class Scanner {
         }
     }
 
-    /** SQL Server passes a double-quoted argument of a procedure as a string. These procedures execute it. */
+    /**
+     * Returns whether the previous token is a SQL Server procedure that executes its argument. A double-quoted argument
+     * is then a string, not a name, as in {@code sp_msforeachtable "DELETE FROM ?"}.
+     */
     private boolean isSqlArgument() {
         return follows("sp_msforeachtable", "sp_msforeachdb", "xp_cmdshell");
     }
@@ -317,7 +327,8 @@ public final class Scanner {
             case NAME -> true;
             case SUBSCRIPT -> false;
             case EITHER -> {
-                // A subscript directly follows a value; a bracketed name starts with a letter.
+                // A subscript directly follows a value, as in tags[1]. A quoted name does not, and starts with a
+                // letter, as in FROM [order].
                 char before = position > 0 ? text.charAt(position - 1) : ' ';
                 boolean subscript = Characters.isWordPart(before) || before == ']' || before == ')' || before == '"';
                 yield !subscript && Characters.isWordStart(at(1));

@@ -77,7 +77,8 @@ public final class StringContents {
             }
             default -> {
                 if (Characters.isBlank(first)) {
-                    // See ForeignSource.
+                    // A token that starts with white space is unquoted Java or JavaScript code (see ForeignSource), so
+                    // there is nothing to decode.
                     sink.plain(start, end);
                 } else {
                     prefixed(start, end);
@@ -171,7 +172,8 @@ public final class StringContents {
     }
 
     /**
-     * Returns the length of the code after an escape character: 0 if it is invalid, negative if the escape is doubled.
+     * Returns the number of characters after a Unicode escape character that give the code point: 4 for {@code 0061}
+     * and 7 for {@code +000061}. Returns 0 if they are invalid, and -1 if the escape character is doubled.
      */
     private int escapeLength(int from, int to) {
         if (from < to && text.charAt(from) == text.charAt(from - 1)) {

@@ -17,13 +17,17 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The assignments to variables in procedural SQL ({@code SET @sql = …}), and which of them can reach a given position.
+ * The assignments to variables in procedural SQL, such as {@code SET @sql = …}. Determines which values a variable may
+ * hold at a given position.
  */
 public final class AssignedValues {
 
     private static final int MAX_ALTERNATIVES = Limit.DYNAMIC_ALTERNATIVES.value();
 
-    /** The most assignments to one variable for which conditional appends are followed; real code has far fewer. */
+    /**
+     * Appends inside IF blocks are analysed only for variables with at most this many assignments. Real code has far
+     * fewer.
+     */
     private static final int MAX_CONDITIONAL_ASSIGNMENTS = 64;
 
     private static final int MAX_APPENDS = Limit.DYNAMIC_APPENDS.value();
@@ -125,8 +129,9 @@ public final class AssignedValues {
     }
 
     /**
-     * Handles an initial value followed by appends, some of them conditional. Returns the string with none of the
-     * conditional appends, with all of them, and with each one alone. Empty if the value may have been overwritten.
+     * Returns the possible strings of a variable that is assigned once and then appended to, partly inside IF blocks.
+     * They are the string with none of the conditional appends, with all of them, and with each one alone. Returns
+     * empty if the initial value may have been overwritten.
      */
     private Optional<List<Text>> withConditionalAppends(NavigableMap<Integer, Value> values) {
         Value first = values.firstEntry().getValue();
@@ -154,7 +159,10 @@ public final class AssignedValues {
                 Stream.concat(Stream.of(first), added.stream().filter(included)).toList(), false);
     }
 
-    /** For straight-line code, returns the last value, and also earlier ones if its assignment may not happen. */
+    /**
+     * Returns the possible values of a variable in code without branches. That is the last assigned value, and also
+     * earlier ones if the last assignment may not happen, as with a query that finds no row.
+     */
     private static List<Text> inStraightLine(NavigableMap<Integer, Value> values) {
         List<Text> texts = new ArrayList<>();
         for (Value value : values.descendingMap().values()) {
@@ -170,7 +178,10 @@ public final class AssignedValues {
         return texts;
     }
 
-    /** Returns the chain of appends that ends with {@code value}, starting from the initial assignment. */
+    /**
+     * Returns the assignments that together build the string: the last one that replaces the variable's value, and then
+     * each append up to {@code value}. Returns an empty list if the string is unknown.
+     */
     private static List<Value> partsOf(Value value, NavigableMap<Integer, Value> values) {
         List<Value> parts = new ArrayList<>(List.of(value));
         Value first = value;
@@ -205,7 +216,10 @@ public final class AssignedValues {
         return byName.getOrDefault(name, Collections.emptyNavigableMap());
     }
 
-    /** Returns the values, after reporting any assignments that were left out because there are too many. */
+    /**
+     * Returns {@code texts} unchanged. If assignments to the variable were left out of them because there are too many,
+     * first passes those assignments and the exceeded limit to {@code skipped}.
+     */
     private List<Text> reportSkipped(String name, List<Text> texts, BiConsumer<Limit, List<Tokens>> skipped) {
         List<Tokens> appends = appended.getOrDefault(name, List.of());
         Limit limit = appends.size() >= MAX_APPENDS ? Limit.DYNAMIC_APPENDS : Limit.DYNAMIC_ALTERNATIVES;

@@ -57,7 +57,10 @@ public final class Branches {
     private final NavigableSet<Integer> otherBranches = new TreeSet<>();
 
     private final Deque<Integer> openIfBlocks = new ArrayDeque<>();
-    /** The number of open CASE expressions. They are ignored, because their branches assign nothing. */
+    /**
+     * The number of CASE expressions that have not reached their END. They do not count as branches, because an
+     * expression contains no assignments.
+     */
     private int openCases;
 
     Branches(Tokens code) {

@@ -10,20 +10,24 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds the variables that receive a counter's new value from the statement that increments it, as in {@code UPDATE
- * jobs SET epoch = epoch + 1 … RETURNING epoch INTO v_epoch}, {@code @epoch = epoch = epoch + 1} or {@code SET v_epoch
- * = LAST_INSERT_ID()}. If that statement is a claim, the variable holds the caller's epoch.
+ * Finds the variables that receive the new value of a counter, which is a column that an UPDATE increments by 1.
+ * Examples are {@code UPDATE jobs SET epoch = epoch + 1 … RETURNING epoch INTO v_epoch}, SQL Server's {@code SET @epoch
+ * = epoch = epoch + 1} and MySQL's {@code SET v_epoch = LAST_INSERT_ID()}. If the UPDATE is a claim, the variable holds
+ * the caller's epoch.
  */
 final class ReturnedEpochVariables {
 
     private final TokenCursor code;
-    /** Maps each variable to the table whose counter it holds. */
+    /** Maps each variable that holds a counter's new value to the name of the counter's table. */
     private final Map<String, String> tables = new HashMap<>();
 
-    /** The counter that the current statement increments. */
+    /** The column that the current UPDATE increments by 1, if any. */
     private Optional<Counter> incremented = Optional.empty();
 
-    /** The counter whose new value MySQL's {@code LAST_INSERT_ID()} would return. */
+    /**
+     * The column whose new value MySQL's {@code LAST_INSERT_ID()} would return, after an assignment such as
+     * {@code epoch = LAST_INSERT_ID(epoch + 1)}.
+     */
     private Optional<Counter> lastInsertId = Optional.empty();
 
     private int returning = -1;
@@ -35,8 +39,8 @@ final class ReturnedEpochVariables {
     private record Counter(String table, String column, boolean setsLastInsertId) {}
 
     /**
-     * Maps each such variable to the unqualified name of its table. A row variable is listed with its column, as in
-     * {@code job.epoch}.
+     * Maps each variable that receives a counter's new value to the unqualified name of the counter's table. A variable
+     * that holds a whole row is listed with the counter's column, as in {@code job.epoch}.
      */
     static Map<String, String> in(TokenCursor code) {
         ReturnedEpochVariables counters = new ReturnedEpochVariables(code);
@@ -67,7 +71,7 @@ final class ReturnedEpochVariables {
         }
     }
 
-    /** Returns the counter that the UPDATE at index {@code verb} increments, if any. */
+    /** Returns the column that an UPDATE increments by 1, if any. {@code verb} is the index of the keyword UPDATE. */
     private Optional<Counter> counter(int verb) {
         int set = verb + 1;
         Optional<String> table = Optional.empty();

@@ -15,7 +15,10 @@ final class SelectInto {
 
     private final TokenCursor code;
 
-    /** For each enclosing bracket, the SELECT that an INTO directly inside it would belong to. */
+    /**
+     * The latest SELECT at each nesting level, to which a following INTO belongs. Maps the index of the enclosing
+     * bracket, or -1 at the top level, to the index of the SELECT.
+     */
     private final Map<Integer, Integer> selects = new HashMap<>();
 
     SelectInto(TokenCursor code) {
@@ -61,13 +64,19 @@ final class SelectInto {
         return new Row(values, select.from().isEmpty() || values.stream().anyMatch(SelectInto::hasAggregate));
     }
 
-    /** Only SQL Server has {@code alias = expression}, and it selects into no variables, so that is a comparison. */
+    /**
+     * Returns the item's whole expression. The parser reads {@code a = b} as SQL Server's {@code alias = expression},
+     * but SQL Server has no {@code SELECT … INTO variable}, so here it is a comparison and {@code a} is part of it.
+     */
     private Tokens value(SelectItem item) {
         Range value = code.rangeOf(item.value());
         return code.is(value.from() - 1, "=") ? code.part(value.from() - 2, value.to()) : item.value();
     }
 
-    /** An aggregate returns a row even if no rows match. */
+    /**
+     * Returns whether the expression calls an aggregate such as COUNT. Its query then returns a row even if no rows
+     * match.
+     */
     private static boolean hasAggregate(Tokens value) {
         TokenCursor code = TokenCursor.of(value);
         for (int i = 0; i < code.size(); i++) {

@@ -39,7 +39,10 @@ final class ValueBounds {
         return Math.min(i, code.size());
     }
 
-    /** After an operator, a CASE expression or a call such as {@code REPLACE(…)} is part of the value. */
+    /**
+     * Returns whether the token at {@code i} starts the next clause or statement. After an operator, CASE and a call
+     * such as {@code REPLACE(…)} start neither: they are part of the value.
+     */
     private static boolean startsClause(TokenCursor code, int i) {
         boolean afterOperator = code.isKind(i - 1, TokenKind.SYMBOL) && !code.is(i - 1, ")");
         if (afterOperator && (code.is(i + 1, "(") || code.groupEnd(i) > 0)) {

@@ -88,7 +88,7 @@ final class VariableParser {
         return new Variables(tokens, others, overwritten, Map.of(), only(others), counters);
     }
 
-    /** Returns the values of those variables that are assigned exactly once. */
+    /** Maps each of the named variables that is assigned exactly once to the assigned expression. */
     private Map<String, Tokens> only(Set<String> names) {
         Map<String, Tokens> only = new HashMap<>();
         for (AssignedValues.Value value : values) {
@@ -142,7 +142,10 @@ final class VariableParser {
         }
     }
 
-    /** Parses an assignment to a name without an {@code @} prefix, which can only be at the start of a statement. */
+    /**
+     * Parses the statement at {@code from} if it assigns a variable without an {@code @} prefix, as in {@code v_epoch
+     * := 1} or {@code SET v_epoch = 1}. Such an assignment is recognised only at the start of a statement.
+     */
     private void statement(int from) {
         int i = code.isAny(from, "SET", "GET") ? from + 1 : from;
         boolean set = i > from;
@@ -159,7 +162,8 @@ final class VariableParser {
             } else if (set && code.is(j, ",")) {
                 name = j + 1 < code.size() ? j + 1 : -1;
             } else if (j == name + 2 && ValueBounds.isVerb(code, j)) {
-                // The next statement starts here, as it may after SET NOCOUNT ON without a semicolon.
+                // This keyword starts the next statement, which needs no semicolon before it in SQL Server: SET NOCOUNT
+                // ON UPDATE ...
                 return;
             }
         }
@@ -193,7 +197,10 @@ final class VariableParser {
         }
     }
 
-    /** Distinguishes the clause {@code OUTPUT deleted.quantity} from the bare OUTPUT that marks an output argument. */
+    /**
+     * Returns whether OUTPUT starts a clause, as in {@code OUTPUT deleted.quantity}, instead of marking an output
+     * argument, as in {@code EXEC p @x OUTPUT}.
+     */
     private boolean isOutputClause(int output) {
         return output + 1 < code.size() && code.get(output + 1).isName() && code.is(output + 2, ".");
     }
@@ -213,7 +220,7 @@ final class VariableParser {
             assign(variable, -1, -1);
             return;
         }
-        // Count it twice, because every iteration assigns the variable.
+        // Count two assignments, so that the loop variable is never taken for a variable that is assigned only once.
         assigned.merge(name(variable), 2, Integer::sum);
         List<Range> elements = code.ranges(from + 2, code.closing(from + 1));
         if (elements.isEmpty()) {
@@ -265,7 +272,10 @@ final class VariableParser {
                 || code.is(into - 1, "IGNORE");
     }
 
-    /** Parses the targets of {@code INTO a, b}. A query result is not a parameter, but it may be a known string. */
+    /**
+     * Records an assignment to each variable of {@code INTO a, b}. Where the selected expression is known, such as a
+     * string literal, it is recorded as the variable's value.
+     */
     private void targets(int from) {
         int i = code.is(from, "STRICT") ? from + 1 : from;
         SelectInto.Row row = selected.rowAt(from - 1);
@@ -304,8 +314,8 @@ final class VariableParser {
     }
 
     /**
-     * {@code x || …}, {@code CONCAT(x, …)}: where what is added begins, if the value is the variable's own and
-     * something behind it; otherwise where the value begins.
+     * If the assigned expression appends to the variable itself, as in {@code x := x || 'a'} or {@code SET x =
+     * CONCAT(x, 'a')}, returns the index of the appended part. Otherwise returns {@code from}.
      */
     private int startOfAppended(String name, int from, int to) {
         if (from < 0 || to - from < 3) {

@@ -11,16 +11,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Classifies the names in procedural code by whether they hold the value of a parameter, and so may be the caller's
- * epoch. Names are spelled as {@link Tokens#nameOf} returns them.
+ * Classifies the variables and parameters of procedural SQL by whether they may hold the caller's epoch. A name
+ * qualifies if it holds the unchanged value of a parameter. Names are spelled as {@link Tokens#nameOf} returns them.
  *
- * @param tokens parameters that the code never assigns, and variables that it assigns once, from a parameter or
- *     placeholder
+ * @param tokens the names that may hold the epoch (the fencing token): parameters that the code never assigns, and
+ *     variables that it assigns once, from a parameter or placeholder
  * @param others variables and parameters that hold something else
  * @param overwritten the parameters that the code assigns; they may hold the caller's value or the assigned one
  * @param bound for the parameters of dynamic SQL, the name of the epoch that the executing code binds to each
  * @param values the expression assigned to each variable that is assigned only once
- * @param counters maps each variable that holds the new value of a table's counter to the name of the table
+ * @param counters for each variable that receives an incremented column, as in {@code SET epoch = epoch + 1 RETURNING
+ *     epoch INTO v}, the name of the column's table
  */
 public record Variables(
         Set<String> tokens,
@@ -41,13 +42,14 @@ public record Variables(
         counters = Map.copyOf(counters);
     }
 
-    /** Creates the variables of code that has no bound parameters. */
+    /** Creates an instance with empty {@code bound}, {@code values} and {@code counters} maps. */
     public Variables(Set<String> tokens, Set<String> others, Set<String> overwritten) {
         this(tokens, others, overwritten, Map.of(), Map.of(), Map.of());
     }
 
     /**
-     * Returns the variables for the parameters of dynamic SQL.
+     * Classifies the parameters of dynamic SQL by what the executing code binds to them, as in {@code EXECUTE '… $1'
+     * USING p_epoch}.
      *
      * @param bound maps each parameter that holds an epoch to that epoch's name in the executing code
      * @param others the parameters that hold no epoch
@@ -61,7 +63,7 @@ public record Variables(
         return VariableParser.parse(code, parameters, true).variables();
     }
 
-    /** Returns the variables that only one statement of the code gives a value other than NULL. */
+    /** Returns the variables that the code assigns exactly once, not counting assignments of NULL. */
     public static Set<String> assignedOnce(Tokens code) {
         return VariableParser.parse(code, Set.of(), true).assignedOnce();
     }
@@ -85,7 +87,7 @@ public record Variables(
         return VariableParser.parse(code, Set.of(), bareNames).values();
     }
 
-    /** Merges in the variables of an inner scope, which take precedence over these. */
+    /** Returns these variables combined with those of a nested scope. If both have a name, the nested scope wins. */
     public Variables and(Variables inner) {
         Set<String> allOthers = new HashSet<>(others);
         allOthers.removeAll(inner.tokens);
@@ -108,7 +110,10 @@ public record Variables(
         return new Variables(allTokens, allOthers, allOverwritten, allBound, allValues, allCounters);
     }
 
-    /** Returns a copy in which the counters of the given claim tables count as epochs. */
+    /**
+     * Returns a copy in which a variable counts as an epoch if it received the incremented column of one of the given
+     * claim tables.
+     */
     public Variables claiming(Set<String> tables) {
         Set<String> claimed = new HashSet<>();
         counters.forEach((name, table) -> {
@@ -132,15 +137,16 @@ public record Variables(
     }
 
     /**
-     * Returns whether the expression is a parameter, a placeholder or a variable that holds one, with or without a
-     * cast.
+     * Returns whether the expression may be the caller's epoch: a parameter, a placeholder, or a variable that holds
+     * the value of either. A cast is ignored.
      */
     public boolean holdToken(Tokens expression) {
         return token(expression).isPresent();
     }
 
     /**
-     * Returns the name of the parameter, placeholder or variable that the expression consists of, if it holds an epoch.
+     * If the expression is a single parameter, placeholder or variable that may hold the caller's epoch, returns its
+     * name. Parentheses and casts are ignored.
      */
     public Optional<String> token(Tokens expression) {
         return tokenIn(expression)
@@ -166,7 +172,7 @@ public record Variables(
             if (cast > from) {
                 to = cast;
             } else if (code.is(from + 1, "[") && code.closing(from + 1) == to - 1) {
-                // An array element counts as the array variable.
+                // Treat an array element, such as epochs[i], like the array variable itself.
                 to = from + 1;
             } else if (code.is(from, "(") && code.is(to - 1, ")")) {
                 from++;
@@ -175,7 +181,7 @@ public record Variables(
                 from += 2;
                 to = code.find(from, to, "AS");
             } else if (code.is(from, "NULLIF") && code.is(from + 1, "(") && code.is(to - 1, ")")) {
-                // NULLIF returns its first argument or NULL, and a comparison with NULL matches no row.
+                // Treat NULLIF(x, y) like x. It returns x or NULL, and a comparison with NULL matches no row.
                 from += 2;
                 to = code.find(from, to, ",");
             } else {

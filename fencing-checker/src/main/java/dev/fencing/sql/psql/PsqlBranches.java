@@ -30,11 +30,11 @@ final class PsqlBranches {
     }
 
     /**
-     * The value of a variable at the end of the branches that change it.
+     * The value that one variable has at the end of those branches of an {@code \if} block that change it.
      *
      * @param branches the number of branches that change it
-     * @param value the value in the first of them; empty if the variable is unset there
-     * @param same whether the value is the same in all of them
+     * @param value its value after the first such branch; empty if that branch unsets it
+     * @param same whether all such branches leave the same value
      */
     private record BranchResults(int branches, Optional<Value> value, boolean same) {
 
@@ -86,7 +86,10 @@ final class PsqlBranches {
         return same ? results.value : Optional.of(PsqlValues.UNKNOWN);
     }
 
-    /** Records the values at the end of a branch, and restores those from before the block for the next one. */
+    /**
+     * Records the values of the variables at the end of a branch. Then restores their values from before the
+     * {@code \if}, because the next branch starts from those.
+     */
     private void endBranch() {
         IfBlock block = open.element();
         block.branches++;

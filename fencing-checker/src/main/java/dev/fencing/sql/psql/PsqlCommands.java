@@ -7,7 +7,7 @@ import java.util.List;
 /** Parses the psql meta-commands between two statements of a script. */
 final class PsqlCommands {
 
-    /** The name that represents an unknown command. */
+    /** The command name that stands for text that may contain any command, such as an unclosed comment. */
     static final String ANY = "?";
 
     private final Chars text;
@@ -118,7 +118,10 @@ final class PsqlCommands {
         return text.charAt(i) == '\n' || text.charAt(i) == '\r';
     }
 
-    /** Skips a comment, which may be nested. An unclosed one may hide anything, so it counts as an unknown command. */
+    /**
+     * Returns the offset after a block comment, which may be nested. An unclosed comment may hide any command, so it is
+     * recorded as {@link #ANY}.
+     */
     private int afterComment(int from) {
         int depth = 1;
         int i = from + 2;

@@ -25,8 +25,9 @@ record PsqlRow(Map<String, Boolean> columns, boolean hasStar) {
     /**
      * Finds the result columns of a statement.
      *
-     * <p>A column holds an epoch if it comes from a claim (an UPDATE that increments the counter and returns it), or if
-     * it is a parameter, with or without a cast. Any other column is only the row's current value.
+     * <p>A column holds an epoch if it comes from a claim, as in {@code UPDATE … SET epoch = epoch + 1 RETURNING
+     * epoch}, or if it is a parameter, with or without a cast. Any other column only shows what a row currently stores,
+     * which need not be the caller's epoch.
      */
     static PsqlRow of(Tokens statement) {
         TokenCursor code = TokenCursor.of(statement, Dialects.named("postgresql"));

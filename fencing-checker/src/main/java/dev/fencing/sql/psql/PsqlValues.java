@@ -15,21 +15,28 @@ final class PsqlValues {
     static final Value UNKNOWN = new Value.Unknown();
 
     /**
-     * The most tokens of {@code \gset} queries that are parsed per script. Past this limit, any variable may be set.
+     * The most tokens of {@code \gset} queries that are analysed per script. After that, a {@code \gset} is assumed to
+     * set any variable to an unknown value.
      */
     private static final int MAX_TOKENS = 100_000;
 
     /**
-     * The most {@code \gset} prefixes that are tracked for {@code SELECT *} queries. Past this limit, any variable may
-     * be set.
+     * The most prefixes that are tracked for {@code SELECT * … \gset prefix}. After that, such a query is assumed to
+     * set any variable to an unknown value.
      */
     private static final int MAX_PREFIXES = 16;
 
-    /** Matches a reference to another psql variable or to an environment variable. */
+    /**
+     * Matches a {@code \set} value that only copies another psql variable ({@code :name}) or an environment variable
+     * ({@code echo $NAME} in backticks).
+     */
     private static final Pattern COPY = Pattern.compile(":(?<name>\\w{1,64})|`echo[ ]{1,3}\"?\\$\\{?\\w{1,64}\\}?\"?`");
 
     private final PsqlBranches values = new PsqlBranches();
-    /** The prefixes of variables that {@code \gset} sets from a {@code SELECT *} query. */
+    /**
+     * The prefix of each {@code SELECT * … \gset prefix} so far. The columns are unknown, so any variable with such a
+     * prefix may have been set.
+     */
     private final Set<String> unlisted = new HashSet<>();
 
     private int tokens;
@@ -71,13 +78,16 @@ final class PsqlValues {
         return value.map(v -> v instanceof Value.Known known && known.since < invalidatedAt ? UNKNOWN : v);
     }
 
-    /** Evaluates a command that follows the statement {@code before}. */
+    /**
+     * Applies the effect of a psql command on the variables. {@code before} is the preceding SQL statement, whose
+     * result {@code \gset} stores.
+     */
     void run(Command command, Tokens before) {
         commands++;
         switch (command.name()) {
             case "set" -> set(command);
             case "gset" -> storeRow(lower(command.firstWord()), before);
-            // After these commands, any value comes from the script's caller.
+            // After these commands the variable's value comes from outside the script, so it counts as a parameter.
             case "unset", "getenv" -> values.set(lower(command.firstWord()), Optional.empty());
             case "prompt" -> values.set(lower(lastWord(command.arguments())), Optional.empty());
             case "i", "ir", "include", "include_relative", PsqlCommands.ANY -> invalidatedAt = commands;
@@ -108,7 +118,8 @@ final class PsqlValues {
         String name = lower(command.firstWord());
         Matcher copied = COPY.matcher(command.rest());
         if (copied.matches()) {
-            // A value from the environment counts as a parameter.
+            // Copy what is known about the other psql variable. An environment variable comes from outside the script,
+            // so it counts as a parameter.
             Optional<String> other = Optional.ofNullable(copied.group("name"));
             values.set(name, other.flatMap(o -> of(lower(o))));
         } else {

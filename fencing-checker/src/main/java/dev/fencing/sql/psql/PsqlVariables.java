@@ -26,9 +26,10 @@ import java.util.TreeMap;
  * Substitutes psql variables as psql does: after {@code \set name text}, the text replaces {@code :name},
  * {@code :"name"} and {@code :'name'} (psql manual, "SQL Interpolation").
  *
- * <p>A variable that the script sets to an unknown value is not the caller's epoch, so in the position of a value it is
- * replaced by a subquery. A variable in the position of a condition becomes a hole, because it may expand to any
- * condition. Other variables are left unchanged.
+ * <p>A variable that the script sets to an unknown value is not the caller's epoch. Where it is used as a value, it is
+ * replaced by a subquery, so that the checks do not take it for a parameter. A variable that is used as a condition, as
+ * in {@code WHERE :filter}, may expand to any condition, so it becomes a {@link SqlText#HOLE}. Other variables are left
+ * unchanged.
  */
 public final class PsqlVariables {
 
@@ -93,7 +94,8 @@ public final class PsqlVariables {
     }
 
     private void fillStatement(Statement statement, Dialect dialect) {
-        // Chunks repeat their head and tail, so substitutions are collected first and applied in order.
+        // RowChunks divides a long INSERT into several statements that repeat its beginning and end. Collect the
+        // substitutions by offset first, so that each is applied once and in order.
         Map<Integer, Substitution> found = new TreeMap<>();
         RowChunks.forEach(statement, dialect, chunk -> {
             Tokens tokens = chunk.tokens();
@@ -153,7 +155,10 @@ public final class PsqlVariables {
         filled += length + 1;
     }
 
-    /** Returns whether the parameter at {@code i} is a whole condition or the continuation of one. */
+    /**
+     * Returns whether the psql variable at {@code i} stands for a whole condition, as in {@code WHERE :filter}, or for
+     * the rest of one, as in {@code WHERE id = 1 :more}.
+     */
     private static boolean isCondition(Tokens statement, int i) {
         if (i == 0) {
             return false;
@@ -188,7 +193,10 @@ public final class PsqlVariables {
                         && AFTER_VALUES.contains(token.value().toUpperCase(Locale.ROOT));
     }
 
-    /** Returns whether the token at {@code i} is in the position of a value, and not of a name or a statement. */
+    /**
+     * Returns whether the psql variable at {@code i} is used as a value, as in {@code epoch < :x}, and not as a name or
+     * a whole statement.
+     */
     private static boolean isValue(Tokens statement, int i) {
         if (i == 0) {
             return false;

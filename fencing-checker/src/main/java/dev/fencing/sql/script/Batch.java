@@ -16,7 +16,10 @@ import org.jspecify.annotations.Nullable;
 /** Statements that share their variables: those between two {@code GO} commands, or all that one connection runs. */
 public final class Batch {
 
-    /** Characters of dynamic SQL that any script may execute, however short it is. */
+    /**
+     * The number of characters of dynamic SQL that is parsed even for the shortest script. Longer scripts are allowed
+     * more.
+     */
     private static final long BASE_BUDGET = 1_000_000;
 
     private static final String INSERT = "INSERT";
@@ -38,9 +41,10 @@ public final class Batch {
     }
 
     /**
-     * Charges dynamic SQL to the batch's budget, which bounds the time if many statements execute one long string.
+     * Adds to the number of characters of dynamic SQL parsed for this batch, and checks the total against a limit. The
+     * limit bounds the time if many statements execute the same long string.
      *
-     * @param length the number of characters; 0 only checks the budget
+     * @param length the number of characters to add; 0 only checks the limit
      * @return whether more dynamic SQL may be parsed
      */
     public boolean mayReadMore(int length) {
@@ -83,7 +87,8 @@ public final class Batch {
                 all.addAll(statement.list());
                 inserted = false;
             } else if (!inserted && text.chars().regionMatches(true, start, INSERT, 0, INSERT.length())) {
-                // An INSERT changes LAST_INSERT_ID(). One keyword is enough to represent a run of them.
+                // Keep only the keyword of a skipped INSERT, because the statement may change LAST_INSERT_ID(). One
+                // keyword is enough for consecutive INSERTs.
                 all.add(new Token(TokenKind.WORD, start, start + INSERT.length(), INSERT));
                 inserted = true;
             } else {

@@ -25,7 +25,10 @@ final class BodyNesting {
     private Previous previous = Previous.STATEMENT_END;
     private boolean header;
 
-    /** The number of open blocks. A block whose bit is set in {@link #declaring} has not reached its BEGIN yet. */
+    /**
+     * The number of open blocks. If a block's bit is set in {@link #declaring}, it is still in its declarations, before
+     * its BEGIN.
+     */
     private int depth;
 
     private final BitSet declaring = new BitSet();
@@ -201,7 +204,8 @@ final class BodyNesting {
                 && !scanner.isWord("BEGIN")
                 && !scanner.isWord("LANGUAGE")
                 && !scanner.isWord("EXTERNAL")) {
-            // Open the declaration section first, because this word may start a nested subprogram with its own header.
+            // A word other than BEGIN after a PL/SQL header's AS or IS starts the declarations. Open them before
+            // handling the word, because it may start a nested procedure or function with its own header.
             declarations();
         }
         switch (Character.toUpperCase(scanner.firstCharacter())) {
@@ -322,7 +326,10 @@ final class BodyNesting {
         }
     }
 
-    /** Returns whether an AS or IS at this position ends the header of a PL/SQL unit. */
+    /**
+     * Returns whether an AS or IS here ends a PL/SQL header such as {@code PROCEDURE p (…) IS}, so that declarations
+     * may follow.
+     */
     private boolean opensDeclarations() {
         boolean plsql = bodies == Dialect.Bodies.PLSQL || bodies == Dialect.Bodies.ANY;
         return plsql && header && parentheses == 0;
@@ -335,9 +342,9 @@ final class BodyNesting {
     }
 
     /**
-     * Handles BEGIN.
+     * Handles the keyword BEGIN, which opens a block or ends the declarations of an open one.
      *
-     * @param whole whether it directly follows the header, with no declaration section
+     * @param whole whether BEGIN directly follows the header's AS or IS, so that there are no declarations
      */
     private void begin(boolean whole) {
         if (whole) {

@@ -47,7 +47,10 @@ final class ClientLines {
             "TIMING",
             "STORE");
 
-    /** The words that make SET an SQL statement instead of a SQL*Plus setting. */
+    /**
+     * In an Oracle script, SET followed by one of these words is SQL, as in {@code SET TRANSACTION}. Any other SET is a
+     * SQL*Plus command.
+     */
     private static final Set<String> SQL_SETTINGS =
             Set.of("TRANSACTION", "ROLE", "CONSTRAINT", "CONSTRAINTS", "SCHEMA");
 
@@ -64,7 +67,10 @@ final class ClientLines {
         this.kind = dialect.clientCommands();
     }
 
-    /** A client command: its effect on splitting, and its end offset. */
+    /**
+     * A command of the command-line client: how it affects the splitting into statements, and the offset at which it
+     * ends.
+     */
     record Command(Effect effect, int end) {
 
         static final Command NONE = new Command(Effect.NONE, 0);
@@ -76,10 +82,12 @@ final class ClientLines {
         /** The command is skipped and does not affect the statement around it. */
         SKIPS,
         ENDS_STATEMENT,
-        /** The command ends the statement and executes its result rows as SQL. */
+        /**
+         * The command ends the statement and executes each value of its result as SQL, as psql's {@code \gexec} does.
+         */
         RUNS_ROWS,
         ENDS_BATCH,
-        /** The command may write, so it is checked as a statement. */
+        /** The command may write to a table, as psql's {@code \copy} does, so it is checked like an SQL statement. */
         IS_STATEMENT
     }
 
@@ -128,7 +136,10 @@ final class ClientLines {
         };
     }
 
-    /** Handles a shell command. One with quotes is checked, because it may pass SQL to another client. */
+    /**
+     * Handles a client command that runs a shell command. If the line contains quotes, it is checked like a statement,
+     * because it may pass SQL to another client, as in {@code \! psql -c "DELETE …"}.
+     */
     private Command shell(int start) {
         int line = endOfLine(start);
         boolean quotes = text.substring(start, line).indexOf('"') >= 0
@@ -257,7 +268,10 @@ final class ClientLines {
         return new Command(effect, endOfLine(start));
     }
 
-    /** Returns whether the client command between the offsets reads its data from the following lines. */
+    /**
+     * Returns whether the text between the offsets is psql's {@code \copy … from stdin}, whose data is on the following
+     * lines.
+     */
     boolean copiesFromStdin(int from, int to) {
         String line = text.substring(from, to).toLowerCase(Locale.ROOT);
         int at = line.lastIndexOf(" from ");

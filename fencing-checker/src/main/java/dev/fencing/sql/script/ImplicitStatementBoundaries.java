@@ -7,8 +7,8 @@ import dev.fencing.sql.lex.Scanner;
 /**
  * Finds writes that follow another statement without a semicolon, as SQL Server allows.
  *
- * <p>The script is split only before writes, so that a comment before a write is attached to that write. Other
- * statements stay with the preceding one.
+ * <p>The script is split only before writes, so that a comment before a write is attached to that write. Any other
+ * statement without a semicolon before it remains part of the preceding statement.
  */
 final class ImplicitStatementBoundaries {
 

@@ -9,12 +9,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Recognises plain INSERT, UPDATE and similar statements, which make up dumps, while a script is split. They cannot
- * affect the analysis of other statements, so they are parsed once, when they are checked, and never retained.
+ * Recognises, while a script is split, the statements that only change rows: an INSERT, UPDATE or similar without
+ * variables, branches or schema changes. Database dumps consist mostly of them. They cannot affect the analysis of
+ * other statements, so they are parsed once, when they are checked, and are not kept in memory.
  */
 final class PlainDmlDetector {
 
-    /** Keywords with which a statement may branch, change the schema or increment a counter, grouped by length. */
+    /**
+     * Keywords that show that a statement may do more than change rows: it may branch, change the schema, run other SQL
+     * or use {@code LAST_INSERT_ID}. They are grouped by length for a quick lookup.
+     */
     private static final Map<Integer, List<String>> EFFECTS = Stream.concat(
                     Branches.BRANCHES.stream(),
                     Stream.of(

@@ -12,8 +12,9 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
- * Divides a long {@code INSERT … VALUES} into statements of bounded size that together insert the same rows. Each has
- * the original head, some of the rows, and the last row with what follows it, so each spans the whole statement.
+ * Divides a long {@code INSERT … VALUES} into chunks: statements of bounded size that together insert the same rows.
+ * Each chunk consists of the head (everything before the first row), some of the rows, and the tail (the last row and
+ * any clause after it). So each chunk starts and ends where the original statement does.
  */
 public final class RowChunks {
 
@@ -21,7 +22,10 @@ public final class RowChunks {
 
     private RowChunks() {}
 
-    /** Passes each chunk to the action, or the statement itself if it is short or has another form. */
+    /**
+     * Passes each chunk to the action. A statement that is short, or is not an {@code INSERT … VALUES}, is passed
+     * whole.
+     */
     public static void forEach(Statement statement, Dialect dialect, Consumer<Statement> action) {
         Tokens whole = statement.tokens();
         List<Integer> cuts = whole.end() - whole.start() > 2 * CHUNK_LENGTH ? cuts(whole, dialect) : List.of();
@@ -45,7 +49,10 @@ public final class RowChunks {
         }
     }
 
-    /** The head and tail are repeated in every chunk, so the time is linear only if they are short. */
+    /**
+     * Returns whether each chunk is within the size limits, and the text before the first row and from the last row on
+     * is short. Every chunk repeats that text, so the total time is linear only if it is short.
+     */
     private static boolean areBounded(Tokens whole, List<Integer> cuts, Dialect dialect) {
         int repeated = cuts.get(0) - whole.start() + whole.end() - cuts.get(cuts.size() - 1);
         return repeated <= CHUNK_LENGTH
@@ -54,7 +61,10 @@ public final class RowChunks {
                                 .isEmpty());
     }
 
-    /** Returns the starts of the first row, of the rows that begin a chunk, and of the last row. */
+    /**
+     * Returns the offsets at which to divide the VALUES list: the start of the first row, of each row that begins a new
+     * chunk, and of the last row.
+     */
     private static List<Integer> cuts(Tokens whole, Dialect dialect) {
         Scanner at = new Scanner(whole.text().chars(), whole.start(), whole.end(), dialect);
         List<Integer> cuts = new ArrayList<>();

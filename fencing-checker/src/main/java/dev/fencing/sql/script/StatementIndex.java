@@ -13,8 +13,8 @@ import java.util.RandomAccess;
 import java.util.TreeMap;
 
 /**
- * The statements of a script as positions, about eight bytes each. Every access returns a new {@link Statement}, so its
- * tokens live only as long as the caller keeps it.
+ * The statements of a script, stored as start and end offsets in about eight bytes each. Every access returns a new
+ * {@link Statement}, so its tokens stay in memory only as long as the caller keeps it.
  */
 final class StatementIndex extends AbstractList<Statement> implements RandomAccess {
 
@@ -49,7 +49,10 @@ final class StatementIndex extends AbstractList<Statement> implements RandomAcce
         size++;
     }
 
-    /** Records that the client executes the result rows of the last statement. */
+    /**
+     * Records that psql's {@code \gexec} follows the last statement, so that the values of its result are executed as
+     * SQL.
+     */
     void runRows() {
         if (size > batchStart) {
             rowsRun.set(size - 1);

@@ -10,11 +10,11 @@ public final class Statements {
     private Statements() {}
 
     /**
-     * Returns the statements of a script in order. Client commands are left out, except those that write
-     * ({@code \copy}, {@code .import}).
+     * Returns the statements of a script in order. Commands of the command-line client are left out, except those that
+     * may write, such as psql's {@code \copy} and SQLite's {@code .import}.
      *
-     * <p>A routine body belongs to the statement that creates it. If a boundary is ambiguous, the text stays in one
-     * statement.
+     * <p>A routine body belongs to the statement that creates it. If it is unclear whether a statement ends at some
+     * point, the text is not split there.
      */
     public static List<Statement> split(SqlText text, Dialect dialect) {
         return new Splitter(text, dialect).split();

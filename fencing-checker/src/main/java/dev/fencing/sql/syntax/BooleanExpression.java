@@ -4,7 +4,10 @@ import dev.fencing.sql.Tokens;
 import java.util.List;
 import java.util.Optional;
 
-/** A condition, parsed down to its comparisons. Their operands remain tokens. */
+/**
+ * The syntax tree of an SQL condition. Its leaves are comparisons and similar tests, whose operands are left as
+ * unparsed tokens.
+ */
 public sealed interface BooleanExpression {
 
     /**
@@ -24,7 +27,7 @@ public sealed interface BooleanExpression {
     }
 
     /**
-     * A conjunction.
+     * Conditions joined by AND.
      *
      * @param certain false if it uses {@code &&}, which means AND only in MySQL
      */
@@ -35,7 +38,7 @@ public sealed interface BooleanExpression {
     }
 
     /**
-     * A disjunction.
+     * Conditions joined by OR.
      *
      * @param certain false if it uses {@code ||}, which means OR only in MySQL
      */
@@ -59,7 +62,10 @@ public sealed interface BooleanExpression {
      */
     record Distinction(Tokens left, Tokens right, boolean equal) implements BooleanExpression {
 
-        /** Returns the comparison that is equivalent if neither operand is NULL. */
+        /**
+         * Returns {@code left = right} if {@code same}, otherwise {@code left <> right}. These can replace the
+         * null-safe comparison if neither operand is NULL.
+         */
         public Comparison asComparison(boolean same) {
             return new Comparison(left, same ? Operator.EQUAL : Operator.DIFFERENT, right);
         }
@@ -70,7 +76,7 @@ public sealed interface BooleanExpression {
     record Between(Tokens operand, Tokens low, Tokens high, boolean negated) implements BooleanExpression {}
 
     /**
-     * Any other condition. It proves nothing.
+     * A condition that the parser does not understand. The checks can conclude nothing from it.
      *
      * @param why the reason to report if the condition is malformed or unsafe, and not merely unsupported
      */
@@ -85,7 +91,10 @@ public sealed interface BooleanExpression {
         GREATER_OR_EQUAL,
         GREATER;
 
-        /** Returns the opposite operator, which is exact if neither operand is NULL. */
+        /**
+         * Returns the operator with the opposite result, such as {@code >=} for {@code <}. This holds only if neither
+         * operand is NULL.
+         */
         public Operator negated() {
             return switch (this) {
                 case LESS -> GREATER_OR_EQUAL;
@@ -97,7 +106,9 @@ public sealed interface BooleanExpression {
             };
         }
 
-        /** Returns the operator for swapped operands. */
+        /**
+         * Returns the operator that has the same meaning if the operands are swapped, such as {@code >} for {@code <}.
+         */
         public Operator mirrored() {
             return switch (this) {
                 case LESS -> GREATER;

@@ -13,7 +13,9 @@ import java.util.Set;
 /** Parses OR, AND, NOT and parentheses down to single comparisons, in linear time. */
 final class BooleanExpressionParser {
 
-    /** Parentheses that are nested deeper are opaque. */
+    /**
+     * The deepest nesting of parentheses that is parsed. A deeper condition becomes {@link BooleanExpression.Opaque}.
+     */
     private static final int MAX_DEPTH = 64;
 
     private static final Set<String> OPERATORS = Set.of("+", "-", "*", "/", "%", "||", ".", "::");
@@ -154,7 +156,7 @@ final class BooleanExpressionParser {
         if (operator >= 0) {
             Optional<Operator> kind = operator(tokens.get(operator).value());
             if (between < 0 && tokens.is(operator, "<=>")) {
-                // MySQL's spelling of IS NOT DISTINCT FROM.
+                // a <=> b is MySQL's spelling of a IS NOT DISTINCT FROM b.
                 return new BooleanExpression.Distinction(
                         tokens.part(from, operator), tokens.part(operator + 1, to), true);
             }
@@ -209,8 +211,8 @@ final class BooleanExpressionParser {
     }
 
     /**
-     * Whether a hole at this level may add an OR to the condition. A hole next to an operator, as in {@code quantity =
-     * <hole>}, is assumed to be a value.
+     * Whether the range has a hole (text computed at run time) outside parentheses that may add an OR to the condition.
+     * A hole next to an operator, as in {@code quantity = <hole>}, is assumed to be only a value.
      */
     private boolean mayInjectOr(int from, int to) {
         int betweens = 0;
@@ -240,7 +242,10 @@ final class BooleanExpressionParser {
         return false;
     }
 
-    /** Whether the token is part of the same name as the previous one, such as a hole after {@code stock_}. */
+    /**
+     * Whether the token and the previous one form a single name, as {@code stock_} does with a suffix that is computed
+     * at run time.
+     */
     private boolean continuesName(int index) {
         Token before = tokens.get(index - 1);
         Token token = tokens.get(index);

@@ -8,14 +8,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The matching pairs of {@code ( )}, {@code [ ]}, <code>{ }</code> and {@code CASE … END} in a list of tokens. A pair
- * never spans a semicolon, so a procedural CASE statement is not one.
+ * never spans a semicolon, so the CASE statement of procedural SQL, which contains semicolons, is not a pair.
  */
 final class Brackets {
 
     static final int NONE = -1;
 
     private final int[] partners;
-    /** The ascending indexes of unpaired brackets and unterminated tokens. */
+    /**
+     * The indexes, in ascending order, of brackets without a partner and of unterminated strings, names and comments.
+     */
     private final int[] unmatched;
 
     private int @Nullable [] enclosing;
@@ -46,7 +48,8 @@ final class Brackets {
                     continue;
                 }
                 if (symbol == ')' && parentheses > 0) {
-                    // A parenthesis closes even if other brackets inside it are still open.
+                    // A closing parenthesis matches the last open one. Any other brackets that were opened since then
+                    // stay unmatched.
                     while (symbol(tokens, open[depth - 1]) != '(') {
                         depth--;
                     }
@@ -73,7 +76,10 @@ final class Brackets {
         return unmatched;
     }
 
-    /** Classifies a token: its bracket or semicolon, angle brackets for CASE and END, ? if unterminated, else blank. */
+    /**
+     * Returns a character that classifies the token: a bracket or semicolon as itself, {@code <} for CASE, {@code >}
+     * for END, {@code ?} for an unterminated token, and a space for anything else.
+     */
     private static char symbol(TokenList tokens, int i) {
         Token token = tokens.get(i);
         if (token.kind() == TokenKind.SYMBOL) {
@@ -109,7 +115,7 @@ final class Brackets {
         return first < unmatched.length && unmatched[first] < to;
     }
 
-    /** Returns where the innermost pair around a token opens, or {@link #NONE}. */
+    /** Returns the index of the opening bracket of the innermost pair around a token, or {@link #NONE}. */
     int enclosing(int index) {
         int[] known = enclosing;
         if (known == null) {

@@ -8,8 +8,8 @@ import java.util.Optional;
 /**
  * A CASE expression, or the equivalent call {@code IF(condition, a, b)} or {@code IIF(…)}.
  *
- * @param operand the value that a simple CASE compares with each WHEN; empty for a searched CASE
- * @param branches in order; an ELSE is the last
+ * @param operand the {@code x} of {@code CASE x WHEN …}; empty for {@code CASE WHEN condition …}
+ * @param branches the WHEN branches in order, followed by the ELSE branch if there is one
  */
 public record CaseExpression(Optional<Tokens> operand, List<Branch> branches) {
 
@@ -47,8 +47,9 @@ public record CaseExpression(Optional<Tokens> operand, List<Branch> branches) {
     }
 
     /**
-     * Returns the branches of a searched CASE with an ELSE: each has a boolean condition except the last, and one of
-     * them is always chosen. Without ELSE the result may also be NULL.
+     * Returns the branches if the expression has the form {@code CASE WHEN condition THEN … ELSE … END}, so that one
+     * branch is always chosen. Returns empty for {@code CASE x WHEN …}, and for a CASE without ELSE, which may also
+     * yield NULL.
      */
     public static Optional<List<Branch>> exhaustiveBranches(Tokens expression) {
         return of(expression)

@@ -17,7 +17,10 @@ public record FromClause(Tokens tokens, List<TableSource> items) {
         items = List.copyOf(items);
     }
 
-    /** Parses a clause. Unknown syntax becomes an opaque source, and parsing resumes at the next comma or join. */
+    /**
+     * Parses a FROM clause without its keyword. Unknown syntax becomes a source of kind
+     * {@link TableSource.Kind#OPAQUE}, and parsing resumes at the next comma or join.
+     */
     public static FromClause of(Tokens clause) {
         TokenCursor code = TokenCursor.of(clause);
         return new FromClause(code.tokens(), new FromParser(code, 0).parse());
@@ -27,7 +30,10 @@ public record FromClause(Tokens tokens, List<TableSource> items) {
         return tokens.isEmpty();
     }
 
-    /** Returns all sources, with each join in parentheses replaced by its members. */
+    /**
+     * Returns all tables, subqueries and functions of the clause as a flat list. A join in parentheses is replaced by
+     * the sources inside it.
+     */
     public List<TableSource> sources() {
         List<TableSource> sources = new ArrayList<>();
         flatten(items, sources);
@@ -51,13 +57,19 @@ public record FromClause(Tokens tokens, List<TableSource> items) {
                         source -> source.kind() == TableSource.Kind.OPAQUE || source.kind() == TableSource.Kind.JOIN);
     }
 
-    /** Returns the source of a complete clause that has exactly one. */
+    /**
+     * Returns the clause's only table, subquery or function; empty if there are several, or part of the clause was not
+     * understood.
+     */
     public Optional<TableSource> onlySource() {
         List<TableSource> sources = sources();
         return sources.size() == 1 && isComplete() ? Optional.of(sources.get(0)) : Optional.empty();
     }
 
-    /** Returns the source that a column qualifier refers to. The qualifier is in lower case. */
+    /**
+     * Returns the table, subquery or function that a qualifier refers to, such as the {@code i} of {@code i.sku}. The
+     * qualifier must be in lower case.
+     */
     public Optional<TableSource> named(String qualifier) {
         return sources().stream()
                 .filter(source -> source.exposedName().equals(Optional.of(qualifier)))

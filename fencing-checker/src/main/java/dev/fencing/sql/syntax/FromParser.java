@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Parses the sources of one FROM clause, or of one join in parentheses. */
+/** Parses the tables, subqueries and functions of one FROM clause, or of one join in parentheses. */
 final class FromParser {
 
     private final TokenCursor code;
@@ -45,7 +45,7 @@ final class FromParser {
                 Kind.OPAQUE, unknown, Optional.empty(), unknown, Optional.empty(), List.of(), none, List.of()));
     }
 
-    /** Returns the type of the comma or join operator at {@code i}. */
+    /** Returns the join type if a comma or a join keyword is at {@code i}; otherwise empty. */
     private Optional<Join.Type> separator(int i) {
         if (code.is(i, ",")) {
             return Optional.of(Join.Type.NONE);
@@ -78,7 +78,10 @@ final class FromParser {
         at += code.isAny(at, ",", "JOIN", "APPLY", "STRAIGHT_JOIN") ? 1 : 0;
     }
 
-    /** Adds the source at the current position. Returns false if none begins there. */
+    /**
+     * Parses the table, subquery or function at the current position and adds it to {@code sources}. Returns false if
+     * none begins there.
+     */
     private boolean source(Join.Type type) {
         while (code.isAny(at, "LATERAL", "ONLY") && at + 1 < code.size()) {
             at++;
@@ -96,7 +99,8 @@ final class FromParser {
         at = kind.get() == Kind.TABLE ? open : code.next(open);
         List<String> columns = List.of();
         if (kind.get() == Kind.FUNCTION) {
-            // SQL Server: OPENDATASOURCE(…).db.schema.table, and OPENJSON(…) WITH (columns) before the alias.
+            // In SQL Server, more may follow a function before its alias: OPENDATASOURCE(…).db.schema.table, or
+            // OPENJSON(…) WITH (columns).
             while (code.is(at, ".")) {
                 at += code.isName(at + 1) ? 2 : 1;
             }
@@ -120,7 +124,10 @@ final class FromParser {
         return true;
     }
 
-    /** Classifies a source by whether it has a name, and by the token after that name. */
+    /**
+     * Returns the kind of a FROM item, given whether it starts with a name and the index {@code open} of the token
+     * after that name. For example, a name followed by a parenthesis is a function call.
+     */
     private Optional<Kind> kind(boolean named, int open) {
         boolean parenthesis = code.is(open, "(") && code.closing(open) > 0;
         if (named) {
@@ -148,7 +155,10 @@ final class FromParser {
         return new Join(type, Optional.empty(), using);
     }
 
-    /** Skips table and index hints, partitions, samples and time periods. */
+    /**
+     * Skips the modifiers that may follow a table, such as {@code WITH (NOLOCK)}, {@code USE INDEX (…)},
+     * {@code PARTITION (…)}, {@code TABLESAMPLE} and {@code FOR SYSTEM_TIME}.
+     */
     private void skipHints() {
         int next = afterHint(at);
         while (next > at) {
@@ -172,7 +182,7 @@ final class FromParser {
         }
         if (code.is(i, "TABLESAMPLE")
                 || (code.isAny(i, "USE", "FORCE", "IGNORE") && code.isAny(i + 1, "INDEX", "KEY"))) {
-            // The longest form is USE INDEX FOR ORDER BY (…).
+            // Search six tokens for the parenthesis, which covers the longest form: USE INDEX FOR ORDER BY (…).
             int open = code.find(i, i + 6, "(");
             return open < i + 6 && code.closing(open) > 0 ? code.next(open) : i + (code.is(i, "TABLESAMPLE") ? 1 : 2);
         }
@@ -182,7 +192,10 @@ final class FromParser {
         return code.is(i, "FOR") && code.isAny(i + 1, "SYSTEM_TIME", "PORTION") ? endOfExpression(i + 2) : i;
     }
 
-    /** An ON condition or a time period ends at the next comma, join or clause. */
+    /**
+     * Returns the end of an ON condition or of the period after {@code FOR SYSTEM_TIME}: the next comma, join or
+     * clause.
+     */
     private int endOfExpression(int from) {
         int i = from;
         while (i < code.size()

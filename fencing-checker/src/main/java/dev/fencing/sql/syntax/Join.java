@@ -18,7 +18,7 @@ public record Join(Type type, Optional<Tokens> on, List<String> using) {
 
     /** The kind of join. Cross joins and {@code CROSS APPLY} are inner joins; {@code OUTER APPLY} is a left join. */
     public enum Type {
-        /** The first source, or one after a comma. */
+        /** No join keyword: the first table of the FROM clause, or a table after a comma. */
         NONE,
         INNER,
         LEFT,

@@ -6,12 +6,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Recognises the keywords that separate the clauses of a query or write. Many are also legal column names. Ending a
- * condition at such a column would hide a later OR, so they count only in the context of their clause.
+ * Recognises the keywords that separate the clauses of a query or write. Many are also legal column names, as in
+ * {@code WHERE a = 1 AND offset = 0 OR b = 2}. Ending the condition at such a column would hide the OR after it, so a
+ * word counts as a keyword only where its clause can begin.
  */
 public final class Keywords {
 
-    /** Words that an operand follows. */
+    /** Keywords that must be followed by an operand, so that the next word cannot start a clause. */
     private static final Set<String> BEFORE_OPERAND = words("""
             AND OR XOR NOT IS IN LIKE ILIKE RLIKE REGEXP BETWEEN DIV MOD ESCAPE COLLATE INTERVAL AS
             CASE WHEN THEN ELSE SELECT DISTINCT FROM JOIN ON WHERE HAVING BY""");
@@ -55,7 +56,7 @@ public final class Keywords {
         return switch (upperCase(code, i)) {
             case "WHERE", "HAVING", "INTO" -> true;
             case "UNION", "INTERSECT", "EXCEPT", "MINUS" -> isSetOperator(code, i);
-            // Not WITHIN GROUP (…), nor MySQL's USE INDEX FOR ORDER BY.
+            // GROUP and ORDER start no clause in WITHIN GROUP (…) or in MySQL's USE INDEX FOR ORDER BY.
             case "GROUP", "ORDER" -> !code.isAny(i - 1, "WITHIN", "FOR");
             case "FOR" ->
                 !code.isAny(i + 1, "SYSTEM_TIME", "PORTION", "(", "JOIN", "ORDER", "GROUP")
@@ -80,7 +81,10 @@ public final class Keywords {
                 && (code.isAny(i, "UNION", "INTERSECT", "EXCEPT") || (code.is(i, "MINUS") && endsOperand(code, i - 1)));
     }
 
-    /** Whether an expression may end with the token at {@code i}, so that a word after it is no operand. */
+    /**
+     * Whether an expression may end with the token at {@code i}. If not, as after {@code =} or AND, the next word is an
+     * operand and cannot be an alias or start a clause.
+     */
     static boolean endsOperand(TokenCursor code, int i) {
         if (code.isKind(i, TokenKind.SYMBOL)) {
             return code.isAny(i, ")", "]", "}");

@@ -12,7 +12,10 @@ final class NameParser {
 
     private NameParser() {}
 
-    /** One part of a dotted name: literal text with possible holes. */
+    /**
+     * One part of a dotted name. If {@code open}, it contains placeholders, and the strings are the known text before,
+     * between and after them. {@code end} is the index of the next token.
+     */
     private record Part(String prefix, String middle, String suffix, boolean open, int end) {
 
         static Part literal(String text, int end) {
@@ -31,7 +34,7 @@ final class NameParser {
         while (code.is(name.end, ".")) {
             int next = name.end + 1;
             while (code.is(next, ".")) {
-                // SQL Server: database..table
+                // SQL Server allows the schema to be omitted: database..table
                 next++;
             }
             Optional<Part> following = part(code, next);
@@ -44,7 +47,7 @@ final class NameParser {
         }
         int end = name.end;
         if (code.is(end, "@") && code.isName(end + 1)) {
-            // Oracle: table@database_link
+            // Skip the database link of Oracle's table@database_link.
             end += 2;
         }
         Tokens tokens = code.part(at, end);
@@ -111,8 +114,8 @@ final class NameParser {
     }
 
     /**
-     * Returns the offset of the first hole or placeholder in a quoted name, or -1. Placeholders include {@code ${…}},
-     * {@code $(…)}, {@code {0}} and {@code #{…}}.
+     * Returns the offset in a quoted name of the first part that is filled in at run time, or -1. That is a
+     * {@link SqlText#HOLE} or a placeholder such as {@code ${…}}, {@code $(…)}, {@code {0}} or {@code #{…}}.
      */
     private static int firstHole(String name) {
         for (int i = 0; i < name.length(); i++) {

@@ -5,7 +5,8 @@ import dev.fencing.sql.TokenKind;
 import java.util.Optional;
 
 /**
- * One fragment of a name that is assembled at run time.
+ * One fragment of a name that is assembled at run time. For example, {@code stock_%s} has the fragments {@code stock_}
+ * and {@code %s}.
  *
  * @param open whether it contains a placeholder
  * @param text the literal text: the whole fragment, or the part after the placeholder
@@ -60,7 +61,10 @@ record NamePiece(boolean open, String text, int end) {
         return closes ? Optional.of(new NamePiece(true, "", at + 3)) : Optional.empty();
     }
 
-    /** Returns the table of psql's {@code :schema.table}, which the lexer reads as one parameter. */
+    /**
+     * Returns the {@code table} of psql's {@code :schema.table}, which the lexer reads as one parameter. Returns an
+     * empty string for any other placeholder.
+     */
     private static String dotted(TokenCursor code, int at) {
         Token token = code.get(at);
         boolean colon = token.kind() == TokenKind.PARAMETER && code.firstCharacter(at) == ':';

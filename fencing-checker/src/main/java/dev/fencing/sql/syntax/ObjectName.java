@@ -7,18 +7,19 @@ import java.util.Optional;
 /**
  * The possibly qualified name of a table or routine. All parts are unquoted and in lower case.
  *
- * @param schema the nearest qualifier; empty if there is none or it is only known at run time
+ * @param schema the qualifier directly before the last part; empty if there is none or it is only known at run time
  * @param name the last part; empty if it has a {@code pattern}
- * @param pattern the known fragments of a last part that is completed at run time
+ * @param pattern if the last part contains a placeholder, as in {@code stock_%s}, its known text
  * @param qualified whether the name has more than one part
  */
 public record ObjectName(
         Tokens tokens, Optional<String> schema, String name, Optional<Pattern> pattern, boolean qualified) {
 
     /**
-     * The known fragments of a name such as <code>{0}TRIGGERS</code>. Each may be empty.
+     * The known text of a name that contains placeholders. For example, <code>{0}TRIGGERS</code> has only a suffix.
+     * Each string may be empty.
      *
-     * @param middle the longest known fragment between two unknown ones
+     * @param middle the longest known text between two placeholders
      */
     public record Pattern(String prefix, String middle, String suffix) {}
 
@@ -33,8 +34,9 @@ public record ObjectName(
     }
 
     /**
-     * Whether the token is replaced by unknown text when it is part of a name. A bind parameter cannot name a table, so
-     * it must be such a placeholder. The exception is {@code @name}, a table variable in SQL Server.
+     * Whether the token, as part of a name, stands for text that is filled in at run time. A bind parameter cannot name
+     * a table, so anything that looks like one counts, such as {@code :table}. The exception is {@code @name}, a table
+     * variable in SQL Server.
      */
     public static boolean isPlaceholder(TokenCursor code, int at) {
         return code.isKind(at, TokenKind.HOLE)

@@ -6,7 +6,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/** The dialect, brackets and parsed nodes of a statement, which all slices of its tokens share. */
+/**
+ * What all slices of a statement's tokens share: the dialect, the matched brackets, and the queries and conditions that
+ * were already parsed.
+ */
 final class ParseCache {
 
     final Dialect dialect;
@@ -18,7 +21,10 @@ final class ParseCache {
         this.brackets = Brackets.match(tokens);
     }
 
-    /** Returns the node that the parser makes of a slice. It runs once per slice, type and variant. */
+    /**
+     * Returns the result of parsing a slice of tokens. The result is cached by slice, result type and {@code variant},
+     * which is a parser option that affects the result.
+     */
     <T> T parseOnce(Class<T> type, boolean variant, int offset, int size, Supplier<T> parser) {
         Key key = new Key(type, variant, offset, size);
         Object node = nodes.get(key);

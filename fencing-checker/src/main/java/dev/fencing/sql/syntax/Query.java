@@ -25,7 +25,10 @@ public record Query(
         branches = List.copyOf(branches);
     }
 
-    /** Parses a query, with or without parentheses. There is always a branch, which may be opaque. */
+    /**
+     * Parses a query, with or without enclosing parentheses. The result has at least one branch; unknown syntax becomes
+     * a branch of kind {@link Select.Kind#OPAQUE}.
+     */
     public static Query of(Tokens query) {
         TokenCursor code = TokenCursor.of(query);
         return code.parseOnce(Query.class, false, () -> QueryParser.query(code));
@@ -48,7 +51,10 @@ public record Query(
         return code.is(open, "(") && startsAt(code, i);
     }
 
-    /** Returns the branches if each is a SELECT or a row of values and the brackets match, so a proof may use them. */
+    /**
+     * Returns the branches if the whole query was understood, so that a check may rely on them: each is a SELECT or a
+     * VALUES row, and all brackets match. Otherwise returns empty.
+     */
     public Optional<List<Select>> knownBranches() {
         for (Select branch : branches) {
             if (branch.kind() != Select.Kind.SELECT && branch.kind() != Select.Kind.ROW) {
@@ -58,7 +64,9 @@ public record Query(
         return balanced ? Optional.of(branches) : Optional.empty();
     }
 
-    /** Returns the only one of the {@link #knownBranches()}. */
+    /**
+     * Returns the query's only branch; empty if it has several, or was not understood (see {@link #knownBranches()}).
+     */
     public Optional<Select> onlyBranch() {
         return branches.size() == 1 ? knownBranches().map(all -> all.get(0)) : Optional.empty();
     }

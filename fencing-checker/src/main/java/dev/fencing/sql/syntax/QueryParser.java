@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Divides a query into branches, and each SELECT into clauses. */
+/** Divides a query at UNION and the other set operators, and each SELECT into its clauses. */
 final class QueryParser {
 
     private QueryParser() {}
@@ -126,7 +126,8 @@ final class QueryParser {
     }
 
     private static int endOfList(TokenCursor code, int from) {
-        // A word such as OFFSET may be an alias, so it ends the list only if no FROM follows.
+        // A word such as OFFSET may also be a column alias, as in SELECT n offset FROM t. So it ends the select list
+        // only if no FROM follows.
         int firstClause = code.size();
         for (int i = from; i < code.size(); i = code.next(i)) {
             if (startsFrom(code, i)) {
@@ -142,7 +143,7 @@ final class QueryParser {
         return firstClause;
     }
 
-    /** The FROM of {@code IS [NOT] DISTINCT FROM} starts no clause. */
+    /** Whether a FROM clause starts at {@code i}. The FROM of {@code IS [NOT] DISTINCT FROM} does not count. */
     private static boolean startsFrom(TokenCursor code, int i) {
         return code.is(i, "FROM")
                 && code.mayBeKeyword(i)

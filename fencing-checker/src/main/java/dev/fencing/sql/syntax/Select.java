@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One branch of a query, divided into its clauses. A missing clause has no tokens.
+ * One branch of a query, divided into its clauses. A branch is a SELECT, which may be an operand of UNION or another
+ * set operator, or one row of a VALUES list. A missing clause has no tokens.
  *
  * @param tokens the branch without enclosing parentheses; for a row, its whole VALUES list
  * @param modifiers what precedes the select list, such as DISTINCT and {@code TOP n}
@@ -31,11 +32,13 @@ public record Select(
     /** The form of a branch. */
     public enum Kind {
         SELECT,
-        /** One row of a VALUES list. It has only items. */
+        /** One row of a VALUES list. Its values are the {@code items}, and all clauses are empty. */
         ROW,
         /** {@code TABLE t}, which is parsed as {@code SELECT * FROM t}. */
         TABLE,
-        /** Anything else, such as a write or a nested set operation. It has only its tokens. */
+        /**
+         * Anything else, such as a write or a nested UNION. It is not divided into clauses; only {@code tokens} is set.
+         */
         OPAQUE
     }
 
@@ -66,7 +69,7 @@ public record Select(
         return selects;
     }
 
-    /** Returns a row of the given values, whose position is {@code tokens}. */
+    /** Returns a VALUES row with the given values. {@code tokens} gives its position in the statement. */
     public static Select row(Tokens tokens, List<Tokens> values) {
         return withoutClauses(Kind.ROW, tokens, SelectItem.unnamed(values));
     }
@@ -76,19 +79,22 @@ public record Select(
         return new Select(kind, tokens, none, items, none, new FromClause(none, List.of()), none, none);
     }
 
-    /** Returns a branch that selects other values from the same rows. */
+    /** Returns a copy with the given expressions as its select list. */
     public Select withValues(List<Tokens> values) {
         return new Select(kind, tokens, modifiers, SelectItem.unnamed(values), into, from, where, tail);
     }
 
-    /** Whether the select list has a star, so that the position of an item is not that of its column. */
+    /**
+     * Whether the select list contains {@code *} or {@code t.*}. The n-th item then need not be the n-th result column.
+     */
     public boolean hasStar() {
         return items.stream().anyMatch(SelectItem::isStar);
     }
 
     /**
-     * Returns the expression of each result column, without aliases. The list is empty if a star or a missing item
-     * hides the columns, except that {@code SELECT * FROM unnest(:skus, :epochs)} returns the arrays.
+     * Returns the expression of each result column, without aliases. Returns an empty list if the columns are unknown,
+     * because an item is {@code *} or is empty. As an exception, {@code SELECT * FROM unnest(:skus, :epochs)} yields
+     * the arguments of {@code unnest}, one per column.
      */
     public List<Tokens> values() {
         List<Tokens> values = new ArrayList<>(items.size());
@@ -119,7 +125,7 @@ public record Select(
         return TokenCursor.of(modifiers).find(0, modifiers.size(), "TOP") < modifiers.size();
     }
 
-    /** Returns the clauses of the tail, each including its keyword. */
+    /** Returns the clauses after the WHERE condition, such as GROUP BY and FOR UPDATE, each including its keyword. */
     public List<Tokens> clauses() {
         TokenCursor code = TokenCursor.of(tail);
         List<Tokens> clauses = new ArrayList<>();
@@ -131,7 +137,7 @@ public record Select(
         return clauses;
     }
 
-    /** Returns the first clause of the tail that begins with one of the keywords, such as GROUP or LIMIT. */
+    /** Returns the first of the {@link #clauses()} that begins with one of the keywords, such as GROUP or LIMIT. */
     public Optional<Tokens> clause(String... keywords) {
         return clauses().stream()
                 .filter(clause -> TokenCursor.of(clause).isAny(0, keywords))

@@ -61,7 +61,10 @@ public record SelectItem(Tokens value, Optional<String> alias) {
         return value.is(last, "*") && (last == 0 || value.is(last - 1, "."));
     }
 
-    /** Returns the name of the result column in lower case: the alias, or else the name that the value ends with. */
+    /**
+     * Returns the name of the result column in lower case: its alias, or else the selected column's name, such as
+     * {@code sku} for {@code i.sku}.
+     */
     public Optional<String> name() {
         int last = value.size() - 1;
         return alias.or(() -> last == 0 || value.is(last - 1, ".") ? nameAt(last) : Optional.empty());

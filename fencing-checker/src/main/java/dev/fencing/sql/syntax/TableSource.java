@@ -33,7 +33,7 @@ public record TableSource(
     public enum Kind {
         /** A table, view or common table expression. */
         TABLE,
-        /** A derived table. Parse its body with {@link Query#of}. */
+        /** A subquery in parentheses. Parse its {@code body} with {@link Query#of}. */
         SUBQUERY,
         FUNCTION,
         /** SQL Server's table variable. */
@@ -52,7 +52,7 @@ public record TableSource(
         return code.isAny(at, "TABLE", "THE") && code.closing(at + 1) > 0 && code.is(at + 2, "SELECT");
     }
 
-    /** Returns the name of a table that is fully known before run time. */
+    /** Returns the table's name; empty if this is not a table, or part of its name is computed at run time. */
     public Optional<ObjectName> table() {
         return name.filter(known -> kind == Kind.TABLE && known.pattern().isEmpty());
     }
@@ -62,7 +62,10 @@ public record TableSource(
         return alias.or(() -> table().map(ObjectName::name));
     }
 
-    /** Whether one of the words follows the name or subquery, as {@code UPDLOCK} does in {@code t WITH (UPDLOCK)}. */
+    /**
+     * Whether the table or subquery has one of the words as a hint, such as {@code UPDLOCK} in {@code t WITH
+     * (UPDLOCK)}. An alias with the same spelling does not count.
+     */
     public boolean hasHint(String... words) {
         TokenCursor code = TokenCursor.of(tokens);
         int from = code.rangeOf(kind == Kind.TABLE ? name.orElseThrow().tokens() : body)

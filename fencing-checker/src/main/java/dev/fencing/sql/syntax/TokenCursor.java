@@ -58,7 +58,9 @@ public final class TokenCursor {
         return cache.dialect;
     }
 
-    /** Returns the tokens. Their slices share this cursor's brackets. */
+    /**
+     * Returns the tokens. A cursor over them, or over a slice of them, reuses the bracket pairs that this cursor found.
+     */
     public Tokens tokens() {
         return tokens;
     }
@@ -119,7 +121,7 @@ public final class TokenCursor {
         return list.get(i).value().toLowerCase(Locale.ROOT);
     }
 
-    /** Returns the last token of the group that opens at {@code i}, or -1. */
+    /** If a bracket or CASE opens at {@code i}, returns the index of its closing bracket or END; otherwise -1. */
     public int groupEnd(int i) {
         int partner = has(i) ? brackets.partner(offset + i) - offset : -1;
         return partner > i && partner < size ? partner : -1;
@@ -131,13 +133,15 @@ public final class TokenCursor {
         return end >= 0 && isAny(i, "(", "[") ? end : -1;
     }
 
-    /** Returns where the innermost group around {@code i} opens, or -1. */
+    /** Returns the index of the innermost opening bracket or CASE that encloses the token at {@code i}, or -1. */
     public int enclosing(int i) {
         int open = has(i) ? brackets.enclosing(offset + i) - offset : -1;
         return groupEnd(open) < 0 ? -1 : open;
     }
 
-    /** Returns the index after the token at {@code i}, or after the group that opens there. */
+    /**
+     * Returns {@code i + 1}, or if a bracket or CASE opens at {@code i}, the index after its closing bracket or END.
+     */
     public int next(int i) {
         return Math.max(i, groupEnd(i)) + 1;
     }
@@ -152,7 +156,10 @@ public final class TokenCursor {
         return !brackets.hasUnmatched(offset, offset + size);
     }
 
-    /** Returns the index of the first of the keywords or symbols outside groups, or {@code to}. */
+    /**
+     * Returns the index of the first token that is one of the keywords or symbols, or {@code to} if there is none.
+     * Skips the inside of brackets and CASE expressions.
+     */
     public int find(int from, int to, String... keywords) {
         for (int i = from; i < to; i = next(i)) {
             if (isAny(i, keywords) && (mayBeKeyword(i) || isKind(i, TokenKind.SYMBOL))) {
@@ -162,13 +169,13 @@ public final class TokenCursor {
         return to;
     }
 
-    /** Returns the index of the keyword or symbol outside groups, or -1. */
+    /** Like {@link #find} for one keyword or symbol, but returns -1 if it is not found. */
     public int indexOf(int from, int to, String keyword) {
         int found = find(from, to, keyword);
         return found < to ? found : -1;
     }
 
-    /** Returns the index of the first token of a kind outside groups, or -1. */
+    /** Returns the index of the first token of the given kind outside brackets and CASE expressions, or -1. */
     public int indexOf(int from, int to, TokenKind kind) {
         for (int i = from; i < to; i = next(i)) {
             if (isKind(i, kind)) {
@@ -187,7 +194,10 @@ public final class TokenCursor {
         return part(range.from(), range.to());
     }
 
-    /** Returns the position of a slice of this cursor's tokens, such as a node that was parsed from them. */
+    /**
+     * Returns the indexes that {@code slice} occupies in this cursor. It must have been taken from this cursor's
+     * tokens, such as a clause that was parsed from them.
+     */
     public Range rangeOf(Tokens slice) {
         TokenList other = TokenList.of(slice);
         if (other.attachment() != cache) {
@@ -207,7 +217,7 @@ public final class TokenCursor {
         return new Range(from, to);
     }
 
-    /** Splits at the commas outside groups. An empty range has no elements. */
+    /** Splits a range at the commas outside brackets and CASE expressions. An empty range has no elements. */
     public List<Range> ranges(int from, int to) {
         List<Range> elements = new ArrayList<>();
         for (int start = from; from < to && start <= to; ) {

@@ -15,7 +15,7 @@ public record ValueRows(List<List<Tokens>> rows, int end) {
         rows = List.copyOf(rows);
     }
 
-    /** Parses the rows that begin at {@code from}, after the keyword. */
+    /** Parses the rows that begin at {@code from}, the index after the keyword VALUES. */
     public static ValueRows at(TokenCursor code, int from, int to) {
         List<List<Tokens>> rows = new ArrayList<>();
         int i = from;

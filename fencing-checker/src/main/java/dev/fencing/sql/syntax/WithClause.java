@@ -58,8 +58,9 @@ public record WithClause(List<CommonTable> tables, int end) {
     }
 
     /**
-     * Skips {@code SEARCH … SET seq} and {@code CYCLE … SET mark [TO value DEFAULT value] [USING path]}, whose commas
-     * separate columns and not queries.
+     * Skips the clauses {@code SEARCH … SET seq} and {@code CYCLE … SET mark [TO value DEFAULT value] [USING path]} of
+     * a recursive query. Their commas separate columns, and must not be taken for the start of the next common table
+     * expression.
      */
     private static int afterSearchAndCycle(TokenCursor code, int at, int to) {
         int i = at;
