@@ -12,14 +12,18 @@ import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /**
- * The facts about a row's epoch and sequence number that follow from a condition.
+ * What a SQL condition proves about a row's epoch and sequence number. For example, {@code writer_epoch < :epoch}
+ * proves that the row's epoch is older than {@code :epoch}. The sequence number is an optional column that orders the
+ * writes of one claim.
  *
- * @param bounds the upper bound on the row's epoch for each claim epoch, by {@link EpochRef#key()}
- * @param anyValue the upper bound if all compared values were the claim's epoch; used to explain a failed proof
+ * @param bounds how the row's epoch compares with each value that may be the claim's epoch, by {@link EpochRef#key()}
+ * @param anyValue the bound that would hold if every compared value were the claim's epoch; used only to explain a
+ *     failed proof
  * @param isNull whether the row's epoch is certainly NULL
- * @param isNotNull whether it is certainly not NULL
+ * @param isNotNull whether the row's epoch is certainly not NULL
  * @param sequence the values that the row's sequence number is less than
- * @param equal for each claim epoch that the row's epoch equals, its occurrences
+ * @param equal the parameters that the row's epoch is proved to equal, by {@link EpochRef#key()}, each with its
+ *     occurrences in the SQL
  * @param why the reason to report if no bound was found
  */
 public record EpochBounds(
@@ -73,7 +77,10 @@ public record EpochBounds(
         }
     }
 
-    /** A value that is used in place of the claim's epoch, and the reason why it is not one. */
+    /**
+     * A value that the SQL uses where the claim's epoch is needed, such as 5 in {@code writer_epoch < 5}. {@code why}
+     * says what the value is instead, such as "a literal".
+     */
     public record Culprit(Tokens value, String why) {}
 
     public static EpochBounds nothing() {
@@ -105,12 +112,15 @@ public record EpochBounds(
                 Map.of(), Optional.empty(), false, true, Set.of(), Map.of(token, uses), Optional.empty());
     }
 
-    /** Returns the same facts with a reason why they are insufficient. */
+    /** Returns a copy with the reason to report if these facts do not prove that the write is fenced. */
     EpochBounds because(String reason) {
         return new EpochBounds(bounds, anyValue, isNull, isNotNull, sequence, equal, Optional.of(reason));
     }
 
-    /** Returns the facts that remain if the comparison may also have been NULL. */
+    /**
+     * Returns the facts that still hold if the comparison they came from may have been NULL rather than true or false.
+     * The row's epoch may then be NULL, so only the plain upper bounds on it are kept.
+     */
     EpochBounds orUnknown() {
         Map<String, Bound> certain = new LinkedHashMap<>(bounds);
         certain.values().removeIf(bound -> bound.strength() == Strength.IN_SEQUENCE);
@@ -118,8 +128,8 @@ public record EpochBounds(
     }
 
     /**
-     * Returns the bounds strengthened by a tie-break: at an equal epoch, the row's sequence number is less than
-     * {@code step}.
+     * Returns a copy in which each "at most the claim's epoch" bound also says that, if the epochs are equal, the row's
+     * sequence number is less than {@code step}. This is what {@code (epoch, seq) < (:epoch, :step)} proves.
      */
     EpochBounds inSequence(String step) {
         Map<String, Bound> stepped = new LinkedHashMap<>(bounds);
@@ -128,7 +138,10 @@ public record EpochBounds(
                 stepped, anyValue.map(bound -> bound.with(Set.of(step))), isNull, isNotNull, sequence, equal, why);
     }
 
-    /** Returns the facts that hold if both conditions are true. */
+    /**
+     * Returns the facts that follow from {@code a AND b}, where this object describes {@code a} and {@code other}
+     * describes {@code b}.
+     */
     public EpochBounds and(EpochBounds other) {
         Set<String> smaller = new LinkedHashSet<>(sequence);
         smaller.addAll(other.sequence);
@@ -147,7 +160,10 @@ public record EpochBounds(
                 why.or(other::why));
     }
 
-    /** Returns the facts that hold if at least one of the conditions is true. */
+    /**
+     * Returns the facts that follow from {@code a OR b}, where this object describes {@code a} and {@code other}
+     * describes {@code b}.
+     */
     EpochBounds or(EpochBounds other) {
         Set<String> smaller = new LinkedHashSet<>(sequence);
         smaller.retainAll(other.sequence);

@@ -14,10 +14,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Infers bounds on a row's epoch from a condition.
+ * Works out what a SQL condition, such as {@code writer_epoch < :epoch AND id = :id}, proves about a row's epoch.
  *
- * <p>SQL has three-valued logic, and a row is written only if the condition is true. Each operand is therefore analysed
- * on the assumption that it is true, or under NOT that it is false. NULL is neither.
+ * <p>A SQL condition can be true, false or NULL, and a row is written only if it is true. Each part of the condition is
+ * therefore analysed on the assumption that it is true or, under NOT, that it is false.
  */
 public final class EpochBoundsInference {
 
@@ -52,8 +52,9 @@ public final class EpochBoundsInference {
     }
 
     /**
-     * Returns the facts that hold if the condition is false or NULL. The claim's epoch is never NULL, so a NULL
-     * comparison means that the row's epoch is NULL.
+     * Returns what is known about the row's epoch if the condition is false or NULL, as in the ELSE branch of a CASE.
+     * Only a single comparison proves anything: the claim's epoch is never NULL, so if the comparison is NULL, the
+     * row's epoch must be NULL.
      */
     public EpochBounds whereNot(Tokens condition) {
         BooleanExpression expression =
@@ -80,14 +81,15 @@ public final class EpochBoundsInference {
             return known(not.part(), !truth);
         }
         if (expression instanceof BooleanExpression.Is is) {
-            // "x IS NOT TRUE" is also true if x is NULL.
+            // "x IS NOT TRUE" and "x IS NOT FALSE" prove nothing, because they also hold if x is NULL.
             return is.negated() == truth ? EpochBounds.nothing() : known(is.part(), is.truth());
         }
         if (expression instanceof BooleanExpression.Comparison comparison) {
             return compared(comparison, truth);
         }
         if (expression instanceof BooleanExpression.Distinction distinction) {
-            // A value that is not distinct from the claim's epoch is not NULL. A distinct one may be NULL.
+            // "epoch IS NOT DISTINCT FROM :epoch" is the same as "epoch = :epoch", because the claim's epoch is never
+            // NULL. "IS DISTINCT FROM" gives no bound on the row's epoch.
             return distinction.equal() == truth
                     ? compared(distinction.asComparison(true), true)
                     : EpochBounds.nothing();
@@ -104,8 +106,9 @@ public final class EpochBoundsInference {
     }
 
     /**
-     * Analyses {@code (id, epoch) IN ((:a, :x), (:b, :y))}, which pairs each row with its own claim's epoch. A plain
-     * {@code epoch IN (…)} proves nothing, because a row may match the epoch of another claim.
+     * Analyses a batch condition such as {@code (id, epoch) IN ((:id1, :epoch1), (:id2, :epoch2))}, which compares each
+     * row with the epoch of its own claim. A plain {@code epoch IN (…)} proves nothing, because a row may match the
+     * epoch of another claim.
      */
     private Optional<EpochBounds> inList(Tokens condition) {
         TokenCursor cursor = TokenCursor.of(condition);
@@ -200,14 +203,20 @@ public final class EpochBoundsInference {
         return EpochBounds.bound(Map.of(token.key(), bound), bound);
     }
 
-    /** Analyses a comparison of the row's sequence number with a step number, which may be a parameter or a literal. */
+    /**
+     * Analyses a test such as {@code seq < :step}, where {@code seq} is the column that orders the writes of one claim.
+     * The value on the right may be a parameter or a number.
+     */
     private EpochBounds sequence(Operator operator, Operand value) {
         return operator == Operator.LESS
                 ? value.sequenceKey().map(EpochBounds::sequenceBelow).orElse(EpochBounds.nothing())
                 : EpochBounds.nothing();
     }
 
-    /** Analyses a row comparison such as {@code (epoch, sequence) < (:epoch, :step)}, which is lexicographic. */
+    /**
+     * Analyses a comparison of row values, such as {@code (epoch, seq) < (:epoch, :step)}. SQL compares the first
+     * members first, and the second members only if the first are equal.
+     */
     private EpochBounds rows(
             Term.Row left, Operator operator, Term.Row right, BooleanExpression.Comparison comparison) {
         List<Operand> one = values.members(comparison.left(), left);
@@ -274,7 +283,10 @@ public final class EpochBoundsInference {
                         : scope.epoch() + " is used in an expression that is not a recognised epoch predicate");
     }
 
-    /** Whether the tokens mention the epoch or sequence column. Other operands need not be parsed. */
+    /**
+     * Whether the tokens contain the name of the epoch column or the sequence number column. An expression with neither
+     * name proves nothing about the epoch, so it need not be parsed.
+     */
     private boolean mentions(Tokens tokens) {
         return tokens.list().stream()
                 .anyMatch(token -> token.isName()

@@ -11,8 +11,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Recognises the values that may be the claim's epoch: bind parameters of any style, parameters of the enclosing
- * routine, and the session setting {@code fencing.epoch}.
+ * Recognises the SQL values that may hold the claim's epoch: bind parameters such as {@code ?} or {@code :epoch},
+ * parameters of the enclosing stored routine, and {@code current_setting('fencing.epoch')}.
  */
 public record EpochNames(WriteScope surroundings, ProofRules rules, String epoch) {
 
@@ -20,7 +20,8 @@ public record EpochNames(WriteScope surroundings, ProofRules rules, String epoch
     private static final String SETTING = "fencing.epoch";
 
     /**
-     * The integer types and their arrays. A cast to a type that is too narrow fails instead of truncating the epoch.
+     * Matches the SQL integer types and their arrays. Even a narrow type such as {@code int} is safe for an epoch,
+     * because a cast of a value that is too large fails instead of truncating it.
      */
     private static final Pattern INTEGER = Pattern.compile(
             "(pg_catalog\\.)?(bigint|int8|integer|int|int4|long|signed( integer)?|unsigned( integer)?|number|numeric)"
@@ -30,7 +31,8 @@ public record EpochNames(WriteScope surroundings, ProofRules rules, String epoch
     private static final int DIGITS_OF_A_LONG = 18;
 
     /**
-     * Returns the claim epoch that a term refers to, if any.
+     * Returns a reference to the parameter or variable in the term, if the term may be the claim's epoch, as
+     * {@code :epoch} and {@code CAST(? AS bigint)} may.
      *
      * @param value the term's tokens
      */
@@ -48,15 +50,15 @@ public record EpochNames(WriteScope surroundings, ProofRules rules, String epoch
                     : Optional.empty();
         }
         if (term instanceof Term.Call call && call.name().equals("to_number")) {
-            // Oracle's conversion of a string parameter. With a format argument it may drop digits.
+            // Oracle's TO_NUMBER(:epoch) keeps the value. With a second, format argument it may drop digits.
             return call.arguments().size() == 1 ? token(call.arguments().get(0), value) : Optional.empty();
         }
         if (term instanceof Term.Call call && call.name().equals("nullif")) {
-            // NULLIF returns its first argument or NULL, and a comparison with NULL matches no row.
+            // NULLIF(:epoch, x) is safe: it returns either :epoch or NULL, and a comparison with NULL matches no row.
             return call.arguments().size() == 2 ? token(call.arguments().get(0), value) : Optional.empty();
         }
         if (term instanceof Term.Call call && call.name().equals("unnest")) {
-            // Each row gets the epoch of its own claim.
+            // unnest(:epochs) expands an array parameter in a batch write, giving each row the epoch of its own claim.
             return call.arguments().size() == 1 ? token(call.arguments().get(0), value) : Optional.empty();
         }
         if (term instanceof Term.Call call && call.name().equals("current_setting")) {
@@ -84,7 +86,8 @@ public record EpochNames(WriteScope surroundings, ProofRules rules, String epoch
         if (term instanceof Term.Column column
                 && column.qualifiers().size() == 1
                 && names(column.qualifiers().get(0) + "." + column.name())) {
-            // A field of the record that a claim statement returned.
+            // The name, such as v_claim.epoch, is a field of a record variable that holds the result of a claim
+            // statement.
             return Optional.of(new Term.Part(
                     new Term.Column(List.of(), column.qualifiers().get(0) + "." + column.name()), column.name()));
         }
@@ -108,7 +111,8 @@ public record EpochNames(WriteScope surroundings, ProofRules rules, String epoch
         if (!names(column.name())) {
             return false;
         }
-        // A parameter with the same name as the epoch column must be qualified by the routine's name.
+        // If a routine parameter has the same name as the epoch column, the bare name may mean the column. It counts as
+        // the parameter only when qualified by the routine's name, as in save_result.writer_epoch.
         return (column.qualifiers().isEmpty() && !column.name().equals(epoch))
                 || (column.qualifiers().size() == 1
                         && routineName().equals(Optional.of(column.qualifiers().get(0))));
@@ -140,15 +144,16 @@ public record EpochNames(WriteScope surroundings, ProofRules rules, String epoch
         if (variables.others().contains(value.nameOf(token))) {
             return Optional.empty();
         }
-        // Two parameters of dynamic SQL are the same epoch if the caller binds the same variable to both.
+        // In dynamic SQL such as EXECUTE '… $1 … $2' USING e, e, two parameters hold the same epoch because the same
+        // variable is bound to both. Identify such a parameter by its variable.
         String bound = variables.bound().get(value.nameOf(token));
         String key = bound == null ? "parameter " + token.value() : "bound " + bound;
         return Optional.of(new EpochRef(key, List.of(token)));
     }
 
     /**
-     * Whether an {@code @variable} may be the epoch. In a script, any unassigned one is an input; a routine sees only
-     * its own.
+     * Whether a SQL variable such as {@code @epoch} may hold the claim's epoch. In a script, any variable that the
+     * script does not assign is an input and so qualifies. In a stored routine, only the routine's own variables can.
      */
     private boolean isToken(String variable) {
         return names(variable)

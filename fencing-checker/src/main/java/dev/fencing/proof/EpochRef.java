@@ -5,10 +5,10 @@ import dev.fencing.sql.Token;
 import java.util.List;
 
 /**
- * A value that may be the claim's epoch.
+ * A SQL value that may hold the claim's epoch, such as the parameter {@code :epoch}.
  *
- * @param key equal for two references to the same epoch
- * @param tokens its occurrences in the SQL
+ * @param key identifies the value: two references with the same key hold the same epoch
+ * @param tokens the places where the value occurs in the SQL
  */
 public record EpochRef(String key, List<Token> tokens) {
 

@@ -4,15 +4,18 @@ import dev.fencing.sql.Tokens;
 import java.util.Optional;
 
 /**
- * A parsed operand of a comparison or assignment.
+ * One side of a SQL comparison, or the value of an assignment.
  *
- * @param tokens its source
- * @param term its parsed form
- * @param token the claim epoch that it refers to, if any
+ * @param tokens the operand as written in the SQL
+ * @param term the parsed operand
+ * @param token present if the operand may be the claim's epoch
  */
 public record Operand(Tokens tokens, Term term, Optional<EpochRef> token) {
 
-    /** Returns a key that identifies this value as a sequence number, if it is a parameter or a numeric literal. */
+    /**
+     * Returns a key for checking that a write stores the same sequence number that it compares, as in {@code SET seq =
+     * :step WHERE seq < :step}. Empty unless this operand is a parameter or a number.
+     */
     public Optional<String> sequenceKey() {
         return token.map(EpochRef::key)
                 .or(() -> term instanceof Term.Numeral number
@@ -20,7 +23,10 @@ public record Operand(Tokens tokens, Term term, Optional<EpochRef> token) {
                         : Optional.empty());
     }
 
-    /** Describes a value that is not the claim's epoch. The text completes "…, which is …". */
+    /**
+     * Says what this operand is, such as "a literal", for a finding that it is not the claim's epoch. The text follows
+     * "which is" in the message.
+     */
     public String kind() {
         if (term instanceof Term.Numeral || term instanceof Term.Text || term instanceof Term.Null) {
             return "a literal";

@@ -11,12 +11,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Parses operands and determines which are the claim's epoch, following columns of derived tables. */
+/**
+ * Parses SQL operands and determines which of them may be the claim's epoch. A column of a derived table is traced to
+ * its value, so {@code p.epoch} qualifies in {@code FROM (SELECT :epoch AS epoch) p}.
+ */
 public final class OperandParser {
 
     /**
-     * How many derived rows are followed. The longest real chain is an upsert's incoming row taken from a derived
-     * table.
+     * How many times a column is traced back to the value that supplies it. The longest chain in real SQL is an upsert
+     * whose {@code EXCLUDED.epoch} comes from a column of a derived table.
      */
     private static final int MAX_DISTANCE = 3;
 
@@ -30,7 +33,7 @@ public final class OperandParser {
         return read(tokens, 0);
     }
 
-    /** Returns the members of a row value as separate operands. */
+    /** Splits a row value such as {@code (epoch, seq)} into one operand for each member. */
     List<Operand> members(Tokens tokens, Term.Row row) {
         Tokens inner = TermParser.withoutParentheses(tokens);
         int open = inner.is(0, "ROW") ? 1 : 0;
@@ -43,8 +46,8 @@ public final class OperandParser {
     }
 
     /**
-     * Returns one column of an IN list as an operand, if it is a claim's epoch in every row. The list is {@code ((:a,
-     * :x), (:b, :y))} or a subquery.
+     * Returns one column of an IN list as a single operand, if that column may be a claim's epoch in every row. The
+     * list is a subquery or a list of rows, such as {@code ((:id1, :epoch1), (:id2, :epoch2))}.
      *
      * @param columns the number of values in each row
      */
@@ -84,7 +87,8 @@ public final class OperandParser {
             return token;
         }
         if (term instanceof Term.Part part) {
-            // A member of a bound JSON document or array counts as a parameter too.
+            // A part of a JSON or array parameter, such as :claim ->> 'epoch', may be the epoch just as a parameter
+            // may.
             return token(withoutCasts(part.whole()), tokens, distance)
                     .map(whole -> new EpochRef(whole.key() + " " + part.which(), whole.tokens()));
         }
@@ -136,7 +140,10 @@ public final class OperandParser {
                 : Optional.empty();
     }
 
-    /** Resolves a column of a derived table. It is a claim's epoch only if its value in every row is one. */
+    /**
+     * Returns a reference to the claim's epoch for a column of a derived table, given the column's value in each row.
+     * Returns empty unless every one of those values may be a claim's epoch.
+     */
     private Optional<EpochRef> derivedEpoch(Optional<List<Tokens>> rows, String name, int distance) {
         if (rows.isEmpty() || rows.get().isEmpty()) {
             return Optional.empty();

@@ -11,14 +11,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The text of a value, simplified for JSqlParser. Parameters of any style, holes, subqueries and deeply nested parts
- * are replaced by named parameters.
+ * The text of a SQL expression, simplified so that JSqlParser can parse it. Named parameters such as {@code :p3}
+ * replace bind parameters of any style, text that is known only at run time, subqueries and deeply nested parts.
  */
 public final class Placeholder {
 
     /**
-     * No real epoch expression is longer or deeper. Within 64 tokens and 4 levels, the slowest measured parse took 64
-     * ms.
+     * Limits the size of an expression that is passed to JSqlParser. Real epoch expressions stay within 64 tokens and 4
+     * levels of nesting; within those limits, the slowest measured parse took 64 ms.
      */
     private static final int MAX_TOKENS = 64;
 
@@ -37,7 +37,10 @@ public final class Placeholder {
         this.text = text;
     }
 
-    /** Simplifies a value. Returns null if it is malformed, too long, or of a form that no proof uses. */
+    /**
+     * Simplifies a SQL expression for JSqlParser. Returns null if the expression is malformed or too long, or uses
+     * syntax that the proofs do not need, such as CASE or LIKE.
+     */
     static @Nullable Placeholder render(Tokens tokens) {
         TokenCursor cursor = TokenCursor.of(tokens);
         if (!cursor.isBalanced()) {
@@ -73,7 +76,10 @@ public final class Placeholder {
         return text;
     }
 
-    /** Returns the term that the named parameter replaced. */
+    /**
+     * Maps a parameter name that {@link #render} generated, such as {@code p3}, back to the part of the original SQL
+     * that it replaced.
+     */
     Term term(String name) {
         if (!NAME.matcher(name).matches()) {
             return new Term.Other();
@@ -109,7 +115,10 @@ public final class Placeholder {
         text.append(tight ? "" : " ").append(piece);
     }
 
-    /** Whether {@code VALUES(column)} or MariaDB's {@code VALUE(column)} is at {@code i}. */
+    /**
+     * Whether the tokens from index {@code i} on are MySQL's {@code VALUES(column)} or MariaDB's {@code VALUE(column)},
+     * the value that an upsert tried to insert.
+     */
     private static boolean isIncoming(Tokens tokens, int i) {
         return (tokens.is(i, "VALUES") || tokens.is(i, "VALUE"))
                 && tokens.is(i + 1, "(")
@@ -119,8 +128,9 @@ public final class Placeholder {
     }
 
     /**
-     * Whether the token rules the value out. Either no proof uses such a value, or JSqlParser would misread it, as with
-     * Oracle's outer join mark {@code (+)} and a stray colon.
+     * Whether the token at index {@code i} keeps the expression from being passed to JSqlParser. Either the proofs do
+     * not need its syntax (CASE, LIKE), or JSqlParser would misread it (Oracle's outer join mark {@code (+)}, a stray
+     * colon).
      */
     private static boolean isUnsupported(Tokens tokens, int i) {
         Token token = tokens.get(i);

@@ -3,7 +3,7 @@ package dev.fencing.proof;
 import java.util.Set;
 
 /**
- * The settings of a proof that depend on a write's context and not on its SQL.
+ * The settings for checking a write that depend on where the SQL appears and which database runs it.
  *
  * @param newRowsStartAtZero whether an {@code INSERT … VALUES} may omit the epoch or set it to 0; true in scripts and
  *     migrations outside routines, never in Java
@@ -25,12 +25,12 @@ public record ProofRules(
     public static final ProofRules ROUTINE = new ProofRules(false, true);
     public static final ProofRules CODE = new ProofRules(false, true);
 
-    /** Creates rules for SQL of an unknown database. */
+    /** Creates the rules for SQL whose database is unknown: {@code ||} may mean OR, and writes may run concurrently. */
     public ProofRules(boolean newRowsStartAtZero, boolean placeholdersAreOneToken) {
         this(newRowsStartAtZero, placeholdersAreOneToken, true, false, Set.of());
     }
 
-    /** Returns a copy for a database that does or does not serialise writes. */
+    /** Returns a copy that says whether the database runs only one write at a time, as SQLite does. */
     public ProofRules withWritesTakingTurns(boolean writesTakeTurns) {
         return new ProofRules(newRowsStartAtZero, placeholdersAreOneToken, pipesMayBeOr, writesTakeTurns, claimTables);
     }

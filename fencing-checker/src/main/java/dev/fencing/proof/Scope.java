@@ -13,12 +13,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Resolves the names in a clause to columns of the written row, columns of other rows, or the claim's epoch.
+ * Resolves the names in a SQL clause to columns of the written row, columns of other rows, or the claim's epoch.
  *
  * @param target the alias or name of the written table
- * @param schema its schema, if the statement specifies one
- * @param epoch its epoch column
- * @param sequence its sequence column
+ * @param schema the written table's schema, if the statement specifies one
+ * @param epoch the name of the written table's epoch column
+ * @param sequence the name of the column that orders the writes of one claim, if the table has one
  * @param others the other tables that the statement reads
  * @param derived the derived tables by name, each mapping a column to its value in every row
  * @param tokens recognises the claim's epoch
@@ -32,7 +32,10 @@ public record Scope(
         Map<String, Map<String, List<Tokens>>> derived,
         EpochNames tokens) {
 
-    /** The pseudo-table that {@code VALUES(column)} reads. The name cannot clash with a real table. */
+    /**
+     * The table name under which a scope keeps the row that a MySQL upsert tried to insert, which
+     * {@code VALUES(column)} reads. The parentheses keep the name from clashing with a real table.
+     */
     public static final String INCOMING = "values()";
 
     public Scope {
@@ -75,7 +78,7 @@ public record Scope(
         return isColumn(term, epoch) && !(tokens.names(epoch) && isUnqualified(term));
     }
 
-    /** Whether the term is the sequence column of the written row. */
+    /** Whether the term is the written row's sequence number, the column that orders the writes of one claim. */
     boolean isSequence(Term term) {
         return sequence.isPresent() && isColumn(term, sequence.get());
     }
@@ -90,10 +93,11 @@ public record Scope(
         return term instanceof Term.Column column && column.name().equals(epoch) && !isTarget(column.qualifiers());
     }
 
-    /** Whether a column with these qualifiers belongs to the written row. */
+    /** Whether a column with these qualifiers ({@code r} in {@code r.epoch}) belongs to the table that is written. */
     public boolean isTarget(List<String> qualifiers) {
         if (qualifiers.isEmpty()) {
-            // If another table had the same column, every database would reject the name as ambiguous.
+            // Treat an unqualified column as the written table's. If another table in the statement had a column of the
+            // same name, every database would reject the statement as ambiguous.
             return true;
         }
         int last = qualifiers.size() - 1;
@@ -106,7 +110,7 @@ public record Scope(
         return others.stream().noneMatch(other -> Scope.exposedName(other).equals(Optional.of(target)));
     }
 
-    /** Whether the term is a column of the target or of another table in the statement. */
+    /** Whether the term is a column of the written table or of another table in the statement. */
     public boolean isRow(Term term) {
         return term instanceof Term.Column column
                 && (isTarget(column.qualifiers())
@@ -115,7 +119,10 @@ public record Scope(
                                 .anyMatch(column.qualifiers()::contains));
     }
 
-    /** Returns the values of a derived table's column, one per row. */
+    /**
+     * Returns the expressions that supply a derived table's column, one for each row. For {@code v.epoch} in
+     * {@code (VALUES (:a), (:b)) v(epoch)}, these are {@code :a} and {@code :b}.
+     */
     public Optional<List<Tokens>> derivedValues(Term.Column column) {
         if (column.qualifiers().size() == 1) {
             return derivedValues(column.qualifiers().get(0), column.name());
@@ -153,7 +160,10 @@ public record Scope(
         return name.isPresent() && other.name().equals(name) && other.alias().equals(target.alias());
     }
 
-    /** Collects the statement's derived tables, and the loop variables that its tables do not shadow. */
+    /**
+     * Collects the column values of the statement's derived tables, by table name. The record variable of an enclosing
+     * {@code FOR r IN SELECT …} loop counts as a derived table, unless a table of the statement has the same name.
+     */
     private static Map<String, Map<String, List<Tokens>>> derived(
             List<TableReference> references, List<TableReference> loops) {
         Map<String, Map<String, List<Tokens>>> derived = new HashMap<>();

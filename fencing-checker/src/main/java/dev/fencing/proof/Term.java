@@ -4,7 +4,10 @@ import dev.fencing.sql.Token;
 import java.util.List;
 import java.util.Optional;
 
-/** A parsed SQL value, reduced to the forms that the proofs use. */
+/**
+ * A parsed SQL expression. Only the forms that matter for checking epochs are distinguished; the rest are
+ * {@link Other}.
+ */
 public sealed interface Term {
 
     /**
@@ -22,7 +25,9 @@ public sealed interface Term {
     /** A bind parameter or placeholder. */
     record Parameter(Token token) implements Term {}
 
-    /** Text that is only known at run time. */
+    /**
+     * A part of the SQL text that is known only at run time, such as a Java variable concatenated into the statement.
+     */
     record Hole(Token token) implements Term {}
 
     /** MySQL's {@code VALUES(column)}: the value that the insert would have stored. */

@@ -35,12 +35,12 @@ import net.sf.jsqlparser.statement.create.table.ColDataType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses one side of a comparison, or the value of an assignment.
+ * Parses one side of a SQL comparison, or the value of an assignment, into a {@link Term}.
  *
- * <p>Names, parameters and literals are parsed here. Calls, casts, sums and rows go to JSqlParser, which only this
- * class uses. Its time grows exponentially with nesting, so it receives only short, shallow text without subqueries,
- * prepared by {@link Placeholder}. It also silently ignores some words, such as {@code PRIOR}, so its result counts
- * only if it prints as the input.
+ * <p>Names, parameters and literals are parsed here. Calls, casts, sums and row values go to the JSqlParser library,
+ * which only this class uses. JSqlParser's running time grows exponentially with nesting, so it receives only short,
+ * shallow text without subqueries, prepared by {@link Placeholder}. JSqlParser also silently ignores some words, such
+ * as {@code PRIOR}, so its result is used only if printing it reproduces the input.
  */
 public final class TermParser {
 
@@ -70,7 +70,7 @@ public final class TermParser {
         if (text == null) {
             return new Term.Other();
         }
-        // Without parentheses, JSqlParser reads past the end of {@code a ->> 'b'}.
+        // JSqlParser reads past the end of a JSON expression such as a ->> 'b' unless it is in parentheses.
         String whole = text.text().contains(">") ? "(" + text.text() + ")" : text.text();
         Expression expression = parse(whole);
         if (expression == null || !same(expression.toString(), whole)) {
@@ -79,7 +79,10 @@ public final class TermParser {
         return term(expression, text);
     }
 
-    /** Reduces MySQL's {@code @variable := value} to the value, which is also its result. */
+    /**
+     * Returns {@code value} for MySQL's assignment expression {@code @variable := value}, which evaluates to the
+     * assigned value. Returns any other expression unchanged.
+     */
     private static Tokens withoutVariable(Tokens value) {
         boolean keeps = value.size() > 2 && value.get(0).kind() == TokenKind.PARAMETER && value.is(1, ":=");
         return keeps ? withoutParentheses(value.part(2, value.size())) : value;

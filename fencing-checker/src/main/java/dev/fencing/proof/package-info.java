@@ -1,6 +1,6 @@
 /**
- * The reasoning shared by fence and claim proofs: parses operands, recognises the claim's epoch, and infers bounds on a
- * row's epoch from a condition.
+ * The SQL analysis shared by the checks of fenced tables and claim tables. It parses operands, recognises the claim's
+ * epoch, and works out what a condition proves about a row's epoch.
  */
 @NullMarked
 package dev.fencing.proof;

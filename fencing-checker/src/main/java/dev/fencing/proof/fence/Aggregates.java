@@ -7,7 +7,7 @@ import dev.fencing.sql.syntax.Select;
 import dev.fencing.sql.syntax.TokenCursor;
 import java.util.Set;
 
-/** Finds queries that return a row although their WHERE clause rejects every row. */
+/** Finds queries that return a row even if their WHERE clause matches nothing, as {@code SELECT count(*)} does. */
 final class Aggregates {
 
     private static final Set<String> STANDARD = Set.of("count", "sum", "min", "max", "avg");
@@ -15,8 +15,9 @@ final class Aggregates {
     private Aggregates() {}
 
     /**
-     * Users can define aggregates, so any function of a column may be one. A GROUP BY of plain columns, or a bare
-     * column in the select list without a standard aggregate, rules that out.
+     * Whether the query may return a row even if its WHERE clause matches nothing, as {@code SELECT max(x)} does. Users
+     * can define aggregates, so any function of a column may be one. The answer is false if the query groups by plain
+     * columns, or selects a plain column and has no HAVING or standard aggregate.
      */
     static boolean mayReturnRowWithoutInput(Select select) {
         Tokens tail = select.tail();

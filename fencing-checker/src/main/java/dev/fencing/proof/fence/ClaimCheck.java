@@ -29,18 +29,25 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Proves that a statement writes only while its claim is current: it depends on a query that finds the job's row by key
- * and epoch, and locks it against a takeover until the transaction ends.
+ * Proves that a statement writes only while its claim is current. The statement must depend on a query that finds the
+ * job's row by key and epoch and locks it against a takeover until the transaction ends, as in {@code WHERE EXISTS
+ * (SELECT 1 FROM jobs WHERE id = :id AND epoch = :epoch FOR SHARE)}.
  */
 public final class ClaimCheck {
 
-    /** The outcome of the proof. */
+    /** Whether a statement checks its claim against the claim table: correctly, incorrectly or not at all. */
     public sealed interface Result {}
 
-    /** The claim is checked, provided that the claim's epoch is bound to {@code uses}. */
+    /**
+     * The statement checks its claim correctly, provided that the SQL parameters in {@code uses} are bound to the
+     * claim's epoch.
+     */
     public record Checked(List<TokenUse> uses) implements Result {}
 
-    /** The statement reads a claim table, but not soundly. {@code why} completes "its claim check …". */
+    /**
+     * The statement reads a claim table, but a stale worker could still pass the check. {@code why} is the reason,
+     * worded to follow "its claim check" in the finding's message.
+     */
     public record Flawed(String why) implements Result {}
 
     /** The statement does not depend on a claim table. */
@@ -72,7 +79,8 @@ public final class ClaimCheck {
         if (write instanceof Write.Delete delete) {
             return any(delete.condition().parts().stream().map(this::condition));
         }
-        // An upsert's own condition guards only its update, so only the source of the rows counts.
+        // For an INSERT, look for the claim check only in the query that supplies the rows. A condition in ON CONFLICT
+        // DO UPDATE … WHERE does not count, because it does not stop new rows from being inserted.
         if (write instanceof Write.Insert insert && insert.source() instanceof Write.Source.Query query) {
             return source(query.query());
         }
@@ -168,7 +176,10 @@ public final class ClaimCheck {
                         : "does not lock the job's row, so the job can be taken over before the commit");
     }
 
-    /** Whether the job's column must equal a column of the written row, which the write compares with a parameter. */
+    /**
+     * Whether the claim check fixes a key column of the job through the written row, as in {@code WHERE r.job_id = :id
+     * AND EXISTS (SELECT 1 FROM jobs j WHERE j.id = r.job_id …)}.
+     */
     private boolean equalsFixedColumn(Tokens condition, Scope job, String column) {
         Scope written = Scope.of(write, job.epoch(), Optional.empty(), List.of(), rules);
         List<Tokens> own = write instanceof Write.Update update
@@ -195,7 +206,7 @@ public final class ClaimCheck {
                         && fixed.contains(outer.name()));
     }
 
-    /** Returns the two sides of each equality that a condition requires, in both orders. */
+    /** Returns the operands of each {@code a = b} test that the condition requires, both as (a, b) and as (b, a). */
     private static Stream<List<Term>> equalities(Tokens condition) {
         return BooleanExpression.conjuncts(condition).stream().flatMap(part -> {
             if (BooleanExpression.of(part, true) instanceof BooleanExpression.Comparison each
@@ -208,7 +219,7 @@ public final class ClaimCheck {
         });
     }
 
-    /** Whether the condition holds for only one value of the column. */
+    /** Whether the condition requires the column to equal a single value, as {@code id = :id} does. */
     private static boolean requiresOneValue(BooleanExpression expression, Scope scope, String column) {
         if (expression instanceof BooleanExpression.And and) {
             return and.parts().stream().anyMatch(part -> requiresOneValue(part, scope, column));
@@ -251,7 +262,10 @@ public final class ClaimCheck {
         return tokens.list().stream().map(tokens::nameOf).collect(Collectors.joining(" "));
     }
 
-    /** Returns the only table of a query, if the query sees its current rows under their own column names. */
+    /**
+     * Returns the query's table if it reads exactly one. Returns empty if a column list renames the table's columns, or
+     * if a clause such as {@code FOR SYSTEM_TIME} may read old versions of its rows.
+     */
     private static Optional<TableSource> onlyTable(Select select) {
         return select.from()
                 .onlySource()
@@ -261,7 +275,10 @@ public final class ClaimCheck {
                         < 0);
     }
 
-    /** Whether the clauses after the condition are a lock that blocks a takeover, and at most a limit of one row. */
+    /**
+     * Whether the query ends with a row lock that blocks a takeover, such as {@code FOR UPDATE} or {@code FOR SHARE}.
+     * The only other clause allowed after WHERE is a one-row limit, such as {@code LIMIT 1}.
+     */
     private static boolean hasRowLock(Select select) {
         List<LockClause> locks = select.locks();
         long limits = select.clauses().stream()

@@ -16,9 +16,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Proves MySQL's {@code ON DUPLICATE KEY UPDATE}, which has no WHERE clause. Each assignment must keep the old value
- * unless the epoch predicate holds. The epoch must be assigned last, because MySQL evaluates assignments from left to
- * right (MySQL manual, "INSERT ... ON DUPLICATE KEY UPDATE").
+ * Proves that MySQL's {@code ON DUPLICATE KEY UPDATE} is fenced. It has no WHERE clause, so each assignment must keep
+ * the old value unless the epoch predicate holds, as in {@code total = IF(epoch < :epoch, :total, total)}. The epoch
+ * must be assigned last, because MySQL evaluates assignments from left to right (MySQL manual, "INSERT ... ON DUPLICATE
+ * KEY UPDATE").
  */
 final class DuplicateKeyProof {
 
@@ -34,7 +35,13 @@ final class DuplicateKeyProof {
         this.facts = new EpochBoundsInference(scope);
     }
 
-    /** A new value that an assignment may store, with the epoch bounds and the set of rows in which it does. */
+    /**
+     * A new value that an assignment may store, such as {@code :total} in {@code total = IF(epoch < :epoch, :total,
+     * total)}.
+     *
+     * @param facts what is known about a row's epoch when the value is stored
+     * @param reach the rows in which the value is stored
+     */
     private record Change(Tokens value, EpochBounds facts, Reach reach) {}
 
     Verdict verdict(List<Assignment> assignments) {
@@ -98,10 +105,16 @@ final class DuplicateKeyProof {
         return epoch.stream().anyMatch(e -> e.reach().covers(change.reach(), change.facts()));
     }
 
-    /** The facts and conditions accumulated from the enclosing CASE branches. */
+    /**
+     * What the enclosing IF or CASE conditions say about a branch: what they prove about the row's epoch, and which
+     * rows take the branch.
+     */
     private record Path(EpochBounds facts, Reach reach) {}
 
-    /** Returns the possible results of the expression, other than the column's old value. */
+    /**
+     * Returns the new values that an assignment to {@code column} may store, one for each IF or CASE branch. Branches
+     * that keep the column's old value are left out.
+     */
     private List<Change> changes(Tokens value, String column, Path known, int depth) {
         Tokens inner = TermParser.withoutParentheses(value);
         if (keeps(inner, column)) {
@@ -154,7 +167,8 @@ final class DuplicateKeyProof {
     }
 
     /**
-     * Whether the expression is the column's old value. {@code LAST_INSERT_ID(id)} returns its argument, so it counts.
+     * Whether assigning the expression leaves the column unchanged, as in {@code id = id}. MySQL's {@code id =
+     * LAST_INSERT_ID(id)} also does, because that function returns its argument.
      */
     private boolean keeps(Tokens value, String column) {
         Tokens inner = TermParser.withoutParentheses(value);

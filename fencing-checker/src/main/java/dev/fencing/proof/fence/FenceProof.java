@@ -17,9 +17,9 @@ public final class FenceProof {
     private FenceProof() {}
 
     /**
-     * Returns the verdict on one write.
+     * Checks whether one write to a fenced table is fenced.
      *
-     * @param table the fenced table that it writes
+     * @param table the fenced table that the statement writes
      * @param declarations all declared tables, including those that the statement reads
      */
     public static Verdict prove(Write.ToTable write, FencedTable table, ProofRules rules, Declarations declarations) {
@@ -45,13 +45,18 @@ public final class FenceProof {
         return Scope.of(write, table.epochColumn(), table.sequenceColumn(), others, rules);
     }
 
-    /** Returns the verdict on an update whose condition implies {@code facts}. */
+    /**
+     * Checks that an update has an epoch predicate and stores the claim's epoch. {@code facts} is what its condition
+     * proves about the row's epoch.
+     */
     static Verdict update(Scope scope, EpochBounds facts, List<Assignment> assignments, FencedTable table) {
         PredicateResult fence = PredicateResult.of(facts, table);
         return fence.holds() ? new StoredEpoch(scope, fence).verdict(assignments) : fence.missing();
     }
 
-    /** Returns the verdict on a delete whose condition implies {@code facts}. */
+    /**
+     * Checks that a delete has an epoch predicate. {@code facts} is what its condition proves about the row's epoch.
+     */
     static Verdict delete(EpochBounds facts, FencedTable table) {
         PredicateResult fence = PredicateResult.of(facts, table);
         return fence.holds() ? new Verdict.Fenced(fence.uses()) : fence.missing();

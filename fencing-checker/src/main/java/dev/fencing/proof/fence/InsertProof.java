@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Proves an INSERT: both the rows that it adds and, for an upsert, the existing rows that it updates. */
+/** Proves that an INSERT is fenced, checking the rows that it adds and, for an upsert, the rows that it updates. */
 public final class InsertProof {
 
     private final Write.Insert insert;
@@ -97,7 +97,9 @@ public final class InsertProof {
     }
 
     /**
-     * Expands {@code SELECT *} over a derived table with known columns into one row of values per row of that table.
+     * Replaces {@code SELECT *} from a derived table with the values that it returns. For example, {@code SELECT * FROM
+     * (VALUES (1, :a), (2, :b)) v(id, epoch)} gives the rows {@code (1, :a)} and {@code (2, :b)}. If the values are
+     * unknown, returns the query unchanged.
      */
     private static List<Select> expandStar(Select select, List<TableReference> from) {
         List<TableReference.Column> columns =
@@ -129,7 +131,7 @@ public final class InsertProof {
 
     private boolean isFresh(List<Select> rows) {
         TablelessQuery tableless = new TablelessQuery(sources());
-        // The rows of an expanded star share one FROM clause, which is checked once.
+        // The rows that expandStar makes from one SELECT * all share its FROM clause, so check that clause only once.
         for (int i = 0; i < rows.size(); i++) {
             boolean repeated = i > 0
                     && rows.get(i).from().tokens() == rows.get(i - 1).from().tokens();

@@ -21,7 +21,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Checks that each inserted row has a valid epoch.
+ * Checks the epoch of each row that is inserted into a fenced table. It must be the claim's epoch, except that scripts
+ * and migrations may start a new row at 0 or keep the epoch of a copied row.
  *
  * @param table the fenced table
  * @param scope resolves the names in the values
@@ -56,12 +57,17 @@ public record InsertedRows(
         return Verdicts.mostSevere(verdicts);
     }
 
-    /** Returns each column's values across all rows, or an empty map if a row's values are unknown. */
+    /**
+     * Maps each inserted column to its value in every inserted row. The map is empty if any row's values are unknown.
+     */
     public Map<String, List<Tokens>> values() {
         return valuesOf(columns);
     }
 
-    /** Like {@link #values()}, but under other column names, such as those of a row alias. */
+    /**
+     * Like {@link #values()}, but calls the inserted columns by the given names, as MySQL's {@code VALUES (…) AS new(a,
+     * b)} does.
+     */
     Map<String, List<Tokens>> valuesOf(List<String> names) {
         return values(names, rows);
     }
@@ -108,14 +114,15 @@ public record InsertedRows(
     }
 
     /**
-     * Accepts a source column that the query's WHERE requires to equal the claim's epoch, such as that of the claim
-     * table.
+     * Accepts an epoch that is copied from a column which the query's WHERE clause requires to equal the claim's epoch,
+     * as in {@code INSERT … SELECT j.epoch FROM jobs j WHERE j.epoch = :epoch}.
      */
     private Optional<Verdict> requiredEqual(Select row, Term.Column column) {
         if (row.where().isEmpty() || column.qualifiers().size() > 1) {
             return Optional.empty();
         }
-        // An unqualified column belongs to exactly one source table, so its qualifier is not needed.
+        // If the column is unqualified and the query reads one table, qualify it with that table's name, so that the
+        // WHERE clause may refer to it either way.
         Optional<String> only =
                 scope.others().size() == 1 ? Scope.exposedName(scope.others().get(0)) : Optional.empty();
         Scope sourceScope = new Scope(
@@ -131,8 +138,8 @@ public record InsertedRows(
     }
 
     /**
-     * Whether the epoch is copied from the same column of a source row. A claim table's epoch does not count, because
-     * it is not the epoch of the copied data.
+     * Whether an {@code INSERT … SELECT} copies each row's epoch from a column of the same name in the table that it
+     * reads. Copying from a claim table does not count, because a job's epoch is not the epoch of the copied data.
      */
     private boolean isSameColumnOfSource(Term.Column column) {
         return column.name().equals(table.epochColumn())

@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Proves that a write leaves the epoch and sequence of existing rows unchanged, and starts new rows at 0. */
+/**
+ * Proves that a write does not change the epoch or sequence number of existing rows, and that both are 0 or the
+ * column's default in any row that it inserts.
+ */
 public final class KeptEpoch {
 
     private final Write.ToTable write;
@@ -52,7 +55,11 @@ public final class KeptEpoch {
         return write instanceof Write.Delete;
     }
 
-    /** Text that is inserted at run time may name the epoch column, unless it is a schema or an assigned value. */
+    /**
+     * Whether the SQL is known well enough to tell which columns it writes. Text added at run time, such as
+     * {@code ${x}}, might name the epoch column, so it is allowed only as a value ({@code a = ${x}}) or a qualifier
+     * ({@code ${x}.results}).
+     */
     private static boolean isKnown(Tokens tokens) {
         for (int i = 0; i < tokens.size(); i++) {
             Token token = tokens.get(i);
@@ -87,7 +94,10 @@ public final class KeptEpoch {
                         .allMatch(name -> isKnown(name) && !columns.contains(name));
     }
 
-    /** Whether no text that is inserted at run time can add an assignment. */
+    /**
+     * Whether the SET list is fully known, so that SQL text added at run time, for example by string concatenation,
+     * cannot add another assignment to it.
+     */
     static boolean areKnown(List<Assignment> assignments) {
         return !assignments.isEmpty()
                 && assignments.stream()

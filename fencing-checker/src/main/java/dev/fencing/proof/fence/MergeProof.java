@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Proves a MERGE. Each of its branches must be fenced on its own. */
+/** Proves that a MERGE is fenced. Each of its WHEN branches must be fenced on its own. */
 public final class MergeProof {
 
     private final Write.Merge merge;
@@ -43,7 +43,8 @@ public final class MergeProof {
                 verdicts.add(FenceProof.update(scope, updated, updates.assignments(), table));
             } else if (branch instanceof Write.Branch.Deletes deletes) {
                 EpochBounds deleted = facts.where(deletes.condition()).and(matched);
-                // Oracle deletes only rows that the preceding UPDATE branch has updated.
+                // In Oracle's UPDATE SET … DELETE WHERE …, only rows that were just updated can be deleted, so the
+                // update's condition also applies to the delete.
                 verdicts.add(FenceProof.delete(deletesUpdated() ? deleted.and(updated) : deleted, table));
             } else if (branch instanceof Write.Branch.Inserts inserts) {
                 verdicts.add(inserted(inserts));
@@ -63,7 +64,10 @@ public final class MergeProof {
                 .verdict();
     }
 
-    /** Whether the source reads no table, so that its rows are new. */
+    /**
+     * Whether the query in the MERGE's USING clause has no FROM clause, so that the rows it inserts are new rather than
+     * copied from a table.
+     */
     private boolean isFresh() {
         Optional<List<Select>> source = merge.source().query().map(Query::of).flatMap(Query::knownBranches);
         return source.isPresent()

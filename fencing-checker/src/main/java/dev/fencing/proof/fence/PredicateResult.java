@@ -11,11 +11,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Whether a condition is a sufficient epoch predicate for a table.
+ * The result of checking whether a write's condition is an epoch predicate that is strong enough for the table. For
+ * example, {@code writer_epoch <= :epoch} is enough only if a claim may write the same row more than once.
  *
  * @param table the written table
- * @param facts the bounds that the condition implies
- * @param proved the sufficient bounds, by {@link EpochRef#key()}
+ * @param facts what the condition proves about the row's epoch
+ * @param proved the bounds on the row's epoch that are strong enough for the table, by {@link EpochRef#key()}
  */
 record PredicateResult(FencedTable table, EpochBounds facts, Map<String, Bound> proved) {
 
@@ -29,13 +30,14 @@ record PredicateResult(FencedTable table, EpochBounds facts, Map<String, Bound> 
         return new PredicateResult(table, facts, proved);
     }
 
-    /** Whether the condition admits only rows that the claim may overwrite. */
+    /** Whether the condition is a valid epoch predicate: it matches only rows that the writer's claim may overwrite. */
     boolean holds() {
         return facts.isNull() || !proved.isEmpty();
     }
 
     /**
-     * Returns the occurrences of the claim's epoch in the first sufficient bound. One bound is enough for the proof.
+     * Returns the SQL parameters that must hold the claim's epoch for the epoch predicate to work. If the condition has
+     * several valid epoch predicates, one is enough, so only the first is used.
      */
     List<TokenUse> uses() {
         return facts.isNull() || proved.isEmpty()
@@ -43,7 +45,7 @@ record PredicateResult(FencedTable table, EpochBounds facts, Map<String, Bound> 
                 : proved.values().iterator().next().uses();
     }
 
-    /** Returns the verdict that explains why the predicate is insufficient. */
+    /** Returns a failing verdict that explains why the write's condition is not a valid epoch predicate. */
     Verdict missing() {
         Optional<Bound> bound = facts.anyValue();
         if (bound.isPresent() && bound.get().culprit().isPresent() && isSufficient(bound.get(), table)) {

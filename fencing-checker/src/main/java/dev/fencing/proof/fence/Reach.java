@@ -11,10 +11,10 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * The set of rows in which a conditional assignment changes its column. It is used to check that the epoch changes in
- * every row in which another column does.
+ * The set of rows in which an assignment such as {@code total = IF(epoch < :epoch, :total, total)} changes its column.
+ * It is used to check that a MySQL upsert stores the new epoch in every row in which it changes another column.
  *
- * @param steps the enclosing conditions, normalised so that equal conditions have equal text
+ * @param steps the IF or CASE conditions that select the rows, normalised so that equal conditions have equal text
  * @param everyOlderRow whether the set includes every row with an older, non-null epoch
  */
 record Reach(List<String> steps, boolean everyOlderRow) {
@@ -28,25 +28,27 @@ record Reach(List<String> steps, boolean everyOlderRow) {
         return new Reach(List.of(), true);
     }
 
-    /** Returns the rows that {@code GREATEST(epoch, value)} changes. */
+    /**
+     * Returns the rows that {@code epoch = GREATEST(epoch, value)} changes: those whose epoch is less than the value.
+     */
     static Reach ofNewer(Tokens value) {
         return new Reach(List.of("GREATEST " + value.asWritten()), true);
     }
 
-    /** Returns the subset in which the condition is true. */
+    /** Returns the rows of this set for which the condition is true. */
     Reach where(Tokens condition) {
         return step("", condition);
     }
 
-    /** Returns the subset in which the condition is false or NULL. */
+    /** Returns the rows of this set for which the condition is false or NULL. */
     Reach whereNot(Tokens condition) {
         return step("NOT ", condition);
     }
 
     /**
-     * Whether this set includes every row of {@code other}.
+     * Whether this set of rows is known to include every row of {@code other}.
      *
-     * @param known the facts about the other rows, whose epoch is at most the claim's
+     * @param known what is known about the epoch of the rows in {@code other}; it must be at most the claim's epoch
      */
     boolean covers(Reach other, EpochBounds known) {
         return steps.equals(other.steps) || steps.isEmpty() || (everyOlderRow && known.isNotNull());
@@ -62,7 +64,10 @@ record Reach(List<String> steps, boolean everyOlderRow) {
         return new Reach(longer, steps.isEmpty() && isOneComparison(inner));
     }
 
-    /** Whether the condition is a single inequality. If that is an epoch predicate, it holds for every older epoch. */
+    /**
+     * Whether the condition is a single inequality, such as {@code epoch < :epoch}. An epoch predicate of that form has
+     * no further test, so it matches every row with an older epoch.
+     */
     private static boolean isOneComparison(Tokens condition) {
         List<String> comparisons = List.of("<", "<=", ">", ">=");
         return condition.list().stream()

@@ -32,12 +32,15 @@ public final class StoredEpoch {
         this.values = new OperandParser(scope);
     }
 
-    /** Returns the verdict on the assignments of an update whose epoch predicate is already proved. */
+    /**
+     * Checks that an update's SET clause stores the claim's epoch. The update's epoch predicate must already be proved.
+     */
     Verdict verdict(List<Assignment> assignments) {
         List<Assignment> epochs =
                 assignments.stream().filter(a -> sets(a, scope.epoch())).toList();
         if (epochs.isEmpty()) {
-            // A row that already has the claim's epoch was stamped by this execution, so there is nothing to store.
+            // The update does not set the epoch. That can be correct with WHERE writer_epoch = :epoch, because the row
+            // then already holds the claim's epoch.
             Optional<List<TokenUse>> stamped =
                     fence.facts().equal().values().stream().findFirst();
             if (stamped.isPresent()
@@ -48,7 +51,7 @@ public final class StoredEpoch {
             }
             return notAdvanced("it compares " + scope.epoch() + " but does not set it");
         }
-        // If a column is assigned twice, databases differ in which assignment wins, so all must be correct.
+        // Check every assignment to the epoch column: if there are several, databases differ in which one takes effect.
         Set<TokenUse> uses = new LinkedHashSet<>();
         for (Assignment epoch : epochs) {
             Verdict verdict = stored(epoch, assignments);
@@ -105,8 +108,8 @@ public final class StoredEpoch {
     }
 
     /**
-     * Reduces {@code GREATEST(epoch, :epoch)} to the claim's epoch if the row's epoch is known to be non-null and not
-     * greater.
+     * For {@code SET epoch = GREATEST(epoch, :epoch)}, returns the reference to {@code :epoch}. That is the value
+     * stored, provided that the update's condition proves the row's epoch to be neither NULL nor greater.
      */
     private Optional<EpochRef> greatest(Operand value) {
         if (!(value.term() instanceof Term.Call call)

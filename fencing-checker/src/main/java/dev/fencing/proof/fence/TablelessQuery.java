@@ -25,8 +25,8 @@ final class TablelessQuery {
     private static final Set<String> SERIES = Set.of("generate_series", "system_range");
 
     /**
-     * Functions that unpack a value. Their rows are new only if the value is a literal, because a parameter may carry
-     * copied rows.
+     * Functions that expand an array, JSON document or string into rows. Those rows count as new only if the argument
+     * is a literal, because a parameter may hold data that was copied from a table.
      */
     private static final Set<String> FUNCTIONS = Set.of(
             "unnest",
@@ -50,7 +50,10 @@ final class TablelessQuery {
 
     private final List<TableReference> sources;
 
-    /** The results for CTEs. A CTE counts as tableless while it is being checked, because recursion adds no table. */
+    /**
+     * Caches, by name, whether each common table expression (CTE) reads no table. The entry is true while the CTE is
+     * being checked, because a recursive reference to itself adds no table.
+     */
     private final Map<String, Boolean> queries = new HashMap<>();
 
     /** @param sources the tables that the statement reads, including its CTEs */

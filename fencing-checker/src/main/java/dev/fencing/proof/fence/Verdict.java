@@ -19,13 +19,19 @@ public sealed interface Verdict {
         }
     }
 
-    /** The condition does not imply that the row's epoch is older. {@code why} completes "… because …". */
+    /**
+     * The write's condition does not prove that the row's epoch is older than the claim's. {@code why} is the reason,
+     * worded to follow "because" in the finding's message.
+     */
     record MissingPredicate(String why) implements Verdict {}
 
-    /** The write would be fenced if {@code value}, which it compares or stores, were the claim's epoch. */
+    /** The write compares or stores {@code value} where it needs the claim's epoch, as in {@code writer_epoch < 5}. */
     record NotFromClaim(Tokens value, String why) implements Verdict {}
 
-    /** An update has the predicate but does not store the new epoch, or an insert omits the epoch. */
+    /**
+     * The write does not store the claim's epoch: an update has an epoch predicate but does not set the epoch column to
+     * it, or an insert omits that column.
+     */
     record NotAdvanced(String why, List<TokenUse> uses) implements Verdict {
         public NotAdvanced {
             uses = List.copyOf(uses);
@@ -39,7 +45,7 @@ public sealed interface Verdict {
      */
     record TokenUse(Token token, Role role) {
 
-        /** How the statement uses the epoch. */
+        /** Whether the statement compares the parameter with the row's epoch or stores it in the row. */
         public enum Role {
             COMPARED,
             STORED

@@ -1,4 +1,7 @@
-/** Proves that a write to a fenced table changes only rows of an older epoch, or checks its claim. */
+/**
+ * Proves that a write to a fenced table is safe from stale workers: either it changes only rows with an older epoch, or
+ * it checks in the claim table that its claim is still current.
+ */
 @NullMarked
 package dev.fencing.proof.fence;
 
