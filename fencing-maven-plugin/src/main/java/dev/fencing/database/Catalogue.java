@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** Reads the triggers, routines, rules and views of one kind of database. */
+/** Reads the triggers, routines, rules and views from the system catalogue of one database product, such as H2. */
 sealed interface Catalogue permits PostgreSqlCatalogue, MySqlCatalogue, H2Catalogue, GenericJdbcCatalogue {
 
     static Catalogue of(Connection connection) throws SQLException {
@@ -23,22 +23,28 @@ sealed interface Catalogue permits PostgreSqlCatalogue, MySqlCatalogue, H2Catalo
         };
     }
 
-    /** The dialect of the definitions. */
+    /** Returns the SQL dialect in which this database prints its definitions. */
     Dialect dialect();
 
-    /** Returns the objects that may write a table or be an alias of one. */
+    /** Returns the DDL of the objects through which a table may be written, such as triggers, routines and views. */
     List<Definition> definitions(Connection connection) throws SQLException;
 
-    /** Returns the objects that may write a table and cannot be read, each with the reason. */
+    /** Returns a message for each object that may write a table but has no readable SQL, such as an H2 Java trigger. */
     List<String> unread(Connection connection) throws SQLException;
 
-    /** Returns the definitions in these schemas that the connection lacks the privileges to read. */
+    /**
+     * Returns what the connected user lacks the privileges to read, such as a database's triggers.
+     *
+     * @param schemas the schemas that contain the declared tables
+     */
     default List<UnreadableDefinitions> unreadableDefinitions(Connection connection, Set<String> schemas)
             throws SQLException {
         return List.of();
     }
 
-    /** Returns the name of a table's storage engine if that has no transactions. */
+    /**
+     * Returns the name of the table's storage engine if the engine cannot roll back, such as MyISAM; otherwise empty.
+     */
     default Optional<String> nonTransactionalEngine(Connection connection, LiveTable table) throws SQLException {
         return Optional.empty();
     }

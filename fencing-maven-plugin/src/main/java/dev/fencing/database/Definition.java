@@ -1,14 +1,17 @@
 package dev.fencing.database;
 
 /**
- * A database object, as the statement that creates it.
+ * A database object, with the SQL statement that creates it.
  *
- * @param kind {@code table}, {@code trigger}, {@code routine}, …
+ * @param kind the type of object, such as {@code table}, {@code trigger} or {@code routine}
  * @param schema empty if the database has no schemas
  */
 record Definition(String kind, String schema, String name, String sql) {
 
-    /** Returns its path in reports, which cannot clash with a project's files. */
+    /**
+     * Returns the made-up file path under which reports show this object, such as
+     * {@code database/public/table/stock.sql}.
+     */
     String path() {
         String folder = schema.isEmpty() ? "" : schema + "/";
         return "database/" + folder + kind + "/" + name + ".sql";

@@ -11,17 +11,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Checks the epoch columns of a live schema. The rules for migrations check changes to a column; this checks its
- * current definition.
+ * Checks that the epoch columns in a live database can hold every epoch. The rules for migrations check statements that
+ * change such a column; this class checks the column as it is now.
  */
 public final class EpochColumns {
 
     private EpochColumns() {}
 
     /**
-     * Returns the findings.
+     * Returns a finding for each declared table that is missing, and for each epoch column that is too narrow. The
+     * epoch column of a claim table must also exist and be {@code NOT NULL}.
      *
-     * @param schema the schema that the definitions of {@code live} create
+     * @param schema the result of parsing the DDL in {@code live}, which gives the column types
      */
     public static List<Finding> check(LiveSchema live, Schema schema) {
         List<Finding> findings = new ArrayList<>();
@@ -38,7 +39,7 @@ public final class EpochColumns {
         Optional<LiveColumn> column = table.column(declared.epoch());
         boolean isCounter = declared.order() == GuardedTable.Order.COUNTER;
         if (column.isEmpty()) {
-            // For a fenced table, the migration rules report the missing column.
+            // Only claim tables are reported here. For a fenced table, the migration rules report the missing column.
             return isCounter ? List.of(withoutCounter(declared, table)) : List.of();
         }
         List<Finding> findings = new ArrayList<>();

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The catalogue of any other database. Only its tables are read, through JDBC metadata. */
+/**
+ * The fallback for databases other than PostgreSQL, MySQL, MariaDB and H2. It reads no triggers, routines or views; the
+ * tables are still read, by {@link TableReader}.
+ */
 final class GenericJdbcCatalogue implements Catalogue {
 
     private final String product;

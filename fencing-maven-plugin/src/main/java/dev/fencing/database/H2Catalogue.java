@@ -12,7 +12,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads H2's catalogue. Its triggers and routines are Java code. */
+/** Reads H2's catalogue. H2's triggers and routines are Java code, so they are listed as unread instead of analysed. */
 final class H2Catalogue implements Catalogue {
 
     private static final String VIEWS = """
@@ -83,7 +83,10 @@ final class H2Catalogue implements Catalogue {
         }
     }
 
-    /** H2 prints a source of several lines as a Unicode string literal. */
+    /**
+     * Extracts the Java source from a {@code CREATE TRIGGER} statement. H2 prints source of several lines as a Unicode
+     * string literal, {@code U&'…'}, whose escapes are decoded here.
+     */
     private static String source(String createTrigger) {
         Matcher literal = SOURCE.matcher(createTrigger);
         if (!literal.find()) {

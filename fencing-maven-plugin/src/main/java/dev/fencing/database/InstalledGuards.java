@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Compares the triggers on a table with the guards that its declaration calls for. */
+/** Compares the triggers on a live table with the guards that would be generated from the table's declaration. */
 final class InstalledGuards {
 
     private static final String REMEDY = "Apply the migration that fencing:guards generates";
@@ -21,7 +21,10 @@ final class InstalledGuards {
     private final List<String> notes = new ArrayList<>();
     private final List<Finding> findings = new ArrayList<>();
 
-    /** Returns notes on absent guards, which are optional, and on intact guards of an earlier release. */
+    /**
+     * Returns a note for each table whose guards are absent, cannot be verified, or are intact but from an earlier
+     * release. These are not findings, because guards are optional.
+     */
     List<String> notes() {
         return List.copyOf(notes);
     }
@@ -31,7 +34,11 @@ final class InstalledGuards {
         return List.copyOf(findings);
     }
 
-    /** Compares one table. {@code triggers} is empty if the user may not read them. */
+    /**
+     * Compares a table's triggers with its expected guards, and records a note or a finding if they differ.
+     *
+     * @param triggers the table's triggers, or an empty {@code Optional} if the user may not read them
+     */
     void compare(GuardedTable declared, LiveTable table, String dialect, Optional<List<GuardTrigger>> triggers) {
         if (triggers.isEmpty()) {
             note(table, "may or may not be guarded: this user cannot read its triggers");

@@ -5,10 +5,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A column, as the driver describes it.
+ * A column of a live table, as the JDBC driver describes it.
  *
- * @param type the SQL type, with its precision where that matters
- * @param defaultValue the default value as the database stores it, if there is one
+ * @param type the SQL type, with precision and scale for decimal types
+ * @param defaultValue the default value as the database stores it, or an empty string if there is none
  */
 record LiveColumn(String name, String type, boolean nullable, String defaultValue) {
 
@@ -20,7 +20,8 @@ record LiveColumn(String name, String type, boolean nullable, String defaultValu
     }
 
     /**
-     * Returns its line in {@code CREATE TABLE}. Defaults other than numbers do not matter to an epoch and are omitted.
+     * Returns this column's line in {@code CREATE TABLE}. Only an integer default is included, because no other default
+     * matters for an epoch column.
      */
     String ddl(String quote) {
         Matcher whole = INTEGER.matcher(defaultValue);

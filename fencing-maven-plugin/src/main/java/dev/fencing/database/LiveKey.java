@@ -3,11 +3,11 @@ package dev.fencing.database;
 import java.util.List;
 
 /**
- * A foreign key.
+ * A foreign key of a live table.
  *
  * @param parent the referenced table, quoted and with its schema
- * @param onDelete the {@code ON DELETE} action; empty if the delete is refused
- * @param onUpdate the same for {@code ON UPDATE}
+ * @param onDelete the {@code ON DELETE} action, such as {@code CASCADE}; empty if deleting a referenced row fails
+ * @param onUpdate the {@code ON UPDATE} action; empty if changing a referenced key fails
  */
 record LiveKey(
         String name,

@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The declared tables of a live database and the objects that can write them, as SQL with made-up file paths. */
+/**
+ * What was read from a live database: the declared fenced and claim tables, and the triggers, routines and views that
+ * can write them. Each object is held as DDL under a made-up file path, so that it can be checked like a file.
+ */
 public final class LiveSchema {
 
     private final Map<GuardedTable, List<LiveTable>> tables;
@@ -45,7 +48,7 @@ public final class LiveSchema {
     }
 
     /**
-     * Reads a database without changing it.
+     * Reads the declared tables, and the objects that can write them, from a database. Changes nothing in it.
      *
      * @throws SQLException if a query fails
      */
@@ -80,7 +83,10 @@ public final class LiveSchema {
                 engines);
     }
 
-    /** Returns the definitions by path. Those with the same name, such as overloaded routines, are numbered. */
+    /**
+     * Returns the SQL of each definition by its report path. If several have the same path, as overloaded routines do,
+     * the later paths are numbered: {@code f.sql}, {@code f-2.sql}.
+     */
     private static Map<String, String> texts(List<Definition> definitions) {
         Map<String, String> texts = new LinkedHashMap<>();
         Map<String, Integer> seen = new HashMap<>();
@@ -98,7 +104,7 @@ public final class LiveSchema {
         return tables;
     }
 
-    /** Returns all definitions, tables first. */
+    /** Returns the DDL of every object that was read, as SQL to check. Tables come first. */
     public List<SqlSource> sources() {
         return texts.entrySet().stream()
                 .map(text -> new SqlSource(text.getKey(), SqlText.of(text.getValue()), dialect))
@@ -110,19 +116,19 @@ public final class LiveSchema {
         return Map.copyOf(texts);
     }
 
-    /** Returns the objects that may write a table and cannot be read, each with the reason. */
+    /** Returns a message for each object that may write a table but has no readable SQL, such as an H2 Java trigger. */
     public List<String> unread() {
         return unread;
     }
 
-    /** Returns a finding for each kind of definition that the connection cannot read. */
+    /** Returns a finding for each group of objects, such as triggers, that the user lacks the privileges to read. */
     public List<Finding> unreadableDefinitions() {
         return unreadableDefinitions.stream()
                 .map(UnreadableDefinitions::finding)
                 .toList();
     }
 
-    /** Returns a finding for each table that cannot roll back. */
+    /** Returns a finding for each declared table whose storage engine cannot roll back, such as MyISAM. */
     public List<Finding> nonTransactionalTables() {
         return engines.stream().map(StorageEngine::finding).toList();
     }

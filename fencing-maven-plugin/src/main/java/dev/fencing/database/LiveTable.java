@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A declared table in a live database.
+ * A fenced table or claim table as it exists in a live database.
  *
- * @param schema as the database spells it; empty if the database has no schemas
- * @param name as the database spells it
- * @param quote the database's identifier quote
+ * @param schema the schema as the database spells it; empty if the database has no schemas
+ * @param name the table name as the database spells it
+ * @param quote the character with which the database quotes identifiers
  */
 record LiveTable(String schema, String name, String quote, List<LiveColumn> columns, List<LiveKey> keys) {
 
@@ -37,7 +37,7 @@ record LiveTable(String schema, String name, String quote, List<LiveColumn> colu
         return new Definition("table", schema, name, sql);
     }
 
-    /** Returns the offset of a column's line in the table's definition. */
+    /** Returns the offset at which a column is declared in the {@code CREATE TABLE} text of {@link #definition()}. */
     int offsetOf(LiveColumn column) {
         return definition().sql().indexOf("\n    " + column.ddl(quote)) + 5;
     }

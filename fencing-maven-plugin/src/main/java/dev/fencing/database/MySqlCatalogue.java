@@ -60,7 +60,10 @@ final class MySqlCatalogue implements Catalogue {
                AND engine IN (SELECT engine FROM information_schema.engines WHERE transactions <> 'YES')
             """;
 
-    /** MariaDB refuses to list events if it was started without the scheduler. None can run then. */
+    /**
+     * The error code with which MariaDB refuses to list events if it was started with the event scheduler disabled. No
+     * event can run then, so the error is ignored.
+     */
     private static final int EVENTS_DISABLED = 1577;
 
     private final String dialect;
@@ -91,7 +94,10 @@ final class MySqlCatalogue implements Catalogue {
         return List.of();
     }
 
-    /** The catalogue silently omits what a user has no privilege on, so an empty result proves nothing. */
+    /**
+     * Checks the user's privileges, because {@code information_schema} silently omits the objects on which the user has
+     * none. An empty list of triggers therefore does not prove that there are no triggers.
+     */
     @Override
     public List<UnreadableDefinitions> unreadableDefinitions(Connection connection, Set<String> schemas)
             throws SQLException {
@@ -138,7 +144,10 @@ final class MySqlCatalogue implements Catalogue {
                 "database/" + database + "/" + what + ".sql", "the " + what + " of " + database, remedy);
     }
 
-    /** Lists the routines and events, each with its type instead of its definition. */
+    /**
+     * Lists the routines and enabled events. The {@code sql} of each result holds only the object's type, such as
+     * {@code PROCEDURE}; {@link #created} fetches the DDL.
+     */
     private static List<Definition> listed(Connection connection) throws SQLException {
         List<Definition> listed = new ArrayList<>(Query.definitions(connection, "routine", ROUTINES));
         try {

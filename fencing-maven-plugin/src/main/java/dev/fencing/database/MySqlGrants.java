@@ -14,7 +14,10 @@ final class MySqlGrants {
     private static final Pattern LINE =
             Pattern.compile("(GRANT|REVOKE) (.+?) ON " + NAME + "\\." + NAME + " (?:TO|FROM) ");
 
-    /** The server checks no privileges. */
+    /**
+     * The error code of {@code SHOW GRANTS} on a server started with {@code --skip-grant-tables}, which allows
+     * everything.
+     */
     private static final int SKIP_GRANT_TABLES = 1290;
 
     private record Grant(boolean revoked, List<String> privileges, Pattern database, String table) {}
@@ -45,7 +48,9 @@ final class MySqlGrants {
         }
     }
 
-    /** Whether the privilege is held on a table; {@code *} asks for all tables, or for all databases. */
+    /**
+     * Whether the session has a privilege on a table. Pass {@code *} as the table or database to ask about all of them.
+     */
     boolean has(String privilege, String database, String table) {
         List<Grant> matching = grants.stream()
                 .filter(grant -> grant.privileges().contains(privilege)
@@ -57,7 +62,9 @@ final class MySqlGrants {
     }
 
     /**
-     * The database name in a grant is a LIKE pattern. It must not match {@code *}, which asks for a global privilege.
+     * Converts the database name in a grant, which is a {@code LIKE} pattern such as {@code shop_%}, to a regular
+     * expression. Only a global grant, {@code ON *.*}, matches the name {@code *}, with which {@link #has} asks about
+     * all databases.
      */
     private static Pattern databases(String written) {
         if (written.equals("*")) {

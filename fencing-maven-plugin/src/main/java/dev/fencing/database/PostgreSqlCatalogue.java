@@ -12,7 +12,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads PostgreSQL's catalogue, whose functions print complete definitions. Objects of extensions are skipped. */
+/**
+ * Reads PostgreSQL's catalogue, using functions such as {@code pg_get_functiondef} that print an object's DDL. Routines
+ * that belong to an extension are skipped.
+ */
 final class PostgreSqlCatalogue implements Catalogue {
 
     private static final String VIEWS = """
@@ -67,7 +70,10 @@ final class PostgreSqlCatalogue implements Catalogue {
              ORDER BY 1, 2
             """;
 
-    /** Only the states {@code O} and {@code A} fire in ordinary sessions. */
+    /**
+     * Lists the triggers of one table. A trigger fires in ordinary sessions only if {@code tgenabled} is {@code O}
+     * (origin) or {@code A} (always).
+     */
     private static final String TRIGGERS_OF = """
             SELECT t.tgname, pg_get_triggerdef(t.oid, true), p.prosrc || COALESCE(p.proconfig::text, ''),
                    t.tgenabled IN ('O', 'A')

@@ -9,22 +9,22 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** Runs catalogue queries. */
+/** Runs queries against a database's system catalogue and collects their rows. */
 final class Query {
 
     private Query() {}
 
-    /** Returns the definitions from a query with three columns: schema, name and a non-null statement. */
+    /** Runs a query that returns a schema, an object name and non-null DDL, and converts each row to a definition. */
     static List<Definition> definitions(Connection connection, String kind, String sql) throws SQLException {
         return rows(connection, sql, row -> new Definition(kind, row.getString(1), row.getString(2), row.getString(3)));
     }
 
-    /** Returns the first column of a query, in lower case. */
+    /** Runs a query and returns the values of its first column, in lower case. */
     static Set<String> names(Connection connection, String sql, String... parameters) throws SQLException {
         return Set.copyOf(rows(connection, sql, row -> row.getString(1).toLowerCase(Locale.ROOT), parameters));
     }
 
-    /** Converts the current row of a result. */
+    /** Converts the current row of a result set to a value. */
     interface RowMapper<T> {
         T map(ResultSet row) throws SQLException;
     }

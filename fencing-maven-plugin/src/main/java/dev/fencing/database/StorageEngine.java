@@ -5,7 +5,7 @@ import dev.fencing.rule.Finding;
 import dev.fencing.rule.Rule;
 import java.util.Optional;
 
-/** The engine of a declared table that cannot roll back, such as MyISAM. */
+/** A storage engine without transactions, such as MyISAM, and the declared table that uses it. */
 record StorageEngine(GuardedTable declared, LiveTable table, String name) {
 
     Finding finding() {

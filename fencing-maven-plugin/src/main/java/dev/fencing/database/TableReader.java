@@ -36,10 +36,10 @@ final class TableReader {
         this.quote = given == null || given.isBlank() ? "\"" : given.strip();
     }
 
-    /** Returns every table that matches a declared name. */
+    /** Returns the live tables that have the declared table's name. There may be one in each of several schemas. */
     List<LiveTable> tables(GuardedTable declared) throws SQLException {
         List<Found> found = new ArrayList<>();
-        // In a database without schemas, a declared schema is another database on the same server.
+        // MySQL has no schemas: there, "shop" in shop.stock names a database, which JDBC calls a catalog.
         String catalog =
                 hasSchemas ? connection.getCatalog() : declared.exactSchema().orElse(connection.getCatalog());
         try (ResultSet tables = metaData.getTables(catalog, null, "%", null)) {
@@ -68,7 +68,7 @@ final class TableReader {
         try (ResultSet columns =
                 metaData.getColumns(table.catalog(), pattern(table.schema()), pattern(table.name()), "%")) {
             while (columns.next()) {
-                // The name is a pattern, which may match other tables too.
+                // getColumns treats the table name as a LIKE pattern, so it may return columns of other tables too.
                 if (columns.getString("TABLE_NAME").equals(table.name())) {
                     read.add(column(columns));
                 }
@@ -113,7 +113,7 @@ final class TableReader {
                 action(keys.getShort("UPDATE_RULE")));
     }
 
-    /** The driver returns one row for each column of a composite key. */
+    /** Merges two parts of a composite foreign key, for which the driver returns one row per column. */
     private static LiveKey joined(LiveKey one, LiveKey other) {
         return new LiveKey(
                 one.name(),
@@ -139,7 +139,9 @@ final class TableReader {
         };
     }
 
-    /** Escapes a name for use as a metadata pattern. */
+    /**
+     * Escapes {@code _} and {@code %} in a name, because JDBC metadata methods treat names as {@code LIKE} patterns.
+     */
     private @Nullable String pattern(@Nullable String name) throws SQLException {
         String escape = metaData.getSearchStringEscape();
         if (name == null || escape == null || escape.isEmpty()) {

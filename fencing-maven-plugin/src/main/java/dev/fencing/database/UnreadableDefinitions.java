@@ -5,9 +5,9 @@ import dev.fencing.rule.Rule;
 import java.util.Optional;
 
 /**
- * Definitions that the connection cannot read, and that may write a fenced table.
+ * Database objects that may write a fenced table, but whose DDL the connected user cannot read.
  *
- * @param path where the report shows them
+ * @param path the made-up file path under which the finding is reported
  */
 record UnreadableDefinitions(String path, String what, String remedy) {
 

@@ -6,15 +6,16 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The conditions under which a guard refuses, in the SQL that PostgreSQL and MySQL share. */
+/** Builds the SQL conditions under which a guard refuses a write, for PostgreSQL, MySQL and MariaDB. */
 final class Comparison {
 
     /**
-     * The expressions that differ between databases.
+     * The SQL expressions that differ between databases.
      *
-     * @param presented the epoch that the session presents, or {@code NULL}
-     * @param nonJob true if the session is a declared non-job writer; otherwise false or {@code NULL}
-     * @param changed a format string for a null-safe test of whether an update changes a column
+     * @param presented reads the session variable in which a job states its epoch; {@code NULL} if it is not set
+     * @param nonJob true if the session has declared itself a non-job writer; otherwise false or {@code NULL}
+     * @param changed a format string that takes a column name and gives a null-safe test of whether an update changes
+     *     it
      */
     record Syntax(UnaryOperator<String> quoted, String presented, String nonJob, String changed) {}
 
@@ -49,7 +50,7 @@ final class Comparison {
         return byWriter(changed, staleUpdate());
     }
 
-    /** Returns the condition that a job's update leaves the epoch unchanged. */
+    /** Returns an SQL condition that is true if an update leaves the epoch unchanged and is not by a non-job writer. */
     String sameEpoch() {
         return byWriter("false", compare(epoch, "="));
     }

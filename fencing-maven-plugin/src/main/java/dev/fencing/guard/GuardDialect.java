@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Generates the guards for one kind of database. */
+/** Generates the guards for one database product, such as PostgreSQL. */
 public sealed interface GuardDialect permits PostgreSqlGuards, MySqlGuards, H2Guards {
 
-    /** The SQLSTATE of every refusal. The standard leaves class 45 to user-defined errors. */
+    /** The SQLSTATE of the error that a guard raises. The SQL standard leaves class 45 to user-defined errors. */
     String SQL_STATE = "45FEN";
 
-    /** The dialects that have guards. */
+    /** The values of {@code fencing.dialect} for which guards can be generated. */
     List<String> IDS = List.of("postgresql", "mysql", "mariadb", "h2");
 
     /**
@@ -28,32 +28,40 @@ public sealed interface GuardDialect permits PostgreSqlGuards, MySqlGuards, H2Gu
         };
     }
 
-    /** Returns complete scripts for these tables. */
+    /** Returns the script that installs the guards of these tables, and the script that removes them. */
     GuardScript scripts(List<GuardedTable> tables);
 
-    /** Returns the statements that replace a table's guards, each ending with {@link #delimiter()}. */
+    /**
+     * Returns the statements that create a table's guards and drop any existing ones. Each ends with
+     * {@link #delimiter()}.
+     */
     String install(GuardedTable table, GuardVersion version);
 
-    /** Returns what ends a statement of {@link #install}. */
+    /** Returns the delimiter that ends each statement of {@link #install}. */
     default String delimiter() {
         return ";";
     }
 
-    /** Returns the statements of {@link #install} in the form that Flyway and the database's client can split. */
+    /**
+     * Wraps the result of {@link #install} so that Flyway and the database's command-line client can split it into
+     * statements. For MySQL, this adds {@code DELIMITER} commands.
+     */
     default String asScript(String statements) {
         return statements;
     }
 
-    /** Returns a table's name as SQL. */
+    /** Returns a table's name as it is written in this dialect's SQL, with its schema and any quotes. */
     String tableName(GuardedTable table);
 
     /**
-     * Returns a column's name as SQL.
+     * Returns a column's name as it is written in this dialect's SQL.
      *
-     * @param exact its spelling, if it was declared in quotes
+     * @param exact the case-sensitive name, if the user declared the column in quotes
      */
     String columnName(String column, Optional<String> exact);
 
-    /** Returns the triggers that guard a table, for comparison with those in a database. */
+    /**
+     * Returns the triggers that {@link #install} creates, so that they can be compared with those in a live database.
+     */
     List<GuardTrigger> triggers(GuardedTable table, GuardVersion version);
 }

@@ -10,7 +10,7 @@ final class GuardName {
     private GuardName() {}
 
     /**
-     * Returns the name of a trigger or function.
+     * Returns the name of a guard's trigger or function, such as {@code fencing_guard_stock_update}.
      *
      * @param longest the maximum length; a longer name is shortened and ends in a hash, to keep it unique
      */

@@ -3,10 +3,10 @@ package dev.fencing.guard;
 import dev.fencing.rule.Rule;
 
 /**
- * The SQL scripts for some guards. Both can be run repeatedly.
+ * The SQL scripts that install and remove guards. Each is safe to run more than once.
  *
  * @param install creates the guards, replacing any existing ones
- * @param undo drops them
+ * @param undo drops the guards
  */
 public record GuardScript(String install, String undo) {
 

@@ -21,17 +21,26 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The guards that a sequence of scripts leaves in a database. */
+/**
+ * Works out which guards a database has after a sequence of SQL scripts, by reading the scripts without running them.
+ */
 public final class GuardState {
 
-    /** The names in a generated {@code CREATE TRIGGER}, as they are written. */
+    /** Captures the trigger name and the table name of a generated {@code CREATE TRIGGER}, with any quotes. */
     private static final Pattern NAMES = Pattern.compile(
             "(?is)TRIGGER\\s++(.{1,600}?)\\s++(?:BEFORE|AFTER)\\s.{0,300}?\\sON\\s++(.{1,600}?)\\s++FOR\\s");
 
-    /** Quoting and layout, which differ between releases and migration tools. */
+    /**
+     * Matches what is removed before two definitions are compared: whitespace, quotes, semicolons and {@code OR
+     * REPLACE}. These differ between releases and migration tools.
+     */
     private static final Pattern LAYOUT = Pattern.compile("(?i)\\$\\w*+\\$|[\\s'\"`;]++|\\bOR\\s++REPLACE\\b");
 
-    /** @param replacedBy the statement that defined it, if a guard called it at the time */
+    /**
+     * A PostgreSQL function that guard triggers call.
+     *
+     * @param replacedBy the statement that created this definition, if an existing guard already called the function
+     */
     private record GuardFunction(TableName name, String definition, Optional<Cause> replacedBy) {}
 
     private final List<ScriptedGuard> guards = new ArrayList<>();
@@ -40,14 +49,16 @@ public final class GuardState {
 
     private GuardState() {}
 
-    /** Runs some scripts in order. Those before the first guard are not parsed. */
+    /**
+     * Returns the state after these scripts, in order. Scripts before the first that mentions a guard are not parsed.
+     */
     public static GuardState after(List<SqlSource> scripts) {
         GuardState state = new GuardState();
         scripts.stream().dropWhile(script -> !mentionsGuard(script)).forEach(state::run);
         return state;
     }
 
-    /** Returns the guards that are generated for a table. */
+    /** Returns the state after running only the generated guard script for a table: the guards that it should have. */
     public static GuardState generated(GuardedTable table, String dialect, GuardVersion version) {
         GuardDialect generator = GuardDialect.named(dialect);
         SqlText script = SqlText.of(generator.asScript(generator.install(table, version)));
@@ -58,17 +69,17 @@ public final class GuardState {
         return script.text().chars().indexOf(GuardName.PREFIX, 0) >= 0;
     }
 
-    /** Returns every guard that was created, including those that were lost since. */
+    /** Returns every guard that the scripts created, including those that a later statement dropped. */
     public List<ScriptedGuard> guards() {
         return List.copyOf(guards);
     }
 
-    /** Whether a table was dropped or renamed, and no other has taken its name. */
+    /** Whether the scripts dropped or renamed a table, and no other table has taken its name since. */
     public boolean isRemoved(TableName table) {
         return removedTables.stream().anyMatch(table::matches);
     }
 
-    /** Whether all guards of another state exist here, enabled and with the same definitions. */
+    /** Whether every guard in {@code expected} also exists in this state, enabled and with the same definition. */
     public boolean includes(GuardState expected) {
         return expected.guards.stream()
                 .allMatch(wanted -> guards.stream()
@@ -79,7 +90,7 @@ public final class GuardState {
                                 && functionDefinition(guard).equals(expected.functionDefinition(wanted))));
     }
 
-    /** Returns the definition of the function that a guard calls, without layout. */
+    /** Returns the definition of the function that a guard calls, in lower case and without whitespace or quotes. */
     public Optional<String> functionDefinition(ScriptedGuard guard) {
         return function(guard).map(GuardFunction::definition);
     }
@@ -159,7 +170,10 @@ public final class GuardState {
         }
     }
 
-    /** Only PostgreSQL, whose triggers call functions, names the table in {@code DROP TRIGGER}. */
+    /**
+     * Builds the {@code DROP TRIGGER} statement for a trigger. Only PostgreSQL needs {@code ON table}; its triggers are
+     * recognised by the fact that they call a function.
+     */
     private static String drop(Definition trigger, String written) {
         Matcher names = NAMES.matcher(written);
         boolean found = names.find();

@@ -4,9 +4,9 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * A trigger as it is generated, or as it is read from a database.
+ * A guard's trigger, either as it would be generated or as it was read from a live database.
  *
- * @param name in lower case
+ * @param name the trigger's name, in lower case
  * @param event when it fires, such as {@code BEFORE DELETE}
  * @param condition {@code FOR EACH …}, with the {@code WHEN} clause if there is one
  * @param body the code that it runs
@@ -14,10 +14,13 @@ import java.util.regex.Pattern;
  */
 public record GuardTrigger(String name, String event, String condition, String body, boolean enabled) {
 
-    /** What PostgreSQL changes when it prints a condition: quotes, implicit casts and the case of row names. */
+    /**
+     * Matches the parts of a {@code WHEN} condition that PostgreSQL prints differently from how they were written:
+     * quotes, implicit casts, and {@code NEW.} and {@code OLD.} in lower case.
+     */
     private static final Pattern REPRINTED = Pattern.compile("\"|::text|::numeric|\\b(?:new|old)\\.");
 
-    /** An enabled trigger. */
+    /** Creates a trigger that is enabled. */
     public GuardTrigger(String name, String event, String condition, String body) {
         this(name, event, condition, body, true);
     }

@@ -1,8 +1,11 @@
 package dev.fencing.guard;
 
-/** The generations of guards that may be installed in a database. */
+/** The versions of the generated guards. A database may still have the guards of an earlier release. */
 public enum GuardVersion {
-    /** Fences jobs like the current guards, but refuses non-job writers. */
+    /**
+     * The guards of an earlier release. They check jobs as the current guards do, but make no exception for non-job
+     * writers.
+     */
     JOBS_ONLY,
     CURRENT
 }

@@ -17,15 +17,18 @@ import java.util.Optional;
  */
 public record GuardedTable(TableName name, String epoch, Optional<String> sequence, Order order, Spelling spelling) {
 
-    /** How an update may change a row's epoch. */
+    /** The rule that a table's guards enforce for the epoch column. */
     public enum Order {
-        /** Every write must increase it. */
+        /** An update must increase the epoch, or keep it and increase the sequence column if the table has one. */
         STRICT,
-        /** It may stay the same, because one claim may write a row again. */
+        /** An update may keep the epoch, because one claim may write a row more than once, but must not decrease it. */
         REENTRANT,
-        /** It counts claims and must not decrease. Writes may leave it unchanged, and rows may be deleted. */
+        /**
+         * For claim tables: the epoch counts claims and must not decrease. Updates may keep it, and rows may be
+         * deleted.
+         */
         COUNTER,
-        /** There is no epoch: every write needs a fenced transaction or a declared non-job writer. */
+        /** The table has no epoch column: every write needs a fenced transaction or a declared non-job writer. */
         TRANSACTION
     }
 
@@ -56,7 +59,7 @@ public record GuardedTable(TableName name, String epoch, Optional<String> sequen
         return new GuardedTable(table.name(), table.epochColumn(), Optional.empty(), Order.COUNTER, spelling);
     }
 
-    /** Returns the schema, in its declared case if it was quoted. */
+    /** Returns the table's schema, if it has one. A name that the user declared in quotes keeps its case. */
     public Optional<String> exactSchema() {
         return spelling.schema().or(name::schema);
     }
@@ -73,7 +76,7 @@ public record GuardedTable(TableName name, String epoch, Optional<String> sequen
         return sequence.map(spelling.sequenceColumn()::orElse);
     }
 
-    /** Returns the row events that are guarded. */
+    /** Returns the operations for which this table needs a row trigger. */
     List<RowEvent> events() {
         return switch (order) {
             case COUNTER -> List.of(RowEvent.UPDATE);
@@ -82,7 +85,7 @@ public record GuardedTable(TableName name, String epoch, Optional<String> sequen
         };
     }
 
-    /** Whether rows may only be removed by a session that presents its epoch. */
+    /** Whether this is a fenced table, as opposed to a table that is only a claim table. */
     boolean isFenced() {
         return order != Order.COUNTER;
     }

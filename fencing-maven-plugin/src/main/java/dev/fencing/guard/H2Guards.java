@@ -8,9 +8,9 @@ import java.util.regex.Pattern;
 /**
  * Guards for H2 2.0 and later.
  *
- * <p>An H2 trigger is a Java class. The migration holds its source, which the database compiles, so it needs a JDK (see
- * "CREATE TRIGGER" in the manual). Update triggers fire after the update, when no other trigger can change the row. A
- * session presents its epoch as {@code @fencing_epoch}.
+ * <p>An H2 trigger is a Java class. The migration contains its source, which H2 compiles, so H2 must run on a JDK (see
+ * "CREATE TRIGGER" in H2's manual). Update triggers fire after the update, when no other trigger can change the row.
+ * For writes that store no epoch, such as deletes, the session puts its epoch in {@code @fencing_epoch}.
  */
 final class H2Guards implements GuardDialect {
 
@@ -64,7 +64,10 @@ final class H2Guards implements GuardDialect {
             }
             """;
 
-    /** The condition under which an update with an equal epoch is refused for its sequence number. */
+    /**
+     * Java source for the trigger: true if an update does not increase the sequence column. An update that keeps the
+     * epoch is then refused.
+     */
     private static final String NOT_LATER =
             "now.getObject(\"{sequence}\") == null || old.getObject(\"{sequence}\") != null"
                     + " && now.getLong(\"{sequence}\") <= old.getLong(\"{sequence}\")";
@@ -80,7 +83,10 @@ final class H2Guards implements GuardDialect {
         return new GuardScript(install.toString(), TRIGGERS.undo(tables));
     }
 
-    /** The source is an ordinary string, because Liquibase splits a dollar-quoted one at its semicolons. */
+    /**
+     * Writes each trigger's Java source as a {@code '…'} string, because Liquibase would split a {@code $$…$$} string
+     * at its semicolons.
+     */
     @Override
     public String install(GuardedTable table, GuardVersion version) {
         return TRIGGERS.install(

@@ -8,14 +8,18 @@ import java.util.stream.Collectors;
  * Guards for MySQL 8.0 and later, and for MariaDB.
  *
  * <p>Update triggers fire after the update, when no other trigger can change the row. No trigger fires for
- * {@code TRUNCATE} or for a foreign key's cascade (see "Trigger Restrictions" in the manual). Nor can a trigger tell
- * whether a statement set an epoch to its existing value. A session presents its epoch as {@code @fencing_epoch}.
+ * {@code TRUNCATE} or for a foreign key's cascade (see "Trigger Restrictions" in MySQL's manual). A trigger also cannot
+ * tell an update that sets the epoch to its existing value from one that omits the column. For writes that store no
+ * epoch, such as deletes, the session puts its epoch in {@code @fencing_epoch}.
  */
 final class MySqlGuards implements GuardDialect {
 
     private static final RowTriggers TRIGGERS = new RowTriggers(64, MySqlGuards::quoted, MySqlGuards::quoted);
 
-    /** The limit of {@code MESSAGE_TEXT}. A longer message would raise a different error. */
+    /**
+     * The maximum length of {@code MESSAGE_TEXT} in {@code SIGNAL}. With a longer message, MySQL would raise its own
+     * error instead of the guard's.
+     */
     private static final int LONGEST_MESSAGE = 128;
 
     private static final Comparison.Syntax SYNTAX = new Comparison.Syntax(

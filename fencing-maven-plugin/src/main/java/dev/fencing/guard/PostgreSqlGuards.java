@@ -8,9 +8,10 @@ import java.util.Optional;
 /**
  * Guards for PostgreSQL 13 and later.
  *
- * <p>Each condition is in a trigger's {@code WHEN} clause, so an accepted write calls no function. Triggers fire in
- * name order (see "Overview of Trigger Behavior" in the manual), so the prefix {@code zz_} lets the guards see the
- * changes that other triggers make to the row. A session presents its epoch as {@code fencing.epoch}.
+ * <p>Each condition is in a trigger's {@code WHEN} clause, so that most accepted writes call no function. Triggers fire
+ * in name order (see "Overview of Trigger Behavior" in PostgreSQL's manual), so the prefix {@code zz_} lets the guards
+ * see the changes that other triggers make to the row. For writes that store no epoch, such as deletes, the session
+ * puts its epoch in the setting {@code fencing.epoch}.
  */
 final class PostgreSqlGuards implements GuardDialect {
 
@@ -27,7 +28,7 @@ final class PostgreSqlGuards implements GuardDialect {
             "current_setting('fencing.non_job', true) = 'on'",
             "NEW.%1$s IS DISTINCT FROM OLD.%1$s");
 
-    /** The trigger functions, each with the suffix of its name. */
+    /** The PL/pgSQL functions that the guard triggers call, each with the suffix of its name and its body. */
     private enum Routine {
         REFUSE("", """
                 BEGIN
@@ -97,7 +98,8 @@ final class PostgreSqlGuards implements GuardDialect {
                     message.of(event)));
         }
         if (table.order() == Order.REENTRANT) {
-            // An equal epoch is valid if the statement set it, but not if the statement omitted the column.
+            // An unchanged epoch is valid only if the UPDATE assigned the epoch column. The "_stored" trigger fires
+            // only in that case and sets a flag; "_unstored" fires next and refuses the row unless the flag is set.
             String same = when(comparison.sameEpoch());
             triggers.add(
                     new Trigger("_stored", "BEFORE UPDATE OF " + quoted(table.exactEpoch()), same, Routine.STORED, ""));
@@ -130,7 +132,7 @@ final class PostgreSqlGuards implements GuardDialect {
             sql.append("\nCREATE OR REPLACE FUNCTION " + function(table, routine)
                     + "() RETURNS trigger LANGUAGE plpgsql AS $guard$\n" + routine.body + "$guard$;\n");
         }
-        // Every name is dropped, because an earlier declaration of the table may have needed other triggers.
+        // Drop every possible guard trigger, because an earlier declaration of the table may have needed other ones.
         for (String suffix : SUFFIXES) {
             sql.append('\n').append(drop(table, suffix));
             triggers.stream()

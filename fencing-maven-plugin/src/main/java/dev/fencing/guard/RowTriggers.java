@@ -4,22 +4,23 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * Names and scripts for databases where a trigger's name is unique in its schema.
+ * Builds the guard names and scripts for MySQL and H2, where a trigger's name must be unique in its whole schema.
  *
- * @param longestName the maximum length of a name
- * @param exact writes a name that was declared in quotes
- * @param plain writes any other name
+ * @param longestName the maximum length of a trigger name
+ * @param exact converts a name that the user declared in quotes to SQL
+ * @param plain converts any other name to SQL
  */
 record RowTriggers(int longestName, UnaryOperator<String> exact, UnaryOperator<String> plain) {
 
     GuardTrigger trigger(GuardedTable table, RowEvent event, String body) {
-        // After an update, no other trigger can change the row any more.
+        // An update is checked in an AFTER trigger, when no other trigger can change the row any more.
         return new GuardTrigger(
                 name(table, event), (event == RowEvent.UPDATE ? "AFTER " : "BEFORE ") + event, "FOR EACH ROW", body);
     }
 
     /**
-     * Returns the statements that replace a table's guards, including those of an earlier declaration.
+     * Returns the statements that create a table's guards. They also drop its existing guards, including those that
+     * only an earlier declaration of the table needed.
      *
      * @param body formats a trigger's body for {@code CREATE TRIGGER}
      */

@@ -9,11 +9,11 @@ import java.util.Optional;
  *
  * @param table the table that it is on, after any renaming
  * @param name the trigger's name
- * @param definition its {@code CREATE TRIGGER}, without layout
+ * @param definition its {@code CREATE TRIGGER}, in lower case and without whitespace or quotes, for comparison
  * @param function the function that it calls, on PostgreSQL
  * @param drop a statement that drops it, without a delimiter
  * @param replacedBy the statement that created it, if it took the place of an earlier guard
- * @param lostBy the statement that dropped it, or that took its table away
+ * @param lostBy the statement that dropped it or its function, or that dropped or renamed its table
  * @param disabledBy the statement that disabled it
  */
 public record ScriptedGuard(
@@ -27,9 +27,9 @@ public record ScriptedGuard(
         Optional<Cause> disabledBy) {
 
     /**
-     * A statement that affects a guard.
+     * A statement that drops, disables or changes a guard.
      *
-     * @param action what it does to the guard, as a verb phrase
+     * @param action what it does to the guard, worded for a message, such as "drops the function of"
      */
     public record Cause(String path, Tokens at, String action) {}
 
@@ -43,7 +43,10 @@ public record ScriptedGuard(
         return table.matches(other.table) && name.name().equals(other.name.name());
     }
 
-    /** Keeps the first cause, which is the statement to correct. */
+    /**
+     * Returns this guard marked as removed by a statement. If it was already removed, the earlier statement is kept,
+     * because that is the one the user must correct.
+     */
     ScriptedGuard lost(Cause cause) {
         return new ScriptedGuard(
                 table, name, definition, function, drop, replacedBy, lostBy.or(() -> Optional.of(cause)), disabledBy);

@@ -1,6 +1,6 @@
 package dev.fencing.guard;
 
-/** Thrown for a dialect that has no guards. */
+/** Thrown when guards are requested for a dialect for which none can be generated. */
 public final class UnguardedDialectException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -14,7 +14,10 @@ final class DamagedText {
 
     private DamagedText() {}
 
-    /** Checks the encoding of a file that holds SQL, since a name that cannot be decoded may be a table's. */
+    /**
+     * Reports a NUL character, or undecodable bytes outside comments, in a file that holds SQL. Such bytes could be
+     * part of the name of a fenced table.
+     */
     static Optional<UnreadPart> encoding(TextFile file) {
         int zero = file.chars().indexOf('\0');
         if (zero >= 0) {
@@ -34,7 +37,9 @@ final class DamagedText {
         return Optional.empty();
     }
 
-    /** Returns the text from the first conflict marker to the last. */
+    /**
+     * Reports an unresolved merge conflict, if the file has one, as unread from the first conflict marker to the last.
+     */
     static Optional<UnreadPart> conflict(TextFile file, UnreadPart.Kind kind) {
         Chars text = file.chars();
         int start = text.startsWith("<<<<<<< ", 0) ? 0 : text.indexOf("\n<<<<<<< ", 0) + 1;
@@ -45,7 +50,7 @@ final class DamagedText {
         for (int next = text.indexOf("\n>>>>>>> ", start); next >= 0; next = text.indexOf("\n>>>>>>> ", next + 1)) {
             last = next;
         }
-        // The closing marker becomes part of the next statement.
+        // The closing >>>>>>> line would be parsed as part of the next statement, so that statement is unread too.
         int end = last < start ? -1 : text.indexOf(';', last);
         return Optional.of(new Region(
                         file,

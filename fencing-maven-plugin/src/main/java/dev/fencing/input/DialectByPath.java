@@ -34,7 +34,7 @@ public final class DialectByPath implements DialectChoice {
 
     @Override
     public Dialect of(String path, SqlText text) {
-        // The last database name in the path is the nearest to the file.
+        // Keep the last database name in the path, because it is the nearest to the file.
         String nearest = "";
         Matcher words = WORD.matcher(path.toLowerCase(Locale.ROOT));
         while (words.find()) {

@@ -26,19 +26,19 @@ enum FileKind {
     CHANGELOG,
     /** A Flyway migration or a plain script. */
     SQL,
-    /** A shell script, which may pass SQL to a client. */
+    /** A shell script, which may pass SQL to a database client such as psql. */
     SHELL,
     /** YAML that runs programs: Kubernetes, Compose or a CI workflow. */
     DEPLOYMENT,
     /** A MyBatis or iBATIS mapper. */
     MAPPER,
-    /** A file that maps classes to tables, and may hold SQL that the provider runs. */
+    /** A JPA or Hibernate XML mapping. It maps classes to tables, and may hold SQL that the ORM runs. */
     MAPPING,
-    /** Named values that a program looks up, some of which may be SQL. */
+    /** A properties, YAML, JSON, XML or StringTemplate file whose values may be SQL that a program looks up by name. */
     VALUES,
-    /** A script, such as Python, of which only the strings are analysed. */
+    /** A Python, Ruby or Perl script. Only its string literals are analysed. */
     SCRIPT_CODE,
-    /** JVM code other than Java, of which only the strings are analysed. */
+    /** Kotlin, Groovy, Scala or Clojure code. Only its string literals are analysed. */
     JVM_CODE,
     /** A file that runs no SQL. */
     OTHER;
@@ -61,7 +61,7 @@ enum FileKind {
             entry("makefile", SHELL),
             entry("dockerfile", SHELL));
 
-    /** Documentation, translations, data and leftovers, which may quote SQL and never run it. */
+    /** The extensions of documentation, translations, data and backup files, which may quote SQL but never run it. */
     private static final Set<String> INERT = Set.of("""
     md txt adoc rst html htm css map csv tsv lock log svg pdf puml iml po pot xlf xliff bak orig disabled
     xsd sarif license readme notice changelog""".split("\\s"));
@@ -80,7 +80,7 @@ enum FileKind {
     private static final Pattern DEPLOYMENT_KEY = Pattern.compile(
             "(?m)^(?:apiVersion|- hosts|[ \\t-]*+(?:script|run|command|args|entrypoint|shell))[ \\t]*+:");
 
-    /** Whether there is a reader for a file. */
+    /** Whether a file is in a format that can be analysed, judging by its name or its {@code #!} line. */
     static boolean isSupported(Path file) {
         String name = String.valueOf(file.getFileName());
         String extension = extension(name);
@@ -91,15 +91,15 @@ enum FileKind {
                         && SHEBANG.matcher(head(file).orElse("")).lookingAt());
     }
 
-    /** Whether a file without a reader is known to run no SQL. */
+    /** Whether a file in an unsupported format is known to run no SQL, as documentation and binary files are. */
     static boolean isInert(Path file) {
         if (extension(String.valueOf(file.getFileName())).equals("txt")) {
-            // Notes may quote SQL, but do not start with it.
+            // A .txt file that starts with SQL may be a script. Notes may quote SQL, but do not start with it.
             return head(file)
                     .filter(head -> !STARTS_WITH_SQL.matcher(head).lookingAt())
                     .isPresent();
         }
-        // Text in UTF-16 contains zero bytes too, after a byte order mark.
+        // A zero byte marks a binary file, unless the file starts with a UTF-16 byte order mark.
         return INERT.contains(extension(String.valueOf(file.getFileName())))
                 || !Files.exists(file)
                 || head(file)
@@ -107,7 +107,9 @@ enum FileKind {
                         .isPresent();
     }
 
-    /** Returns the first bytes, or empty if they cannot be read, which loading the file then reports. */
+    /**
+     * Returns the start of a file, or empty if it cannot be read. The error is reported later, when the file is loaded.
+     */
     private static Optional<String> head(Path file) {
         try (InputStream bytes = Files.newInputStream(file)) {
             return Optional.of(new String(bytes.readNBytes(HEAD_BYTES), StandardCharsets.ISO_8859_1));
@@ -116,7 +118,10 @@ enum FileKind {
         }
     }
 
-    /** Returns the kind of a supported file, or of one that is to be read as SQL whatever its name. */
+    /**
+     * Returns the kind of a file. A file in no other known format counts as SQL, so callers pass only supported files
+     * and files that must be read as SQL whatever their name.
+     */
     static FileKind of(TextFile file) {
         String extension = extension(file.name());
         FileKind code = CODE.get(extension);
@@ -151,7 +156,9 @@ enum FileKind {
                 .orElse(other);
     }
 
-    /** Returns the local name of the root element, skipping comments, instructions and the document type. */
+    /**
+     * Returns the local name of an XML file's root element, skipping comments, processing instructions and the DOCTYPE.
+     */
     private static Optional<String> rootElement(Chars text) {
         int at = 0;
         while (true) {

@@ -44,13 +44,19 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the files of a project, passes each to the reader for its format, and accounts for the rest. */
+/**
+ * Finds the files of a project and passes each to the reader for its format. Any other file is recorded as excluded or
+ * unread.
+ */
 public final class InputReader {
 
-    /** The reason for skipping a file that was read and cannot hold a write. */
+    /** The reason that reports give for skipping a file without a keyword such as {@code UPDATE} or {@code DELETE}. */
     public static final String NO_WRITE_VERB = "contains no write verb";
 
-    /** How a file was found, from the least explicit way to the most. */
+    /**
+     * How a file was found, from least to most explicit: by the default search, in a folder that the user or a
+     * migration tool's configuration names, or by its own name.
+     */
     private enum Origin {
         DISCOVERED,
         IN_NAMED_FOLDER,
@@ -63,7 +69,7 @@ public final class InputReader {
     private final Map<FileKind, List<TextFile>> files = new EnumMap<>(FileKind.class);
     private final List<Path> unsupported = new ArrayList<>();
 
-    /** The files that are known to hold SQL for the database. */
+    /** The paths of the files that are known to hold SQL that the database runs, such as migrations and mappers. */
     private final Set<String> executed = new HashSet<>();
 
     private InputReader(InputLedger ledger, DialectChoice dialects) {
@@ -71,17 +77,17 @@ public final class InputReader {
         this.dialects = dialects;
     }
 
-    /** Reads some locations outside a project. */
+    /** Reads only the given files and folders, without the resources and settings of a Maven project. */
     public static Inputs read(List<Location> locations, Path root, Charset encoding, DialectChoice dialects) {
         return read(locations, Project.none(root), root, encoding, dialects);
     }
 
     /**
-     * Reads some locations, the project's resources, and whatever its configuration refers to. A file that cannot be
-     * read is part of the result, never an exception.
+     * Reads the given files and folders, the project's resources, and the files that its configuration refers to. A
+     * file that cannot be read is listed in {@link Inputs#unread()} and causes no exception.
      *
      * @param root the folder that reported paths are relative to
-     * @param encoding of files that declare none
+     * @param encoding the encoding of files that declare none
      */
     public static Inputs read(
             List<Location> locations, Project project, Path root, Charset encoding, DialectChoice dialects) {
@@ -213,7 +219,10 @@ public final class InputReader {
         });
     }
 
-    /** Returns the SQL that is in no history, including the files that any SQL or shell script runs. */
+    /**
+     * Returns the SQL that is not part of a Flyway or Liquibase migration: plain SQL files, SQL inside other scripts,
+     * and the files that commands such as psql's {@code \i} or {@code psql -f} run.
+     */
     private List<SqlSource> scripts(List<List<Step>> histories, FlywayReader flyway) {
         Deque<SqlSource> pending = new ArrayDeque<>();
         histories.stream()
@@ -249,14 +258,17 @@ public final class InputReader {
         return scripts;
     }
 
-    /** Runs last, because a changelog or Flyway's configuration may give a file another encoding. */
+    /**
+     * Reports undecodable bytes and merge conflict markers. This must run after all readers, because a Liquibase
+     * changelog or Flyway's configuration may specify another encoding for a file.
+     */
     private void checkForDamage(Set<String> corrupt) {
         for (TextFile file : ledger.analysedFiles()) {
             boolean isSql = executed.contains(file.path());
             if (isSql) {
                 DamagedText.encoding(file).ifPresent(ledger::unread);
             }
-            // A parser that failed on the markers has reported them already.
+            // Skip files that failed to parse: they are already reported, and conflict markers may be the cause.
             if (!corrupt.contains(file.path()) && !file.extension().equals("java")) {
                 DamagedText.conflict(file, isSql ? UnreadPart.Kind.EXECUTED : UnreadPart.Kind.UNKNOWN)
                         .ifPresent(ledger::unread);

@@ -15,10 +15,10 @@ import java.util.Set;
  * Everything that one check reads, grouped by how it is run.
  *
  * @param histories sequences of migrations, each in execution order
- * @param scripts SQL without an order
+ * @param scripts SQL outside migrations, whose execution order is unknown
  * @param statements the statements of MyBatis mappers and ORM mapping files
  * @param entityWrites the JPQL and HQL writes of ORM mapping files
- * @param lookedUp statements that a program looks up by name
+ * @param lookedUp statements in files such as {@code .properties}, and in the strings of non-Java JVM code
  * @param mapped the classes that ORM mapping files map
  * @param mappers the paths of the parsed MyBatis mappers and ORM mapping files
  * @param sources Java files
@@ -26,7 +26,7 @@ import java.util.Set;
  * @param excluded the files and parts that were skipped on purpose, each with the reason
  * @param unread the files and parts that could not be analysed
  * @param texts the text of each loaded file by its path
- * @param tools how the migrations are organised
+ * @param tools where the Flyway and Liquibase migrations are kept
  */
 public record Inputs(
         List<List<Step>> histories,
@@ -67,7 +67,7 @@ public record Inputs(
                 .toList();
     }
 
-    /** Returns these inputs without the scripts in some files. */
+    /** Returns a copy whose {@link #scripts()} omit those from the files with these paths. */
     public Inputs withoutScripts(Set<String> paths) {
         return new Inputs(
                 histories,

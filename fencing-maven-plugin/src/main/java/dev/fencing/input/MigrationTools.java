@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How a module's migrations are organised, for a goal that adds one.
+ * Where a module keeps its Flyway and Liquibase migrations. Maven goals that generate a migration use this to place it.
  *
  * @param leaseTable the setting {@code fencing.runtime.lease-table}
  */

@@ -11,12 +11,15 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Gives a status to the files that no reader understands, or understands only in part. */
+/** Records files whose format cannot be analysed, or only in part, as either excluded or unread. */
 final class UnsupportedFiles {
 
     private static final Set<String> SCRIPT_LANGUAGES = Set.of("ps1", "bat", "cmd", "php", "lua", "vbs");
 
-    /** Most such files are front-end code, so their folder alone does not make them database scripts. */
+    /**
+     * JavaScript and TypeScript. Most such files are front-end code, so being in a configured folder is not enough to
+     * treat one as a database script.
+     */
     private static final Set<String> JAVASCRIPT = Set.of("js", "mjs", "cjs", "ts");
 
     private static final Pattern COMPRESSED_SQL = Pattern.compile("(?i).*\\.sql\\.(?:gz|zip|bz2|xz|zst)");
@@ -24,7 +27,10 @@ final class UnsupportedFiles {
             Pattern.compile("(?i)\\b(?:psql|mysql|mariadb|sqlcmd|sqlplus)(?:\\.exe)?[ \\t]++[-$%<]"
                     + "|\\b(?:knex|sequelize|typeorm|prisma)\\b|(?:require\\(|from )['\"](?:pg|mysql2?|mssql)\\b");
 
-    /** A call that writes through an ORM or query builder, which leaves no SQL in a string. */
+    /**
+     * Matches a call such as {@code repository.save(order)}, which writes through an ORM or query builder without an
+     * SQL string.
+     */
     private static final Pattern LIBRARY_WRITE =
             Pattern.compile("\\.(?:save|persist|merge|remove|delete|update|insert|upsert)\\w*+\\s*+[({](?!\\s*+[\"'])");
 
@@ -36,14 +42,14 @@ final class UnsupportedFiles {
 
     private UnsupportedFiles() {}
 
-    /** Whether a file is a script in a language that is not read. */
+    /** Whether a file is a script in a language that is not analysed, such as PowerShell or JavaScript. */
     static boolean isScript(Path path) {
         String extension = TextFile.extension(String.valueOf(path.getFileName()));
         return SCRIPT_LANGUAGES.contains(extension) || JAVASCRIPT.contains(extension);
     }
 
     /**
-     * Records a file that no reader took.
+     * Records a file in an unsupported format: as unread if it may write to the database, and otherwise as excluded.
      *
      * @param inNamedLocation whether the user or a migration tool's configuration names its folder
      */
@@ -77,13 +83,18 @@ final class UnsupportedFiles {
         }
     }
 
-    /** A script beside a build file, such as {@code mvnw.cmd}, is reported only for its content. */
+    /**
+     * Whether a script is next to a build file, as {@code mvnw.cmd} is. Such a script is not assumed to run SQL just
+     * because its folder is scanned.
+     */
     private static boolean isBuildScript(Path path) {
         return Stream.of("pom.xml", "build.gradle", "build.gradle.kts")
                 .anyMatch(name -> Files.exists(path.resolveSibling(name)));
     }
 
-    /** Records the code around the strings of a Kotlin, Groovy, Scala or Clojure file. */
+    /**
+     * Records a Kotlin, Groovy, Scala or Clojure file as partly unread, because only its string literals are analysed.
+     */
     static void recordCode(TextFile file, InputLedger ledger) {
         boolean writes = LIBRARY.matcher(file.chars()).find()
                 && LIBRARY_WRITE.matcher(file.chars()).find();

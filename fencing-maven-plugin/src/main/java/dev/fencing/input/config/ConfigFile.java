@@ -19,7 +19,10 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Parses a properties, YAML or TOML file into flat documents with dotted keys. Lists become comma-separated values. */
+/**
+ * Parses a properties, YAML or TOML file into maps from dotted keys, such as {@code spring.flyway.locations}, to
+ * values. There is one map for each document in the file. Lists become comma-separated values.
+ */
 final class ConfigFile {
 
     private static final Pattern DOCUMENT_SEPARATOR = Pattern.compile("(?m)^(?=[#!]---\\s*$)");

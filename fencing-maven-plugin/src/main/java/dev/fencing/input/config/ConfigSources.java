@@ -20,7 +20,10 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Collects the documents that may configure Flyway or Liquibase in a project. */
+/**
+ * Collects a project's settings for Flyway and Liquibase from Spring Boot's configuration, the tools' own files and the
+ * POM. Each file, YAML document or plugin configuration gives one map of settings, called a document.
+ */
 public final class ConfigSources {
 
     private static final Pattern NAME = Pattern.compile(
@@ -39,7 +42,10 @@ public final class ConfigSources {
         this.ledger = ledger;
     }
 
-    /** Returns the documents, those with defaults before those of profiles. */
+    /**
+     * Returns one map of settings for each configuration document. Default files such as {@code application.yml} come
+     * before profile files such as {@code application-prod.yml}.
+     */
     public static List<Map<String, Setting>> read(Collection<Path> discovered, InputLedger ledger) {
         ConfigSources sources = new ConfigSources(ledger);
         Stream.concat(discovered.stream(), Stream.of("", "conf", "config").flatMap(sources::filesIn))
@@ -67,7 +73,11 @@ public final class ConfigSources {
         }
     }
 
-    /** @param ofLiquibase whether the keys may omit the prefix {@code liquibase.} */
+    /**
+     * Reads the settings in a configuration file, unless it was read before.
+     *
+     * @param ofLiquibase whether it is Liquibase's own file, whose keys may omit the prefix {@code liquibase.}
+     */
     private void add(Path path, boolean ofLiquibase) {
         if (!seen.add(path)) {
             return;
@@ -103,7 +113,8 @@ public final class ConfigSources {
     }
 
     /**
-     * A file that is absent is not reported: such files usually hold credentials and are kept out of version control.
+     * Reads the files that settings such as {@code spring.config.import} name. A missing file causes no finding: such
+     * files usually hold credentials and are kept out of version control.
      */
     private void addImports(Map<String, Setting> document) {
         IncludedFiles files = new IncludedFiles(ledger, List.of());
@@ -121,7 +132,10 @@ public final class ConfigSources {
         }
     }
 
-    /** Replaces references to other properties, unless profiles disagree about their value. */
+    /**
+     * Returns the settings with each {@code ${name}} replaced by that property's value. A reference is left as it is if
+     * the property is undefined or has different values in different profiles.
+     */
     private List<Map<String, Setting>> resolved() {
         Map<String, Set<String>> values = new HashMap<>();
         documents.forEach(document -> document.forEach((key, setting) ->

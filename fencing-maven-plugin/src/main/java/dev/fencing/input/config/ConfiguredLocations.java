@@ -12,12 +12,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Finds the files in the locations that a setting lists, and reports the locations that do not exist. */
+/**
+ * Finds the files in the locations that a setting such as {@code flyway.locations} lists, and reports the locations
+ * that do not exist.
+ */
 public final class ConfiguredLocations {
 
     private ConfiguredLocations() {}
 
-    /** Returns the scripts that Spring Boot runs at startup. */
+    /** Returns the SQL scripts that Spring Boot runs at startup, as listed in the {@code spring.sql.init} settings. */
     public static List<Path> initScripts(List<Map<String, Setting>> documents, InputLedger ledger) {
         return Settings.of("sql.init", ledger.project().exists() ? documents : List.of()).stream()
                 .flatMap(settings ->
@@ -26,7 +29,10 @@ public final class ConfiguredLocations {
                 .toList();
     }
 
-    /** Returns the files. Wildcards are followed, and Spring Boot's {@code {vendor}} matches every database. */
+    /**
+     * Returns the files in the locations that a setting lists. Wildcards are expanded, and Spring Boot's
+     * {@code {vendor}} placeholder is treated as {@code *}, so that it matches the folder of every database.
+     */
     public static List<Path> files(Setting setting, InputLedger ledger) {
         List<Path> files = new ArrayList<>();
         List<String> missing = new ArrayList<>();
@@ -49,12 +55,15 @@ public final class ConfiguredLocations {
         return files;
     }
 
-    /** Returns the existing files and folders that a location refers to, up to its first wildcard. */
+    /**
+     * Returns the existing files and folders that a location refers to, ignoring the part from its first wildcard on:
+     * {@code classpath:db/{vendor}} gives the folder {@code db}.
+     */
     public static List<Path> folders(String location, InputLedger ledger) {
         IncludedFiles resolver = new IncludedFiles(ledger, ledger.project().sourceRoots());
         String base = base(location);
         List<Path> found = resolver.configured(base);
-        // A class path location may be written as a package name.
+        // A class path location may be written as a package name: db.migration for db/migration.
         return found.isEmpty() && !base.contains("/") ? resolver.configured(base.replace('.', '/')) : found;
     }
 

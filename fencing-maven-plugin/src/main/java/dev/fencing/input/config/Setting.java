@@ -7,10 +7,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A configured value.
+ * The value of one setting in a configuration file or POM.
  *
- * @param origin where it is set, for findings about it
- * @param inherited whether a parent POM sets it for all modules, so that the files it names may be in just one of them
+ * @param origin the line that sets it, where findings about it are reported
+ * @param inherited whether a parent POM sets it for all modules, so that the files it names may exist in only one
+ *     module
  */
 public record Setting(String value, Region origin, boolean inherited) {
 
@@ -20,7 +21,10 @@ public record Setting(String value, Region origin, boolean inherited) {
         return new Setting(other, origin, inherited);
     }
 
-    /** Records that something this setting names does not exist. */
+    /**
+     * Records that a file or folder that this setting names does not exist. That is reported as unread input, unless a
+     * parent POM sets the value for all modules.
+     */
     public void recordMissing(String what, InputLedger ledger) {
         if (inherited) {
             ledger.exclude(origin.file().path() + "::" + value, "configured for all modules, and not in this one");
@@ -29,12 +33,14 @@ public record Setting(String value, Region origin, boolean inherited) {
         }
     }
 
-    /** Whether the value is the same wherever the application runs. */
+    /** Whether the value has no unresolved placeholder, such as {@code ${DB_SCHEMA}} or {@code @schema@}. */
     public boolean isFixed() {
         return !value.contains("${") && !value.matches("@[\\w.-]+@");
     }
 
-    /** Returns the value, with the defaults of any environment variables in it. */
+    /**
+     * Returns the value with each placeholder that has a default replaced by it: {@code ${DIR:db}} becomes {@code db}.
+     */
     public String withDefaults() {
         return WITH_DEFAULT.matcher(value).replaceAll("$1").strip();
     }

@@ -9,7 +9,9 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** One way in which a migration tool is configured: a Spring profile, a plugin execution or a configuration file. */
+/**
+ * One configuration of a migration tool, taken from a Spring profile, a Maven plugin execution or a configuration file.
+ */
 public final class Settings {
 
     private static final Pattern PLACEHOLDER =
@@ -21,10 +23,11 @@ public final class Settings {
     private Settings() {}
 
     /**
-     * Returns one configuration for each document that sets something for a tool, and at least one. What a document
-     * leaves open is taken from the first document that sets it, as a profile inherits from the defaults.
+     * Returns one configuration for each document that has settings for a tool, or a single empty one if none has. A
+     * setting that a document lacks is taken from the first document that has it, as a Spring profile inherits from
+     * {@code application.properties}.
      *
-     * @param tool the prefix of its keys, such as {@code flyway}
+     * @param tool the prefix of the tool's keys, such as {@code flyway}
      */
     public static List<Settings> of(String tool, List<Map<String, Setting>> documents) {
         Pattern prefix = Pattern.compile("(?:spring\\.)?" + tool + "\\.(?:command\\.)?(.+)");

@@ -23,7 +23,10 @@ public final class FileTree extends SimpleFileVisitor<Path> {
 
     private static final Set<String> TOOL_FOLDERS = Set.of(".git", ".hg", ".svn", ".gradle", "node_modules");
 
-    /** The output folder of each build tool, with the files beside it that identify the tool. */
+    /**
+     * Maps the name of a build output folder to the build files that identify it: {@code target} is output only if it
+     * is next to a {@code pom.xml}.
+     */
     private static final Map<String, List<String>> BUILD_OUTPUT =
             Map.of("target", List.of("pom.xml"), "build", List.of("build.gradle", "build.gradle.kts"));
 
@@ -38,7 +41,7 @@ public final class FileTree extends SimpleFileVisitor<Path> {
         this.ledger = ledger;
     }
 
-    /** Returns the files of a location, broken links included, and records the folders that are skipped. */
+    /** Returns the files at or below a location, including broken links. Skipped folders are recorded in the ledger. */
     public static List<Path> of(Location start, InputLedger ledger) {
         FileTree tree = new FileTree(start, ledger);
         try {
@@ -84,14 +87,14 @@ public final class FileTree extends SimpleFileVisitor<Path> {
 
     @Override
     public FileVisitResult visitFileFailed(Path file, IOException why) {
-        // A link to a folder that is being listed adds no files.
+        // A symbolic link back to a parent folder is no error: that folder's files are being listed anyway.
         if (!(why instanceof FileSystemLoopException)) {
             ledger.inaccessible(file, reason(why));
         }
         return FileVisitResult.CONTINUE;
     }
 
-    /** Returns the cause of a failure in a few words. */
+    /** Describes an I/O error in a few words, for use in a message. */
     public static String reason(IOException why) {
         if (why instanceof AccessDeniedException) {
             return "access is denied";

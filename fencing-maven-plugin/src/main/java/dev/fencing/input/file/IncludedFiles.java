@@ -19,14 +19,21 @@ public final class IncludedFiles {
     private final Project project;
     private final List<Path> searchPath;
 
-    /** Creates a resolver that searches some folders before the class path. */
+    /**
+     * Creates a resolver.
+     *
+     * @param searchPath the folders to search before the class path, such as Liquibase's {@code searchPath}
+     */
     public IncludedFiles(InputLedger ledger, List<Path> searchPath) {
         this.ledger = ledger;
         this.project = ledger.project();
         this.searchPath = List.copyOf(searchPath);
     }
 
-    /** Returns the existing files and folders for a configured location, with or without a scheme. */
+    /**
+     * Returns the existing files and folders that a configured location refers to. The location may start with
+     * {@code classpath:}, {@code file:} or {@code filesystem:}.
+     */
     public List<Path> configured(String location) {
         String path = FILE.matcher(CLASSPATH.matcher(location.strip()).replaceFirst(""))
                 .replaceFirst("")
@@ -52,7 +59,11 @@ public final class IncludedFiles {
         return others.isEmpty() ? inProject(resource) : others;
     }
 
-    /** Returns the existing files and folders for a reference in a changelog. */
+    /**
+     * Returns the existing files and folders that a path in a changelog or mapping file refers to.
+     *
+     * @param relative whether the path is relative to the folder of {@code from}
+     */
     public List<Path> referenced(TextFile from, String path, boolean relative) {
         if (path.isBlank()) {
             return List.of();
@@ -64,7 +75,10 @@ public final class IncludedFiles {
         return found.isEmpty() ? near(from, path).stream().toList() : found;
     }
 
-    /** Searches the folder of a file and then its parents, since the working directory or search path is unknown. */
+    /**
+     * Resolves a path against the folder of {@code from}, and then against each parent folder up to the project root.
+     * The real working directory or search path is not known at build time.
+     */
     public Optional<Path> near(TextFile from, String path) {
         for (Path folder = from.file().getParent(); folder != null; folder = folder.getParent()) {
             Optional<Path> found = existing(folder, bare(path)).findFirst();
@@ -75,7 +89,10 @@ public final class IncludedFiles {
         return Optional.empty();
     }
 
-    /** A path into the build output is resolved to its source, so that results do not depend on an earlier build. */
+    /**
+     * Resolves a file system path against the module's folder or the project root. A path into {@code target/classes}
+     * is resolved to the resource that is copied there, so that results do not depend on an earlier build.
+     */
     private List<Path> inProject(String path) {
         String output = "target/classes";
         if (path.contains(output)) {

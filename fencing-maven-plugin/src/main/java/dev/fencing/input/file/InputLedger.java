@@ -23,7 +23,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Loads files, and records the status of every file and every skipped part: analysed, excluded or unread. */
+/**
+ * Loads files, and records what happened to each file or part of one: it was analysed, excluded (skipped on purpose) or
+ * unread (it could not be analysed).
+ */
 public final class InputLedger {
 
     private final Path root;
@@ -35,10 +38,10 @@ public final class InputLedger {
     private final Map<String, UnreadPart> unread = new LinkedHashMap<>();
 
     /**
-     * Starts an empty ledger.
+     * Creates an empty ledger.
      *
      * @param root the folder that reported paths are relative to
-     * @param encoding of files that declare none
+     * @param encoding the encoding of files that declare none
      */
     public InputLedger(Path root, Charset encoding, Project project) {
         this.root = root.toAbsolutePath().normalize();
@@ -46,7 +49,10 @@ public final class InputLedger {
         this.project = project;
     }
 
-    /** Returns an empty ledger for files that are only consulted. */
+    /**
+     * Returns a new, empty ledger with the same settings, for reading files that must not appear in this check's
+     * report.
+     */
     public InputLedger separate() {
         return new InputLedger(root, encoding, project);
     }
@@ -59,17 +65,17 @@ public final class InputLedger {
         return project;
     }
 
-    /** Returns the name of a file in reports. */
+    /** Returns the path under which reports show a file, relative to the root folder. */
     public String path(Path file) {
         return ReportPath.of(root, file);
     }
 
-    /** Loads a file once. If that fails, records it as unread and returns empty. */
+    /** Loads a file, or returns it from the cache. If it cannot be loaded, records it as unread and returns empty. */
     public Optional<TextFile> load(Path file) {
         return Optional.ofNullable(loaded.get(path(file))).or(() -> decode(file, encoding));
     }
 
-    /** The same, in the encoding that a migration tool was configured with, if any. */
+    /** Like {@link #load(Path)}, but uses the encoding that Flyway or Liquibase is configured with, if one is given. */
     public Optional<TextFile> load(Path file, Optional<String> declared) {
         if (declared.isEmpty()) {
             return load(file);
@@ -96,7 +102,7 @@ public final class InputLedger {
         }
     }
 
-    /** Records that a reader has taken a file. The reader records the parts that it skips. */
+    /** Records a file as analysed. The caller must separately record any part of the file that it skips. */
     public void analysed(TextFile file) {
         analysed.put(file.path(), file);
         loaded.put(file.path(), file);
@@ -111,14 +117,17 @@ public final class InputLedger {
         excluded.put(name, reason);
     }
 
-    /** Frees the text of a file that no finding refers to. */
+    /** Drops a file's text from the cache to save memory. An analysed file is kept, because findings may quote it. */
     public void release(TextFile file) {
         if (!isAnalysed(file.path())) {
             loaded.remove(file.path());
         }
     }
 
-    /** Records an unread part, once per position. */
+    /**
+     * Records a part of a file that could not be analysed. Of two parts that start at the same position, the one whose
+     * kind is declared later in {@link UnreadPart.Kind} is kept.
+     */
     public void unread(UnreadPart part) {
         unread.merge(
                 part.start() + " " + part.path(),
@@ -126,7 +135,7 @@ public final class InputLedger {
                 (first, second) -> second.kind().compareTo(first.kind()) > 0 ? second : first);
     }
 
-    /** Records a changelog or mapper with a syntax error. */
+    /** Records that a Liquibase changelog or XML mapper cannot be analysed because of a syntax error. */
     public void corrupt(TextFile file, SyntaxException error) {
         unread(new Region(file, error.offset(), error.offset(), Region.of(file).comments())
                 .unread(
@@ -135,7 +144,9 @@ public final class InputLedger {
                         "Correct the syntax."));
     }
 
-    /** Records that a file that may hold SQL was not parsed from some position on. */
+    /**
+     * Records a file that may hold SQL as unread from the offset {@code from} to its end, because of a syntax error.
+     */
     public void unparsed(TextFile file, int from, SyntaxException error) {
         unread(new Region(
                         file,
@@ -158,7 +169,10 @@ public final class InputLedger {
                 "Make it readable, or move it out of the scanned folders.");
     }
 
-    /** Records a file that is not loaded. Its size and a checksum of its start identify its content. */
+    /**
+     * Records a file as unread without loading its text. Its size and a checksum of its first megabyte stand in for the
+     * text, so that a baseline entry stops matching when they change.
+     */
     public void unopened(Path file, UnreadPart.Kind kind, String reason, String remedy) {
         String content;
         try (InputStream bytes = Files.newInputStream(file)) {
@@ -169,12 +183,12 @@ public final class InputLedger {
         unread(new UnreadPart(kind, path(file), 0, 0, content, SqlText.of(""), reason, remedy));
     }
 
-    /** Parses a changelog or mapper in XML, and records what of it cannot be read. */
+    /** Parses an XML changelog or mapper. Syntax errors and entities that cannot be expanded are recorded as unread. */
     public Optional<XmlNode.Element> xml(TextFile file) {
         return xml(file, XmlEntities.expand(file.text()));
     }
 
-    /** The same for a given text of the file. */
+    /** Like {@link #xml(TextFile)}, but parses {@code text}, so that the caller decides which entities are expanded. */
     public Optional<XmlNode.Element> xml(TextFile file, SqlText text) {
         try {
             XmlNode.Element element = XmlFile.read(text);
@@ -205,7 +219,10 @@ public final class InputLedger {
         return List.copyOf(unread.values());
     }
 
-    /** Returns the reason for each exclusion. A file that one location excludes and another reads is not listed. */
+    /**
+     * Returns the reason for each excluded file or part. A file that was excluded in one place, but analysed or
+     * recorded as unread in another, is not listed.
+     */
     public Map<String, String> exclusions() {
         Map<String, String> remaining = new TreeMap<>(excluded);
         remaining.keySet().removeAll(analysed.keySet());

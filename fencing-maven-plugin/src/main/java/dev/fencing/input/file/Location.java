@@ -5,6 +5,6 @@ import java.nio.file.Path;
 /**
  * A file or folder to read.
  *
- * @param named whether the user named it, so that its files are read whatever their extension
+ * @param named true if the user or a configuration names it; false if it is searched by default
  */
 public record Location(Path path, boolean named) {}

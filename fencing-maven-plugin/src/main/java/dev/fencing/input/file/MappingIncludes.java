@@ -9,14 +9,17 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** Includes the fragments that a Hibernate mapping declares as {@code classpath://} entities. */
+/**
+ * Expands the external XML entities by which a Hibernate mapping includes other files, such as {@code <!ENTITY audit
+ * SYSTEM "classpath://audit.xml">}.
+ */
 public final class MappingIncludes {
-    /** The only scheme that Hibernate resolves itself. */
+    /** The only URL scheme for external entities that Hibernate resolves itself. */
     private static final String SCHEME = "classpath://";
 
     private MappingIncludes() {}
 
-    /** Returns the mapping with its entities expanded. A fragment outside the project is not opened. */
+    /** Returns the mapping's text with its entities expanded. An included file outside the project is not opened. */
     public static SqlText expand(TextFile mapping, InputLedger ledger) {
         return XmlEntities.expand(mapping.text(), location -> fragment(mapping, location, ledger));
     }

@@ -33,17 +33,24 @@ public record Project(
         plugins = List.copyOf(plugins);
     }
 
-    /** A folder without a build, in which only the locations that the user names are read. */
+    /**
+     * Returns a project for a folder without a Maven build, so that only the locations that the user names are read.
+     */
     public static Project none(Path folder) {
         return new Project(folder.toAbsolutePath().normalize(), List.of(), List.of(), List.of(), Map.of(), List.of());
     }
 
-    /** Whether there is a build; every Maven project has a resource directory. */
+    /**
+     * Whether this is a real Maven module, as opposed to {@link #none}. Every Maven module has a resource directory.
+     */
     public boolean exists() {
         return !resources.isEmpty();
     }
 
-    /** Applies resource filtering to text that was taken from a file. */
+    /**
+     * Replaces tokens such as {@code @name@} with the build's properties, if Maven filters the file that the text is
+     * from.
+     */
     public SqlText filter(Path file, SqlText text) {
         for (ResourceDirectory directory : resources) {
             if (directory.tokens().isPresent() && directory.contains(file)) {

@@ -6,18 +6,21 @@ import dev.fencing.rule.check.UnreadPart;
 import dev.fencing.sql.SqlText;
 
 /**
- * A part of a file.
+ * A range of characters in a file.
  *
- * @param comments the comments before it, in SQL syntax
+ * @param comments the comments that may hold an allowance for this range, converted to SQL comments
  */
 public record Region(TextFile file, int start, int end, SqlText comments) {
 
-    /** The whole file, with the allowances at its top. */
+    /** Returns a region for the whole file, with any {@code fencing:allow-file} comments at the top of the file. */
     public static Region of(TextFile file) {
         return new Region(file, 0, file.chars().length(), LineComments.header(file.chars()));
     }
 
-    /** From a position to the end of its line, with the comment lines above it and the allowances for the file. */
+    /**
+     * Returns the region from {@code start} to the end of its line, with the comment lines directly above it and the
+     * file's {@code fencing:allow-file} comments.
+     */
     public static Region line(TextFile file, int start, String commentMark) {
         int end = file.chars().indexOf('\n', start);
         return new Region(
@@ -30,18 +33,20 @@ public record Region(TextFile file, int start, int end, SqlText comments) {
                         .build());
     }
 
-    /** Describes this region as unread. */
+    /** Returns an {@link UnreadPart} which says that the text of this region could not be analysed. */
     public UnreadPart unread(UnreadPart.Kind kind, String reason, String remedy) {
         return unread(
                 kind, file.chars().subSequence(start, Math.min(end, file.chars().length())), reason, remedy);
     }
 
-    /** Describes as unread some content that this region refers to. */
+    /** Returns an {@link UnreadPart} that is reported at this region, but whose unanalysed text is {@code content}. */
     public UnreadPart unread(UnreadPart.Kind kind, CharSequence content, String reason, String remedy) {
         return new UnreadPart(kind, file.path(), start, end, content, comments, reason, remedy);
     }
 
-    /** Describes this region as a reference to something that was not found. */
+    /**
+     * Returns an {@link UnreadPart} which says that this region refers to something that was not found, such as a file.
+     */
     public UnreadPart missing(String what) {
         return unread(
                 UnreadPart.Kind.EXECUTED,

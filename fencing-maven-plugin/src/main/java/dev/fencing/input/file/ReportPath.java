@@ -8,7 +8,8 @@ public final class ReportPath {
     private ReportPath() {}
 
     /**
-     * Returns the path relative to {@code root}, such as {@code ../db}, or the absolute path if there is no such path.
+     * Returns a file's path relative to {@code root}, such as {@code ../db}. Returns the absolute path if no relative
+     * one exists, as for a file on another Windows drive.
      */
     public static String of(Path root, Path file) {
         Path absolute = file.toAbsolutePath().normalize();

@@ -9,8 +9,9 @@ import java.util.regex.Pattern;
  * A directory that the build copies to the class path.
  *
  * @param targetPath the class path folder that it is copied to, empty for the root
- * @param includes empty for all files
- * @param tokens what resource filtering replaces, with the property name as group 1; empty without filtering
+ * @param includes the patterns of the files to copy; empty to copy all files
+ * @param tokens matches what resource filtering replaces, such as {@code @name@}, with the property name as group 1;
+ *     empty if the directory is not filtered
  */
 public record ResourceDirectory(
         Path path, String targetPath, List<Glob> includes, List<Glob> excludes, Optional<Pattern> tokens) {
@@ -20,7 +21,7 @@ public record ResourceDirectory(
         excludes = List.copyOf(excludes);
     }
 
-    /** Whether the build copies a file. */
+    /** Whether a file is in this directory and is selected by its includes and excludes. */
     public boolean contains(Path file) {
         if (!file.startsWith(path)) {
             return false;
@@ -30,7 +31,10 @@ public record ResourceDirectory(
                 && excludes.stream().noneMatch(glob -> glob.matches(name));
     }
 
-    /** Returns the path within this directory for a name on the class path. */
+    /**
+     * Converts a class path name to a path relative to this directory. Returns empty if it is outside
+     * {@code targetPath}.
+     */
     Optional<String> relative(String resource) {
         if (targetPath.isEmpty()) {
             return Optional.of(resource);

@@ -35,7 +35,9 @@ public record Step(
         return new Migration(name, texts, undoing, timing);
     }
 
-    /** Returns the steps of a history that run on a database. */
+    /**
+     * Returns the migrations in {@code history} that run on this dialect, omitting those limited to other databases.
+     */
     public static List<Step> on(String dialect, List<Step> history) {
         return history.stream().filter(step -> step.runsOn(dialect)).toList();
     }
@@ -49,7 +51,10 @@ public record Step(
                         || names.stream().allMatch(name -> name.startsWith("!")));
     }
 
-    /** Drops the histories that run the same SQL as an earlier one, as those of most profiles do. */
+    /**
+     * Removes duplicates from a list of migration sequences. Most Spring profiles run the same migrations with the same
+     * SQL, which needs to be checked only once.
+     */
     public static List<List<Step>> distinct(List<List<Step>> histories) {
         Set<List<List<Object>>> seen = new HashSet<>();
         return histories.stream()

@@ -50,7 +50,9 @@ final class FlywayConfig {
                 .map(suffix -> fileName.substring(0, fileName.length() - suffix.length()));
     }
 
-    /** Parses a file name without its suffix. */
+    /**
+     * Parses a file name without its suffix, such as {@code V1__init}. Returns empty if it is not a migration's name.
+     */
     Optional<FlywayName> name(String stem) {
         String separator = separator();
         for (Map.Entry<Kind, String> prefix : prefixes.entrySet()) {
@@ -70,7 +72,7 @@ final class FlywayConfig {
         return Optional.empty();
     }
 
-    /** Returns the name of a versioned migration. */
+    /** Builds the file name for a new versioned migration, such as {@code V2__add_guards.sql}. */
     String fileName(String version, String description) {
         return prefixes.get(Kind.VERSIONED)
                 + version
@@ -90,7 +92,8 @@ final class FlywayConfig {
     }
 
     /**
-     * Replaces placeholders. One without a fixed value is rewritten to the default syntax, which the SQL scanner knows.
+     * Replaces Flyway placeholders with their configured values. A placeholder whose value is not known at build time
+     * is rewritten as {@code ${name}}, the form that the SQL lexer recognises, even if another prefix is configured.
      */
     SqlText replacePlaceholders(SqlText text) {
         return text.replace(

@@ -16,21 +16,22 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Sorts the files of a Flyway location into execution order.
+ * Sorts the files of a Flyway location into histories. A history is the sequence of migrations that one database runs.
  *
- * <p>A location, including its subfolders, is one history. Two folders that hold the same version are variants, usually
- * for different databases ({@code db/migration/mysql}, {@code db/migration/postgresql}). Each variant forms its own
- * history with the files outside all variants. A baseline migration gives two histories: a new database runs the newest
- * baseline and the later versions, and an old database runs all versions.
+ * <p>A location, including its subfolders, is normally one history. Two folders that hold the same version are
+ * variants, usually for different databases ({@code db/migration/mysql}, {@code db/migration/postgresql}). Each variant
+ * forms its own history, together with the files outside all variants. A Flyway baseline migration
+ * ({@code B5__init.sql}) gives two histories: a new database runs the newest baseline and the later versions, and an
+ * old database runs all versions.
  */
 final class FlywayHistories {
 
     private FlywayHistories() {}
 
     /**
-     * A migration and its undo migrations.
+     * A migration file and the undo migrations ({@code U2__name.sql}) that revert it.
      *
-     * @param file empty if there are only undo migrations
+     * @param file empty for undo migrations whose version is lower than that of every migration
      */
     record Run(Optional<TextFile> file, List<TextFile> undoing) {
         Run {
@@ -38,7 +39,7 @@ final class FlywayHistories {
         }
     }
 
-    /** Returns the histories. */
+    /** Returns each sequence in which Flyway may run these files. */
     static List<List<Run>> of(List<Named> named) {
         Set<List<Run>> histories = new LinkedHashSet<>();
         for (List<Named> variant : variants(named)) {
@@ -60,7 +61,7 @@ final class FlywayHistories {
         }
     }
 
-    /** Identifies a migration. A history has at most one file for each slot. */
+    /** What Flyway identifies a migration by. Two files with the same slot cannot run on the same database. */
     private record Slot(Kind kind, Version version, String description) {}
 
     private static List<List<Named>> variants(List<Named> files) {
@@ -86,7 +87,10 @@ final class FlywayHistories {
         return List.copyOf(variants.values());
     }
 
-    /** Returns the outermost folders that separate two files of the same version. */
+    /**
+     * Returns the folders that hold alternative sets of migrations. If {@code db/mysql/a} and {@code db/h2/a} both
+     * contain version 1, these are {@code db/mysql} and {@code db/h2}.
+     */
     private static Set<String> variantRoots(List<Named> files) {
         Map<Slot, Set<String>> folders = new HashMap<>();
         for (Named file : files) {
@@ -142,7 +146,10 @@ final class FlywayHistories {
         return sequences;
     }
 
-    /** Attaches each undo migration to the latest migration whose version is not higher. */
+    /**
+     * Lists the migrations in execution order, with the repeatable ones last. Each undo migration is attached to the
+     * latest migration whose version is not higher than its own.
+     */
     private static List<Run> sequence(List<Named> ordered, List<Named> undoing, List<Named> repeatable) {
         List<Run> sequence = new ArrayList<>();
         int undone = 0;

@@ -19,12 +19,12 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
- * Where a module keeps its Flyway migrations, for a goal that adds one.
+ * Where a module keeps its Flyway migrations and how it names them, for Maven goals that generate a migration.
  *
- * @param versions the version of each versioned or baseline migration, as its name writes it
+ * @param versions the version of each versioned or baseline migration, as written in its file name
  * @param testVersions lists the versions that migrations in the test resources use
  * @param locations the configured locations, or else the default one
- * @param settings the settings that list locations
+ * @param settings each {@code flyway.locations} setting
  * @param baselineVersion the version up to which Flyway skips migrations on an existing database
  * @param fileName makes a file name from a version and a description
  */
@@ -37,7 +37,9 @@ public record FlywayLayout(
         Optional<String> baselineVersion,
         BiFunction<String, String, String> fileName) {
 
-    /** Spring Boot replaces this in a location with the name of the database. */
+    /**
+     * The placeholder in a Flyway location that Spring Boot replaces with the database's name, such as {@code mysql}.
+     */
     public static final String VENDOR = "{vendor}";
 
     /** The location that Flyway reads if none is configured. */
@@ -46,11 +48,11 @@ public record FlywayLayout(
     private static final Pattern DATABASE = Pattern.compile("postgres(?:ql)?|mysql|mariadb|h2|oracle|sqlserver|sqlite");
 
     /**
-     * One location.
+     * One entry of {@code flyway.locations}.
      *
-     * @param name as it is configured
-     * @param folders the folders that it refers to, up to any wildcard or {@link #VENDOR}
-     * @param inEveryProfile whether all configurations list it
+     * @param name the entry as it is written, such as {@code classpath:db/migration}
+     * @param folders the folders that it refers to, ignoring the part from a wildcard or {@link #VENDOR} on
+     * @param inEveryProfile whether every Flyway configuration of the module lists it
      */
     public record Folders(String name, List<Path> folders, boolean inEveryProfile) {
 
@@ -111,7 +113,7 @@ public record FlywayLayout(
         return FlywayName.Version.of(one).compareTo(FlywayName.Version.of(other));
     }
 
-    /** Returns the database that a folder, or the nearest one above it, is named after. */
+    /** Returns the last database name in a folder's path, such as {@code mysql} for {@code db/mysql/2024}. */
     public static Optional<String> database(Path relativeFolder) {
         Optional<String> nearest = Optional.empty();
         for (Path name : relativeFolder) {

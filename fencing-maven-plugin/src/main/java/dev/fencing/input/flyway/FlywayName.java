@@ -17,15 +17,15 @@ record FlywayName(Kind kind, Version version, String writtenVersion, String desc
     enum Kind {
         /** Runs once, in version order. */
         VERSIONED,
-        /** Replaces all versions up to its own on an empty database. */
+        /** On an empty database, runs instead of all migrations up to its own version. */
         BASELINE,
-        /** Runs after all others, whenever it has changed. */
+        /** Runs after the versioned migrations, and again whenever its content has changed. */
         REPEATABLE,
         /** Reverts a version, and runs only on request. */
         UNDO
     }
 
-    /** A version. Its numbers are compared in order, and a missing one counts as 0. */
+    /** A migration's version, such as 1.2. Numbers are compared from left to right, and 1.2 equals 1.2.0. */
     record Version(List<BigInteger> numbers) implements Comparable<Version> {
 
         Version {

@@ -31,10 +31,10 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads Flyway migrations under each of a project's configurations. */
+/** Reads a project's Flyway migrations once for each Flyway configuration, such as each Spring profile. */
 public final class FlywayReader {
 
-    /** The names of callbacks, such as {@code afterMigrate__seed}. */
+    /** Matches the names of Flyway callback scripts, such as {@code afterMigrate__seed}. */
     private static final Pattern CALLBACK = Pattern.compile("(?:before|after)[A-Z].*");
 
     private static final Pattern DDL = Pattern.compile("(?i)\\s*+(?:create|alter)\\s++table\\s");
@@ -42,7 +42,7 @@ public final class FlywayReader {
     private final InputLedger ledger;
     private final DialectChoice dialects;
 
-    /** The files in each configuration's locations; none if it sets no locations. */
+    /** The files in each configuration's {@code flyway.locations}. The set is empty if that option is not set. */
     private final Map<FlywayConfig, Set<Path>> locations = new LinkedHashMap<>();
 
     public FlywayReader(List<Map<String, Setting>> documents, InputLedger ledger, DialectChoice dialects) {
@@ -70,7 +70,10 @@ public final class FlywayReader {
                         .isPresent());
     }
 
-    /** Whether a file is named like a migration or callback, whatever its language. */
+    /**
+     * Whether a file is named like a Flyway migration or callback, whatever its extension, such as
+     * {@code V2__load.ps1}.
+     */
     public boolean isNamedAsMigration(String fileName) {
         return locations.keySet().stream().anyMatch(config -> isRun(config, fileName.replaceFirst("\\.[^.]*$", "")));
     }
@@ -80,8 +83,9 @@ public final class FlywayReader {
     }
 
     /**
-     * Orders the migrations among some SQL and Java files. Migrations outside every configured location form histories
-     * of their own, since code may configure further Flyway instances.
+     * Picks the Flyway migrations from these SQL and Java files, and returns each sequence in which they may run.
+     * Migrations outside every configured location form separate sequences, since code may configure further Flyway
+     * instances.
      */
     public List<List<Step>> histories(List<TextFile> files) {
         Set<Path> configured = new HashSet<>(configuredFiles());
@@ -101,7 +105,7 @@ public final class FlywayReader {
                 .toList();
     }
 
-    /** Describes where the versioned migrations among some files are, and how they are named. */
+    /** Returns where the versioned migrations among these files are kept and how they are named. */
     public FlywayLayout layout(List<TextFile> files, List<List<Step>> histories) {
         Map<Path, String> versions = new TreeMap<>();
         FlywayConfig naming = locations.keySet().iterator().next();
@@ -119,12 +123,12 @@ public final class FlywayReader {
         return FlywayLayout.of(naming, locations.keySet(), versions, histories, ledger);
     }
 
-    /** Returns the SQL that Flyway runs on each new connection. */
+    /** Returns the SQL of Flyway's {@code initSql} setting, which runs on each new connection. */
     public List<SqlSource> initSql() {
         return locations.keySet().stream()
                 .flatMap(config -> config.settings().option("initSql").stream())
                 .distinct()
-                // Properties and YAML files are searched for SQL anyway.
+                // Skip properties and YAML files: ValueFiles already checks the SQL in all their values.
                 .filter(setting -> !setting.origin().file().extension().matches("properties|ya?ml"))
                 .map(setting -> {
                     Region origin = setting.origin();
@@ -140,7 +144,10 @@ public final class FlywayReader {
                 .toList();
     }
 
-    /** Returns the SQL of a callback under each configuration, or nothing if the file is not a callback. */
+    /**
+     * Returns the SQL of a Flyway callback such as {@code afterMigrate.sql}, once for each distinct result of replacing
+     * its placeholders. Returns an empty list if the file is not a callback.
+     */
     public List<SqlSource> callback(TextFile file) {
         Set<Chars> seen = new HashSet<>();
         return CALLBACK.matcher(file.name()).matches()
@@ -155,7 +162,7 @@ public final class FlywayReader {
         if (!isJava(file)) {
             return config.stem(file.name()).flatMap(config::name);
         }
-        // The naming settings apply to SQL files only.
+        // Flyway's configured prefixes and separator apply only to SQL files, so a Java migration uses the defaults.
         return file.text().contains("JavaMigration") || file.text().contains("org.flywaydb")
                 ? new FlywayConfig(Settings.of("flyway", List.of()).get(0))
                         .name(file.name().replaceFirst("\\.java$", ""))
@@ -179,8 +186,8 @@ public final class FlywayReader {
     }
 
     /**
-     * The history needs the DDL of a Java migration, which may add the epoch column. Its writes are left to the Java
-     * analysis.
+     * Returns the {@code CREATE TABLE} and {@code ALTER TABLE} strings of a Java migration. They are needed to track
+     * the schema, since they may add an epoch column. The migration's writes are left to the Java analysis.
      */
     private List<SqlSource> tableDefinitions(TextFile file) {
         return CodeStrings.matching(
@@ -201,7 +208,10 @@ public final class FlywayReader {
         return new SqlSource(file.path(), text, dialects.of(file.path(), text));
     }
 
-    /** Reads {@code V2__x.sql.conf}, which overrides settings for one script. */
+    /**
+     * Reads a script's own configuration file, such as {@code V2__x.sql.conf}, which overrides Flyway's settings for
+     * it.
+     */
     private Map<String, String> scriptSettings(TextFile script) {
         Map<String, String> settings = new HashMap<>();
         Optional.of(script.file().resolveSibling(script.name() + ".conf"))

@@ -1,4 +1,4 @@
-/** Reads migrations as Flyway does. */
+/** Finds Flyway migrations, and orders them and replaces their placeholders as Flyway does. */
 @NullMarked
 package dev.fencing.input.flyway;
 

@@ -16,7 +16,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.OptionalInt;
 
 /**
- * The characters of a file. Those of a large file are kept outside the heap, in a memory-mapped temporary file.
+ * The decoded text of a file. A large file's text is kept outside the heap, in a memory-mapped temporary file.
  *
  * @param malformed the position of the first undecodable byte; such bytes become U+FFFD
  */
@@ -36,7 +36,8 @@ record Decoded(Chars text, OptionalInt malformed) {
             OptionalInt malformed = decode(file, encoding, block -> text.write(block.array(), 0, block.limit()));
             return new Decoded(Chars.of(text.toString()), malformed);
         }
-        // The mapping outlives the channel; the space is freed when the text is garbage collected.
+        // The memory mapping stays valid after the channel is closed. The temporary file's disk space is freed when the
+        // text is garbage collected.
         try (FileChannel spill = FileChannel.open(
                 Files.createTempFile("fencing", ".chars"),
                 StandardOpenOption.READ,

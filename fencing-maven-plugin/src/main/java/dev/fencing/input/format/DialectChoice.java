@@ -3,7 +3,7 @@ package dev.fencing.input.format;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.SqlText;
 
-/** Chooses the dialect of a file. */
+/** Chooses the SQL dialect in which a file is parsed, given its path and text. */
 @FunctionalInterface
 public interface DialectChoice {
 

@@ -18,9 +18,10 @@ import java.util.stream.Stream;
  * A node of an XML, YAML or JSON document: {@code <update tableName="stock">} and {@code update: {tableName: stock}}
  * give the same node.
  *
- * @param attributes its scalar values
- * @param text its body
- * @param comments the comments before it, in SQL syntax; for the root, the allowances for the whole file
+ * @param attributes its XML attributes, or its YAML or JSON entries that have scalar values
+ * @param text its text content
+ * @param comments the comments before it, converted to SQL comments; for the root, the {@code fencing:allow-file}
+ *     comments
  * @param start where it starts in the file
  * @param end where it ends, exclusive
  */
@@ -48,7 +49,7 @@ public record DocumentNode(
         return of(root, XmlComments.ofFile(root.children()));
     }
 
-    /** Returns an attribute, whatever its case, or else the body of the child of that name. */
+    /** Returns the attribute with this name, ignoring case, or else the text of the first child with this name. */
     public Optional<SqlText> sql(String wanted) {
         return attributes.entrySet().stream()
                 .filter(entry -> entry.getKey().equalsIgnoreCase(wanted))
@@ -57,7 +58,7 @@ public record DocumentNode(
                 .or(() -> children(wanted).stream().findFirst().map(DocumentNode::text));
     }
 
-    /** Returns the same as a stripped string, unless it is blank. */
+    /** Returns the result of {@link #sql} as a string without surrounding whitespace, or empty if it is blank. */
     public Optional<String> value(String wanted) {
         return sql(wanted).map(SqlText::text).map(String::strip).filter(Predicate.not(String::isEmpty));
     }
@@ -76,12 +77,14 @@ public record DocumentNode(
         return children.stream().filter(child -> child.name.equals(wanted)).toList();
     }
 
-    /** Returns this node and every node below it. The parsers limit the depth. */
+    /**
+     * Returns this node and every node below it. The recursion is bounded, because the parsers limit the nesting depth.
+     */
     public Stream<DocumentNode> descendants() {
         return Stream.concat(Stream.of(this), children.stream().flatMap(DocumentNode::descendants));
     }
 
-    /** Returns the tree with a function applied to every attribute and body. */
+    /** Returns a copy of this tree with a function applied to every attribute value and to the text of every node. */
     public DocumentNode map(UnaryOperator<SqlText> function) {
         Map<String, SqlText> mapped = new HashMap<>();
         attributes.forEach((key, value) -> mapped.put(key, function.apply(value)));

@@ -13,7 +13,10 @@ public final class LineComments {
 
     private static final String WHOLE_FILE = "allow-file";
 
-    /** The maximum number of lines. The header is read again for each statement of a file. */
+    /**
+     * The maximum number of comment lines at the top of a file that are searched for {@code fencing:allow-file}. The
+     * limit is needed because the search is repeated for each statement.
+     */
     private static final int MAX_HEADER_LINES = 100;
 
     private static final Pattern FILE_ALLOWANCE = Pattern.compile(
@@ -22,7 +25,10 @@ public final class LineComments {
 
     private LineComments() {}
 
-    /** Returns the allowances for a whole file from its top, in any common comment syntax. */
+    /**
+     * Returns the {@code fencing:allow-file} comments near the top of a file as SQL comments. They may be written in
+     * any common comment syntax.
+     */
     public static SqlText header(CharSequence text) {
         SqlText.Builder comments = SqlText.builder();
         Matcher line = FILE_ALLOWANCE.matcher(text).region(0, Math.min(text.length(), HEADER_CHARACTERS));
@@ -38,9 +44,10 @@ public final class LineComments {
     }
 
     /**
-     * Returns the comment lines directly above the line of {@code at}, and the allowances for the whole file.
+     * Returns, as SQL comments, the file's {@code fencing:allow-file} comments and the comment lines directly above the
+     * line that contains the offset {@code at}.
      *
-     * @param mark the start of a comment
+     * @param mark the characters that start a comment, such as {@code #}
      */
     public static SqlText before(CharSequence source, int at, String mark) {
         Chars text = Chars.of(source);

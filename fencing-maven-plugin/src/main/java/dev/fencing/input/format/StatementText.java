@@ -5,7 +5,10 @@ import dev.fencing.sql.SqlText;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Tells SQL writes from the other strings of a file. Labels, messages and help texts use the same verbs. */
+/**
+ * Decides whether a string is an SQL write. A keyword alone is not enough, because labels and messages such as "Update
+ * your profile" use the same verbs.
+ */
 public final class StatementText {
 
     private static final Pattern VERB = Pattern.compile(
@@ -15,24 +18,29 @@ public final class StatementText {
             "^[ \\t]*+(?:update|delete|insert|merge|replace|truncate|with)\\b",
             Pattern.CASE_INSENSITIVE | Pattern.MULTILINE);
 
-    /** A variable, whose name must not be taken for a verb: {@code if [ "$UPDATE" = true ]}. */
+    /** Matches a variable such as {@code ${UPDATE}}, whose name must not be mistaken for an SQL keyword. */
     private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{[^{}]*+}");
 
     private StatementText() {}
 
-    /** Whether a text contains a write verb. This quickly rules out most texts. */
+    /**
+     * Whether a text contains a keyword such as {@code UPDATE} or {@code DELETE}. This cheap test rules out most texts.
+     */
     public static boolean mayWrite(CharSequence text) {
         return VERB.matcher(text).find();
     }
 
-    /** Whether a text is SQL from its start or from the start of some line. Earlier lines may be client commands. */
+    /**
+     * Whether a text is SQL that writes, either from its start or from the first line that starts with a keyword such
+     * as {@code UPDATE}. Earlier lines may be commands for a client such as psql.
+     */
     public static boolean isScript(SqlText text, DialectChoice dialects, String path) {
         Matcher line = LINE.matcher(text.text());
         return isOne(text, dialects, path)
                 || (line.find() && isOne(text.slice(line.start(), text.length()), dialects, path));
     }
 
-    /** Whether a text starts with SQL. */
+    /** Whether a text reads as SQL that writes, as opposed to prose that contains a word such as "update". */
     public static boolean isOne(SqlText text, DialectChoice dialects, String path) {
         return mayWrite(text.text())
                 && mayWrite(PLACEHOLDER.matcher(text.text()).replaceAll("?"))

@@ -1,6 +1,6 @@
 package dev.fencing.input.format;
 
-/** A file is not valid in its format. */
+/** Thrown when a file is not valid XML, YAML or JSON. */
 public final class SyntaxException extends Exception {
 
     private static final long serialVersionUID = 1L;

@@ -11,8 +11,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Parses a StringTemplate group, from which JDBI takes statements: {@code reset(sku) ::= <<UPDATE …>>}. A template's
- * arguments become placeholders.
+ * Parses a StringTemplate group file ({@code .stg}), from which JDBI loads statements such as {@code reset(sku) ::=
+ * <<UPDATE …>>}. An argument such as {@code <sku>} becomes the placeholder {@code ${sku}}.
  */
 public final class TemplateGroup {
 
@@ -20,8 +20,8 @@ public final class TemplateGroup {
             Pattern.compile("(\\w++)[ \\t]*+(?:\\([^)\\n]*+\\))?\\s*+::=\\s*+(<<|<%|\")");
 
     /**
-     * Matches {@code <sku>} and {@code <table()>}, and the tags {@code <if(sku)>}, {@code <else>} and {@code <endif>},
-     * which add no text.
+     * Matches a StringTemplate expression: a value such as {@code <sku>} or {@code <table()>}, or one of the control
+     * tags {@code <if(sku)>}, {@code <else>} and {@code <endif>}.
      */
     private static final Pattern PLACEHOLDER =
             Pattern.compile("(?<!\\\\)<(?:(if|elseif)\\([^>\\n]*+\\)|([^<>=\\s][^<>=\\n]*+))>");
@@ -33,7 +33,7 @@ public final class TemplateGroup {
 
     private TemplateGroup() {}
 
-    /** Returns the templates of a group in file order. */
+    /** Returns the body of each template in a {@code .stg} file, in file order. */
     public static List<SqlText> values(String text) {
         List<SqlText> templates = new ArrayList<>();
         Map<String, String> words = new HashMap<>();
@@ -67,7 +67,10 @@ public final class TemplateGroup {
         };
     }
 
-    /** Whether a group has a template of this name that starts with the verb of a write. */
+    /**
+     * Whether the text of a {@code .stg} file defines a template with this name that starts with {@code UPDATE},
+     * {@code DELETE FROM} or {@code INSERT INTO}.
+     */
     public static boolean definesWrite(CharSequence text, String name) {
         Matcher template = TEMPLATE.matcher(text);
         while (template.find()) {

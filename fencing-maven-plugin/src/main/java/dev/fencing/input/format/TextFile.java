@@ -67,7 +67,7 @@ public record TextFile(Path file, String path, Chars chars, OptionalInt malforme
         return fileName.substring(fileName.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
     }
 
-    /** Returns its folder relative to the project, which is empty for the project's own. */
+    /** Returns the file's folder relative to the project root, or an empty string for a file directly in the root. */
     public String folder() {
         return path.contains("/") ? path.substring(0, path.lastIndexOf('/')) : "";
     }
@@ -98,7 +98,7 @@ public record TextFile(Path file, String path, Chars chars, OptionalInt malforme
         }
     }
 
-    /** Returns the encoding in an XML declaration. */
+    /** Returns the encoding that an XML file declares in {@code <?xml … encoding="…"?>}, if Java supports it. */
     private static Optional<Charset> declared(String path, byte[] bytes) {
         if (!extension(path).equals("xml")) {
             return Optional.empty();

@@ -9,7 +9,10 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/** Expands the entities that an XML file declares in its own document type. It opens no file itself. */
+/**
+ * Expands the entities that an XML file declares with {@code <!ENTITY …>} in its DOCTYPE. This class opens no files:
+ * the caller supplies the text of any external entity.
+ */
 public final class XmlEntities {
 
     private static final int MAX_DEPTH = 16;
@@ -33,17 +36,23 @@ public final class XmlEntities {
         this.external = external;
     }
 
-    /** Returns the file with its internal entities expanded. References past a limit remain. */
+    /**
+     * Returns XML text with its internal entities expanded. References beyond the depth or size limit stay unexpanded.
+     */
     public static SqlText expand(String file) {
         return expand(file, location -> Optional.empty());
     }
 
-    /** Also expands the external entities whose text a function returns for their location. */
+    /**
+     * Returns XML text with its internal and external entities expanded.
+     *
+     * @param external returns the text at an external entity's location, or empty to leave the entity unexpanded
+     */
     public static SqlText expand(String file, Function<String, Optional<String>> external) {
         return file.contains("<!ENTITY") ? new XmlEntities(external).expand(file, 0) : SqlText.of(file);
     }
 
-    /** Returns the entity references that remain in a text, one per position. */
+    /** Returns the XML entity references that were not expanded, at most one for each position in the file. */
     public static Collection<SqlText> unresolved(SqlText expanded) {
         Map<Integer, SqlText> references = new TreeMap<>();
         MARKUP.matcher(expanded.text())

@@ -34,7 +34,7 @@ public final class XmlFile {
 
     private XmlFile() {}
 
-    /** Parses a file, in which the caller may have expanded entities. */
+    /** Parses XML text and returns its root element. The caller may already have expanded entities in the text. */
     public static XmlNode.Element read(SqlText expanded) throws SyntaxException {
         String text = expanded.text();
         try {
@@ -49,7 +49,9 @@ public final class XmlFile {
         }
     }
 
-    /** Maps positions in the expanded text back to the file. */
+    /**
+     * Returns an element with its positions converted from offsets in the entity-expanded text to offsets in the file.
+     */
     private static XmlNode.Element within(XmlNode.Element element, SqlText expanded) {
         List<XmlNode> children = new ArrayList<>();
         for (XmlNode child : element.children()) {
@@ -111,8 +113,8 @@ public final class XmlFile {
     }
 
     /**
-     * Takes the text between two pieces of markup from the file, because the parser's text events end wherever its
-     * buffer does.
+     * Adds the text and CDATA sections between two tags or comments to the tree. They are copied directly from the
+     * file, because the parser splits its text events wherever its buffer happens to end.
      */
     private static void characters(XmlTree tree, String text, int from, int to) {
         int at = from;

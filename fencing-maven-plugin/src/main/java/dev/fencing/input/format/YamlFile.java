@@ -38,7 +38,10 @@ public final class YamlFile {
     private final Map<Anchor, Value> anchors = new HashMap<>();
     private long aliasedNodes;
 
-    /** A node that has no name yet, with the size and height of its tree once aliases are expanded. */
+    /**
+     * A parsed YAML value that is not yet attached to a key. {@code size} and {@code height} are the node count and
+     * depth of its tree with aliases expanded, and are used to enforce the limits.
+     */
     private record Value(DocumentNode node, boolean isScalar, long size, int height) {}
 
     private YamlFile(String text, SqlText parsed) {
@@ -81,13 +84,13 @@ public final class YamlFile {
 
     /** Returns the parser's events; iterating throws at a syntax error. */
     static Iterable<Event> events(String text) {
-        // With a smaller buffer the parser takes quadratic time on a long line.
+        // The buffer holds the whole text, because with a smaller one the parser takes quadratic time on a long line.
         LoadSettings settings = LoadSettings.builder()
                 .setAllowDuplicateKeys(true)
                 .setCodePointLimit(Integer.MAX_VALUE)
                 .setBufferSize(Math.max(1_024, text.length()))
                 .build();
-        // JSON may be indented with tabs, and YAML may not.
+        // JSON may be indented with tabs, which the YAML parser rejects, so they are replaced with spaces.
         return new Parse(settings).parseString(JSON.matcher(text).lookingAt() ? text.replace('\t', ' ') : text);
     }
 
@@ -174,7 +177,10 @@ public final class YamlFile {
                 height + 1);
     }
 
-    /** A list item only wraps its entries, which become the children of the list as elements would in XML. */
+    /**
+     * Returns the entries of a YAML mapping as nodes. For a list item such as {@code - changeSet: …}, they become
+     * direct children of the list, which gives the same tree as the XML form.
+     */
     private static List<DocumentNode> entries(DocumentNode item) {
         List<DocumentNode> entries = new ArrayList<>(item.children());
         item.attributes().forEach((name, value) -> entries.add(DocumentNode.scalar(name, value, item.comments())));

@@ -6,7 +6,8 @@ import org.snakeyaml.engine.v2.events.ScalarEvent;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 
 /**
- * Maps YAML values to their positions in the file. The parser counts code points, and positions are in UTF-16 units.
+ * Maps YAML values to their positions in the file. The YAML parser counts code points, so its positions must be
+ * converted to Java string offsets.
  */
 final class YamlPlaces {
 
@@ -34,7 +35,10 @@ final class YamlPlaces {
         return offsets.length == 0 ? Math.min(point, text.length()) : offsets[Math.min(point, offsets.length - 1)];
     }
 
-    /** Returns a value, with the source position of each line that appears verbatim in the file. */
+    /**
+     * Returns the text of a YAML scalar, mapped to its position in the file. The mapping is exact where the text
+     * appears verbatim; otherwise it points to the start of the value or line.
+     */
     SqlText text(ScalarEvent scalar, Mark mark) {
         int start = offset(mark);
         String value = scalar.getValue();

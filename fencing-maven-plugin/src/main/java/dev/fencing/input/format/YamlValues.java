@@ -21,7 +21,10 @@ public final class YamlValues {
 
     private static final Pattern DECIDES = Pattern.compile("\\{[{%]-?\\s*+(?:if|else|end|range|with|for|define|/\\*)");
 
-    /** Replaces a template expression during parsing, because YAML would misread an SQL placeholder. */
+    /**
+     * Stands in for a template expression while the YAML is parsed, and then becomes {@code ${value}}. That placeholder
+     * cannot be used from the start, because braces are YAML syntax.
+     */
     private static final String FILLED_IN = "__filled_in__";
 
     private static final Pattern PLACEHOLDER = Pattern.compile(FILLED_IN);
@@ -33,7 +36,10 @@ public final class YamlValues {
 
     private YamlValues() {}
 
-    /** Returns the values that may write, up to the first syntax error, which is passed to {@code broken}. */
+    /**
+     * Returns the string values that contain a keyword such as {@code UPDATE}. Parsing stops at the first syntax error,
+     * which is passed to {@code broken}.
+     */
     public static List<SqlText> of(String text, Consumer<SyntaxException> broken) {
         SqlText plain = FilterTokens.hide(plain(text));
         int read = 0;
@@ -56,7 +62,8 @@ public final class YamlValues {
                 }
             }
         } catch (YamlEngineException e) {
-            // The parser looks ahead, so the unread text starts after the last event, not at the error.
+            // The parser looks ahead, so values just before the error may not have been returned. Report the text as
+            // unread from the end of the last parser event.
             SyntaxException error = YamlFile.syntaxError(e, places, plain);
             long line = 1
                     + text.chars().limit(error.offset()).filter(c -> c == '\n').count();
@@ -65,7 +72,10 @@ public final class YamlValues {
         return values;
     }
 
-    /** Returns the file with its template expressions replaced. */
+    /**
+     * Returns the text with Helm and Ansible expressions such as {@code {{ name }}} removed or replaced by a plain
+     * word, so that it can be parsed as YAML.
+     */
     public static SqlText plain(String text) {
         SqlText file = SqlText.of(text);
         return text.contains("{{") || text.contains("{%")
@@ -73,7 +83,10 @@ public final class YamlValues {
                 : file;
     }
 
-    /** Whether a template expression controls other lines or expands to whole lines, rather than to part of a value. */
+    /**
+     * Whether a template expression is alone on its line or is a control tag such as {@code {{ if … }}}. Such an
+     * expression is not part of a YAML value.
+     */
     private static boolean isAlone(String text, MatchResult template) {
         int from = template.start();
         while (from > 0 && isBlank(text.charAt(from - 1))) {
@@ -93,8 +106,8 @@ public final class YamlValues {
     }
 
     /**
-     * Returns the comments directly above a value. A block scalar starts one line below its key, so they are above the
-     * key.
+     * Returns the comments directly above a YAML value. The text of a block scalar ({@code sql: |}) starts on the line
+     * after its key, so for it the comments above the key are returned.
      */
     public static SqlText comments(String text, SqlText value) {
         int at = value.sourceOffset(0);

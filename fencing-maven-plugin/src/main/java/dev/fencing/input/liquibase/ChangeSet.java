@@ -9,11 +9,12 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * A changeSet in its changelog.
+ * A Liquibase changeSet, with what it inherits from its changelog.
  *
- * @param fileComments the allowances for the whole file
+ * @param fileComments the changelog's {@code fencing:allow-file} comments
  * @param ignored whether it, or an include that leads to it, has {@code ignore="true"}
- * @param ordered false below an {@code includeAll} that is sorted by user code
+ * @param ordered false if its position is unknown, because an {@code includeAll} above it has a custom
+ *     {@code resourceComparator}
  */
 record ChangeSet(
         TextFile file,
@@ -31,7 +32,7 @@ record ChangeSet(
         return file.path() + "::" + id();
     }
 
-    /** Returns the sort key that {@code runOrder} gives. */
+    /** Returns a sort key for the {@code runOrder} attribute: -1 for "first", 1 for "last", and otherwise 0. */
     int runOrder() {
         return switch (node.value("runOrder").orElse("").toLowerCase(Locale.ROOT)) {
             case "first" -> -1;
@@ -46,14 +47,18 @@ record ChangeSet(
             return Migration.Timing.REPEATED;
         }
 
-        // After CONTINUE, Liquibase tries the changeSet again in each later deployment.
+        // If a precondition fails with onFail or onError set to CONTINUE, Liquibase skips the changeSet and retries it
+        // in each later deployment, so it may run after changeSets that follow it.
         boolean deferred = node.children("preConditions").stream()
                 .flatMap(conditions -> Stream.of("onFail", "onError").flatMap(name -> conditions.value(name).stream()))
                 .anyMatch("CONTINUE"::equalsIgnoreCase);
         return ordered && !deferred ? Migration.Timing.IN_ORDER : Migration.Timing.OUT_OF_ORDER;
     }
 
-    /** Returns the position of one of its changes, with every comment that can allow it. */
+    /**
+     * Returns the region of one change, with the comments that may hold an allowance for it: those of the file, of this
+     * changeSet and of the change itself.
+     */
     Region region(DocumentNode change) {
         return new Region(
                 file,

@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Turns the changeSets of one history into the SQL that they run. */
+/** Converts the changeSets reached from one root changelog into the SQL that they run. */
 final class ChangeSetReader {
 
     private static final SqlText NOTHING = SqlText.of("");
@@ -89,7 +89,10 @@ final class ChangeSetReader {
         return unread;
     }
 
-    /** YAML allows changes in a list, in a mapping, or directly in their parent, and SQL as a bare string. */
+    /**
+     * Returns the changes in a changeSet or rollback. In YAML, they may be under a {@code changes} key or directly in
+     * the parent, and {@code sql} and {@code rollback} may be plain strings.
+     */
     private static List<DocumentNode> changes(DocumentNode parent) {
         List<DocumentNode> changes = new ArrayList<>();
         for (String name : List.of("sql", "rollback")) {
@@ -149,7 +152,7 @@ final class ChangeSetReader {
         List<ChangeSet> inFile = candidates.stream()
                 .filter(other -> other.file().path().endsWith(path))
                 .toList();
-        // The path may be a logicalFilePath.
+        // If no file matches, changeSetPath may be a logicalFilePath instead of a real path, so keep all candidates.
         return inFile.isEmpty() ? candidates : inFile;
     }
 
@@ -205,7 +208,8 @@ final class ChangeSetReader {
             }
             return List.of();
         }
-        // Adding a column with a value is two statements, and an allowance is meant for the UPDATE.
+        // An addColumn with a value becomes ALTER TABLE and UPDATE. An allowance on the change is meant for the UPDATE,
+        // so the comments are attached to that statement.
         Predicate<SqlText> updates = text -> text.text().startsWith("UPDATE ");
         boolean anyUpdates = statements.get().stream().anyMatch(updates);
         List<SqlSource> sources = new ArrayList<>();
@@ -236,7 +240,7 @@ final class ChangeSetReader {
     }
 
     private static SqlText join(SqlText fileComments, SqlText comments, SqlText text) {
-        // Large SQL files have no comments to add, and are not copied.
+        // With no comments to prepend, return the text itself, which avoids copying a large SQL file.
         return fileComments.length() + comments.length() == 0
                 ? text
                 : SqlText.builder()
@@ -278,7 +282,7 @@ final class ChangeSetReader {
                 .findFirst();
     }
 
-    /** Returns the source of a custom change, which the Java analysis checks. */
+    /** Returns the path of the Java file that implements a {@code customChange}. The Java analysis checks that file. */
     private Optional<String> javaSource(DocumentNode change) {
         return UnknownChanges.className(change)
                 .map(name -> "/" + name.replaceFirst("\\$.*", "").replace('.', '/') + ".java")

@@ -16,7 +16,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Parses changelogs in XML, YAML, JSON and SQL into one form of tree, each file once. */
+/**
+ * Parses changelogs in XML, YAML, JSON and SQL into the same {@link DocumentNode} tree. Each file is parsed only once.
+ */
 final class ChangelogParser {
 
     static final Set<String> EXTENSIONS = Set.of("xml", "yaml", "yml", "json", "sql");

@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Substitutes changelog properties. Configured parameters come first, then the first global definition, then the
- * definitions local to the file and the files that include it.
+ * Replaces {@code ${name}} properties in a Liquibase changelog. A parameter in Liquibase's configuration takes
+ * precedence, then the first global {@code <property>}, then a local one in this file or a file that includes it.
  *
  * @see <a href="https://docs.liquibase.com/concepts/changelogs/property-substitution.html">Liquibase: properties</a>
  */
@@ -20,14 +20,17 @@ final class ChangelogProperties {
 
     private static final Pattern USE = Pattern.compile("\\$\\{\\s?([\\w.-]{1,200}+)\\s?}");
 
-    /** Properties that repeat each other grow exponentially. A longer value is left unknown. */
+    /**
+     * The maximum length of a property's value; a longer value is treated as unknown. Without a limit, properties that
+     * each repeat the previous one would grow exponentially.
+     */
     private static final int MAX_LENGTH = 100_000;
 
     private final Settings settings;
     private final Map<String, String> global;
     private final Map<String, String> local;
 
-    /** Definitions for other environments, used where this environment has none. */
+    /** Properties defined for another database, context or label. They are used only if no other definition applies. */
     private final Map<String, String> fallback;
 
     ChangelogProperties(Settings settings) {
@@ -42,12 +45,16 @@ final class ChangelogProperties {
         this.fallback = fallback;
     }
 
-    /** Returns the properties for an included file. */
+    /** Returns the properties for an included file. Its local definitions do not affect the including file. */
     ChangelogProperties nested() {
         return new ChangelogProperties(settings, global, new HashMap<>(local), fallback);
     }
 
-    /** Adds a definition, and returns the properties for the rest of the file. */
+    /**
+     * Defines a property, and returns the properties to use for the rest of the file.
+     *
+     * @param applies whether the definition is for the database, context or label that is currently assumed
+     */
     ChangelogProperties define(String name, String value, boolean isGlobal, boolean applies) {
         String key = name.toLowerCase(Locale.ROOT);
         String bounded = value.length() > MAX_LENGTH ? "${" + name + "}" : value;

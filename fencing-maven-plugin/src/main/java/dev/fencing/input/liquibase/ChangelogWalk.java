@@ -38,10 +38,13 @@ final class ChangelogWalk {
     private final Environment environment;
     private final List<ChangeSet> changeSets = new ArrayList<>();
 
-    /** For each changelog that was reached, whether it was only reached through ignored includes. */
+    /** Maps the path of each visited changelog to whether every include that led to it had {@code ignore="true"}. */
     private final Map<String, Boolean> visited = new HashMap<>();
 
-    /** Not yet in the ledger: another changelog may include this root and define its properties. */
+    /**
+     * The parts that could not be analysed. They are not yet recorded in the ledger, because another changelog may turn
+     * out to include this one and to define the properties that it lacks.
+     */
     private final List<UnreadPart> unread = new ArrayList<>();
 
     private final List<RootChangelog.Include> rootIncludes = new ArrayList<>();
@@ -137,7 +140,8 @@ final class ChangelogWalk {
                 case "removeChangeSetProperty" ->
                     ledger.exclude(scope.file().path() + "::" + node.name(), "affects only the order of columns");
                 default -> {
-                    // In YAML, attributes such as logicalFilePath are list entries too.
+                    // In YAML, plain attributes such as logicalFilePath are list entries too, so an unknown entry is
+                    // reported only if it has nested content or may hold SQL.
                     if (!node.children().isEmpty()
                             || !node.attributes().isEmpty()
                             || StatementText.mayWrite(node.text().text())) {
@@ -232,7 +236,10 @@ final class ChangelogWalk {
                 .orElse(otherwise);
     }
 
-    /** A missing property file needs no finding: its properties stay unknown, which is reported where it matters. */
+    /**
+     * Applies a {@code <property>} entry, which defines one property or loads a file of them. A missing file is not
+     * reported here: its properties stay unknown, and that is reported where the SQL depends on them.
+     */
     private ChangelogProperties property(DocumentNode node, Scope scope, ChangelogProperties before) {
         Map<String, String> values = new LinkedHashMap<>();
         node.value("name")

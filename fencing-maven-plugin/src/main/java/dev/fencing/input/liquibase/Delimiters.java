@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 final class Delimiters {
 
     /**
-     * Liquibase also accepts a regular expression. These parts of one only require the delimiter to be alone on its
-     * line.
+     * Matches the regular expression syntax in an {@code endDelimiter} that only ties it to the start or end of a line,
+     * such as {@code ^}, {@code $} and {@code \n}. Removing it leaves the literal delimiter.
      */
     private static final Pattern LINE_ANCHORS = Pattern.compile("\\\\[nrs][*+?]?|^\\^(?=.)|(?<=[^$\\\\])\\$$");
 

@@ -7,20 +7,28 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * One run of a changelog. Properties and {@code modifySql} can depend on the database, contexts and labels, which the
- * build does not know, so a changelog is read once for each condition that occurs in it.
+ * The database, context or label that is assumed for one reading of a changelog. Properties and {@code modifySql} can
+ * depend on these conditions, which the build does not know, so a changelog is read once for each condition that occurs
+ * in it.
  */
 final class Environment {
 
     private final String assumed;
     private final Set<String> conditions = new LinkedHashSet<>();
 
-    /** @param assumed the condition that holds in this run, empty for none */
+    /**
+     * Creates an environment in which one condition holds.
+     *
+     * @param assumed a {@code dbms}, context or label value, such as {@code mysql}; an empty string for none
+     */
     Environment(String assumed) {
         this.assumed = assumed;
     }
 
-    /** Whether a node applies in this run. */
+    /**
+     * Whether a node has no {@code dbms}, context or label condition, or lists the assumed one. Also records the node's
+     * conditions for {@link #conditions()}.
+     */
     boolean applies(DocumentNode node) {
         List<String> own = Stream.of("dbms", "context", "contextFilter", "labels")
                 .flatMap(name -> node.value(name).stream())
@@ -32,7 +40,7 @@ final class Environment {
         return own.isEmpty() || own.contains(assumed);
     }
 
-    /** Returns the conditions that this run has encountered. */
+    /** Returns the {@code dbms}, context and label values of all nodes that were passed to {@link #applies}. */
     Set<String> conditions() {
         return conditions;
     }

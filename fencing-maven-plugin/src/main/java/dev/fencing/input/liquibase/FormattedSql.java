@@ -38,14 +38,17 @@ public final class FormattedSql {
     private final SqlText.Builder fileComments = SqlText.builder();
     private OpenChangeSet current = new OpenChangeSet(Map.of(), NOTHING, 0);
 
-    /** Allowance lines, which belong to the next directive if one follows directly. */
+    /**
+     * The {@code fencing:allow} lines just read. They are held back, because they belong to a directive such as
+     * {@code --changeset} if one follows directly, and otherwise to the SQL.
+     */
     private SqlText.Builder pending = SqlText.builder();
 
     private FormattedSql(Chars text) {
         this.whole = SqlText.of(text);
     }
 
-    /** Whether a file starts with the header of a formatted changelog. */
+    /** Whether a file starts with the {@code --liquibase formatted sql} header. */
     public static boolean hasHeader(Chars text) {
         return HEADER.matcher(text).lookingAt();
     }
@@ -112,7 +115,10 @@ public final class FormattedSql {
         close(whole.length());
     }
 
-    /** Handles a line if it is a directive. A comment that only starts with the same word is not. */
+    /**
+     * Processes a line if it is a Liquibase directive, such as {@code --changeset ann:1}, and returns whether it was.
+     * An ordinary comment such as {@code -- include all rows} is not a directive.
+     */
     private boolean directive(SqlText line) {
         Matcher directive = DIRECTIVE.matcher(line.chars());
         if (!directive.matches()) {

@@ -22,7 +22,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads Liquibase changelogs. Each configured changelog, and each that no other includes, is the root of a history. */
+/**
+ * Reads Liquibase changelogs into sequences of migrations. A sequence starts at each changelog that the configuration
+ * names, and at each changelog that no other includes.
+ */
 public final class LiquibaseHistories {
 
     private final InputLedger ledger;
@@ -33,9 +36,10 @@ public final class LiquibaseHistories {
     private final Map<String, TextFile> configured = new LinkedHashMap<>();
 
     /**
-     * What the changelogs run.
+     * The root changelogs with their migrations.
      *
-     * @param included the files that belong to a changelog, and so are not scripts of their own
+     * @param included the paths of all changelogs and of the files that they refer to, which must not also be checked
+     *     as standalone scripts
      */
     public record Result(List<RootChangelog> roots, Set<String> included) {
 
@@ -77,9 +81,9 @@ public final class LiquibaseHistories {
     }
 
     /**
-     * Reads the configured and the discovered changelogs.
+     * Reads the changelogs that the configuration names, and those in {@code discovered}.
      *
-     * @param javaSources where the classes of custom changes are looked up
+     * @param javaSources the Java files in which to look for the classes of {@code customChange} entries
      */
     public Result read(List<TextFile> discovered, List<TextFile> javaSources) {
         Map<String, Root> roots = new LinkedHashMap<>();

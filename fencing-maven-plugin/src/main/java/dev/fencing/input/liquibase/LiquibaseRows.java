@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Translates Liquibase's data changes to SQL. */
+/** Translates the Liquibase changes that write rows, such as {@code <update>} and {@code <delete>}, to SQL. */
 final class LiquibaseRows {
 
     private static final Pattern PARAMETER = Pattern.compile(":name|:value|\\?");
@@ -81,7 +81,10 @@ final class LiquibaseRows {
                         + String.join(", ", values) + ")");
     }
 
-    /** Replaces each {@code :name} and {@code :value} with the next of the {@code whereParams}. */
+    /**
+     * Replaces each {@code :name}, {@code :value} and {@code ?} in a change's {@code where} condition with the next
+     * name or value from its {@code whereParams}.
+     */
     private static SqlText withParameters(DocumentNode change, SqlText condition) {
         List<DocumentNode> parameters = change.children("whereParams").stream()
                 .flatMap(list -> list.children("param").stream())
@@ -101,7 +104,10 @@ final class LiquibaseRows {
         return literal(column, "value");
     }
 
-    /** Returns a value in any of its forms: {@code value}, {@code valueNumeric}, {@code valueComputed}, … */
+    /**
+     * Returns a column's value as SQL, from whichever attribute holds it. For the prefix {@code value}, these are
+     * {@code value}, {@code valueNumeric}, {@code valueComputed} and so on.
+     */
     static Optional<String> literal(DocumentNode column, String prefix) {
         return column.value(prefix)
                 .map(text -> "'" + text.replace("'", "''") + "'")

@@ -12,14 +12,18 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Translates Liquibase's schema changes to SQL, positioned at the change. Changes that cannot affect a protected row or
- * its epoch column, such as indexes and sequences, give no SQL.
+ * Translates Liquibase's schema changes, such as {@code <addColumn>}, to SQL. Findings in that SQL point to the change
+ * in the changelog. Changes that cannot affect a protected row or its epoch column, such as indexes and sequences, give
+ * no SQL.
  *
  * @see <a href="https://docs.liquibase.com/change-types/home.html">Liquibase: change types</a>
  */
 final class LiquibaseSql {
 
-    /** Changes that neither write rows nor change what the check knows of a schema. */
+    /**
+     * The change types that give no SQL, because they neither write rows nor alter a part of the schema that is
+     * tracked.
+     */
     private static final Set<String> HARMLESS = Set.of(
             "createIndex",
             "dropIndex",
@@ -59,7 +63,10 @@ final class LiquibaseSql {
     /** The names of the foreign keys added so far, by table. */
     private final Map<String, Set<String>> foreignKeys = new HashMap<>();
 
-    /** Returns the SQL of the next change in a history, or empty if its type is unknown. */
+    /**
+     * Returns the SQL of a change, or empty if its type is unknown. Changes must be passed in execution order, because
+     * {@code dropAllForeignKeyConstraints} depends on the keys added earlier.
+     */
     Optional<List<SqlText>> of(DocumentNode change) {
         change.descendants()
                 .forEach(node -> node.value("foreignKeyName")

@@ -20,7 +20,10 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/** Summarises {@code loadData} and {@code loadUpdateData} as one statement with the columns of the CSV file. */
+/**
+ * Represents Liquibase's {@code loadData} as a single {@code INSERT}, and {@code loadUpdateData} as a single
+ * {@code REPLACE}, with the columns of the CSV file.
+ */
 final class LoadData {
 
     private static final String ANY_VALUE = "'loaded'";
@@ -64,7 +67,10 @@ final class LoadData {
                         + rows);
     }
 
-    /** Returns each loaded column with 0 if all its values are 0, the only epoch that a migration may insert. */
+    /**
+     * Maps each column of the CSV file to one SQL value that stands for all rows: {@code 0} if every value is 0 or
+     * empty, and otherwise {@link #ANY_VALUE}. The difference matters because a migration may insert only epoch 0.
+     */
     private static Map<String, String> columns(DocumentNode change, Reader text) throws IOException {
         CsvSchema schema = CsvSchema.emptySchema()
                 .withColumnSeparator(character(change, "separator", ','))

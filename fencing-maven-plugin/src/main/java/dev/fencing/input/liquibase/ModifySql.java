@@ -13,7 +13,8 @@ final class ModifySql {
     private ModifySql() {}
 
     /**
-     * Returns the modified SQL.
+     * Applies the operations of a {@code modifySql} element, such as {@code append}, to each statement in
+     * {@code source}.
      *
      * @throws IllegalArgumentException for an unknown operation or an invalid pattern
      */

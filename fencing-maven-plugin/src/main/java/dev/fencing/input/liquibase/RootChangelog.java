@@ -7,11 +7,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A changelog that is configured, or that no other includes.
+ * A top-level Liquibase changelog: one that the configuration names, or that no other changelog includes.
  *
- * @param histories its changeSets, under each set of properties
- * @param includes the entries by which it includes files and folders, in order
- * @param endsWithInclude whether no changeSet follows the last of them
+ * @param histories its changeSets in execution order, once for each configuration, database, context or label that
+ *     changes their SQL
+ * @param includes its {@code <include>} and {@code <includeAll>} entries, in order
+ * @param endsWithInclude whether it has such an entry, and no changeSet follows the last one
  */
 public record RootChangelog(
         TextFile file,
@@ -21,11 +22,11 @@ public record RootChangelog(
         boolean endsWithInclude) {
 
     /**
-     * An {@code include} or {@code includeAll}.
+     * An {@code include} or {@code includeAll} entry of a changelog.
      *
      * @param files the changelogs that it selects, in order
-     * @param folder the folder of an {@code includeAll} that would select a new SQL file
-     * @param unconditional whether its files run in the order of their names, under every context and label
+     * @param folder the folder of an {@code includeAll}, if a new SQL file placed there would be included
+     * @param unconditional whether it has no context, label, custom filter or custom sort order
      */
     public record Include(List<Path> files, Optional<Path> folder, boolean unconditional) {}
 }

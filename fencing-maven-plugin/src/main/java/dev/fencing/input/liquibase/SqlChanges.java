@@ -7,10 +7,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** The changes whose SQL is written out, in the changelog or in the file that their {@code path} names. */
+/**
+ * Reads the Liquibase changes that contain SQL text, such as {@code <sql>} and {@code <createProcedure>}. The text is
+ * in the changelog, or in the file that the change's {@code path} names.
+ */
 final class SqlChanges {
 
-    /** The empty name is a bare string in a YAML list. */
+    /** The change types that contain SQL text. The empty name stands for a plain string in a YAML list of changes. */
     private static final Set<String> NAMES = Set.of(
             "",
             "sql",
@@ -32,7 +35,10 @@ final class SqlChanges {
         return NAMES.contains(change.name());
     }
 
-    /** Returns the SQL in the changelog, which YAML puts under a different key for each change type. */
+    /**
+     * Returns the SQL that is written inside a change. In YAML, its key depends on the change type: {@code sql},
+     * {@code selectQuery}, {@code procedureBody} and so on.
+     */
     static SqlText body(DocumentNode change) {
         List<SqlText> parts = new ArrayList<>(List.of(change.text()));
         change.attributes().forEach((key, value) -> {
@@ -54,7 +60,10 @@ final class SqlChanges {
                 .orElse(change.text());
     }
 
-    /** Returns the statement that Liquibase builds around a body. */
+    /**
+     * Returns the full statement for a change's SQL. Only {@code createView} needs more than its body, which may be
+     * just the {@code SELECT}.
+     */
     static SqlText statement(DocumentNode change, SqlText body) {
         if (!change.name().equals("createView")
                 || change.is("fullDefinition")

@@ -11,11 +11,17 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Describes the changes whose SQL is not known: extensions, commands, and custom changes without source. */
+/**
+ * Reports Liquibase changes whose SQL is not known as unread: change types from extensions, {@code executeCommand}, and
+ * a {@code customChange} whose Java source was not found.
+ */
 final class UnknownChanges {
     private static final Pattern TABLE = Pattern.compile("[\\p{L}\\p{N}_.]++");
 
-    /** The keys under which a change may hold or load code of its own. */
+    /**
+     * Matches the attribute and element names, such as {@code className} or {@code sql}, which show that a change may
+     * run code of its own and so may write any table.
+     */
     private static final Pattern CODE = Pattern.compile("(?i)class(name)?|executable|.*(sql|script|path|file).*");
 
     private UnknownChanges() {}
@@ -32,7 +38,8 @@ final class UnknownChanges {
         if (tables.isEmpty() || !tables.stream().allMatch(TABLE.asMatchPredicate()) || hasCode(change)) {
             return part;
         }
-        // A property or a YAML alias gives a name that the text of the change lacks.
+        // A table name that comes from a property or a YAML alias does not appear in the change's text. Append it, so
+        // that the change is known to affect that table.
         String written = part.content().toString();
         String others = tables.stream()
                 .filter(table -> !written.contains(table))

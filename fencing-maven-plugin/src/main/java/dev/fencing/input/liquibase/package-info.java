@@ -1,4 +1,4 @@
-/** Reads changelogs as Liquibase does. */
+/** Reads Liquibase changelogs and converts their changeSets to SQL, in the order in which Liquibase runs them. */
 @NullMarked
 package dev.fencing.input.liquibase;
 

@@ -29,7 +29,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads the statements of MyBatis and iBATIS mapper files. Any file may include the fragments of another. */
+/**
+ * Reads the statements of MyBatis and iBATIS mapper files. The files are read together, because an {@code <include>}
+ * may refer to an {@code <sql>} fragment in another file.
+ */
 public final class MapperFiles {
 
     private static final Set<String> STATEMENTS =
@@ -71,7 +74,8 @@ public final class MapperFiles {
         MapperFiles reader = new MapperFiles(ledger, dialects);
         List<Mapper> mappers = new ArrayList<>();
         for (TextFile file : files) {
-            // MyBatis can drop entity references, so no proof may rest on their text.
+            // XML entities are left unexpanded, and so reported as unread. MyBatis can drop an entity reference, so a
+            // fencing condition inside one may never reach the database.
             ledger.xml(file, SqlText.of(file.text())).ifPresent(root -> {
                 boolean isIbatis = root.name().equals("sqlMap");
                 mappers.add(new Mapper(file, isIbatis ? SqlMaps.asMapper(root) : root, isIbatis));
@@ -93,7 +97,10 @@ public final class MapperFiles {
         }
     }
 
-    /** Adds the fragments that only other modules define. Those modules report on their own files. */
+    /**
+     * Adds the {@code <sql>} fragments that only other modules of the build define. Problems in those files are not
+     * reported here, but when their own module is checked.
+     */
     private void collectFromOtherModules() {
         searchedOtherModules = true;
         InputLedger theirs = ledger.separate();
@@ -105,7 +112,8 @@ public final class MapperFiles {
                 .filter(file -> file.text().contains("<mapper"))
                 .forEach(file -> theirs.xml(file, SqlText.of(file.text()))
                         .ifPresent(root -> others.collectFragments(new Mapper(file, root, false))));
-        // The databases to check are already fixed, so every variant of such a fragment counts for each of them.
+        // The databaseId values to check come from this module alone. So ignore the databaseId of these fragments, and
+        // check every variant for each database.
         others.fragments.forEach((id, found) -> fragments.putIfAbsent(
                 id, found.stream().map(Fragment::forAnyDatabase).toList()));
     }
@@ -125,7 +133,8 @@ public final class MapperFiles {
                         .append(XmlComments.before(children, i))
                         .build();
                 String id = mapper.id(element);
-                // A statement without a databaseId runs on every database that has no statement of its own.
+                // A statement without a databaseId runs on every database for which the mapper has no statement with
+                // the same id and a matching databaseId.
                 List<String> runsOn = database(element).isEmpty()
                         ? databases.stream()
                                 .filter(database -> !specific.contains(id + " " + database))
@@ -184,7 +193,10 @@ public final class MapperFiles {
                 tags.stream().reduce(StatementDigest::and)));
     }
 
-    /** Returns the fragments that an include may mean. Projects with a mapper folder per database repeat their ids. */
+    /**
+     * Returns the {@code <sql>} fragments that {@code <include refid="…">} may refer to. There can be several, because
+     * a project with one mapper folder per database repeats its ids in each folder.
+     */
     private List<Element> fragments(Mapper from, String refid, String database, List<String> runsOn) {
         if (!searchedOtherModules
                 && !fragments.containsKey(from.namespace() + "." + refid)

@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A statement of a mapper file.
+ * A statement of a MyBatis mapper or an ORM mapping file.
  *
  * @param method the fully qualified name of the interface method that runs it: its namespace and id
- * @param variants the SQL that its dynamic tags can produce; at least one
- * @param ofProvider whether the persistence provider runs it instead of a generated statement
+ * @param variants the SQL texts that dynamic tags such as {@code <if>} can produce; at least one
+ * @param ofProvider whether Hibernate runs it in place of a generated statement, as with {@code <sql-update>}
  * @param unread set if a part of the statement could not be read
- * @param tags identifies its dynamic tags, for fingerprints
+ * @param tags a digest of its dynamic tags, which becomes part of each finding's fingerprint
  */
 public record MapperStatement(
         String path,
@@ -32,7 +32,10 @@ public record MapperStatement(
         variants = List.copyOf(variants);
     }
 
-    /** Returns the result with its messages and fixes in the file's own parameter syntax. */
+    /**
+     * For an iBATIS statement, rewrites the messages and fixes of the findings to use iBATIS syntax, such as
+     * {@code #epoch#} for a parameter. Other results are returned unchanged.
+     */
     public CheckResult inItsWords(CheckResult found) {
         return notation == Notation.SQL_MAP
                 ? new CheckResult(
@@ -43,7 +46,10 @@ public record MapperStatement(
                 : found;
     }
 
-    /** Returns the result with the dynamic tags as part of each finding's statement. */
+    /**
+     * Adds this statement's dynamic tags, such as {@code <if>}, to each finding's statement digest, so that editing a
+     * tag changes the finding's fingerprint.
+     */
     public CheckResult withTags(CheckResult found) {
         return new CheckResult(
                 found.findings().stream()

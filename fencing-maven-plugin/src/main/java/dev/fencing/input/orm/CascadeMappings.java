@@ -22,7 +22,7 @@ final class CascadeMappings {
     private static final Set<String> RELATIONS = Set.of("one-to-many", "one-to-one", "many-to-one", "many-to-many");
     private static final Set<String> COLLECTIONS = Set.of("set", "list", "bag", "idbag", "map", "array");
 
-    /** The cascade types, except those that only insert, lock or read. */
+    /** The cascade types that can update or delete related rows. Those that only insert, lock or read are omitted. */
     private static final Set<String> WRITING_CASCADES = Set.of(
             "cascade-all",
             "cascade-remove",
@@ -39,7 +39,11 @@ final class CascadeMappings {
     private final String usual;
     private final UnaryOperator<String> qualified;
 
-    /** @param qualified returns the fully qualified name of a class that the file names */
+    /**
+     * Creates a reader for one mapping file.
+     *
+     * @param qualified converts a class name in the file to its fully qualified name
+     */
     CascadeMappings(String path, Element root, UnaryOperator<String> qualified) {
         this.path = path;
         this.usual = root.attribute("default-cascade").orElse("");
@@ -52,7 +56,7 @@ final class CascadeMappings {
         return found;
     }
 
-    /** The XML parser limits the nesting depth. */
+    /** Adds the cascading relations below an element. The recursion is bounded by the XML parser's depth limit. */
     private void collect(Element in, List<MappedRelation> found) {
         List<XmlNode> children = in.children();
         for (int i = 0; i < children.size(); i++) {
@@ -85,7 +89,10 @@ final class CascadeMappings {
                 || Stream.concat(elements, words).anyMatch(WRITING_CASCADES::contains);
     }
 
-    /** In a Hibernate collection, the nested relation element names the target class. */
+    /**
+     * Returns the class that a relation points to. In a Hibernate collection such as {@code <set>}, a nested element
+     * such as {@code <one-to-many>} names the class.
+     */
     private static Optional<String> target(Element relation) {
         return relation.attribute("target-entity")
                 .or(() -> relation.attribute("class"))

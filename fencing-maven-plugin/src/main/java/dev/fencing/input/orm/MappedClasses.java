@@ -54,7 +54,7 @@ public final class MappedClasses {
         return element.text().text().strip();
     }
 
-    /** The XML parser limits the nesting depth. */
+    /** Adds the classes mapped below an element. The recursion is bounded by the XML parser's depth limit. */
     private void below(Element element) {
         for (Element each : element.elements()) {
             if (CLASSES.contains(each.name())) {
@@ -64,7 +64,10 @@ public final class MappedClasses {
         }
     }
 
-    /** A JPA entity has a class and an entity name. A Hibernate class has only a name. */
+    /**
+     * Adds one mapped class. JPA's {@code <entity>} has the Java class in {@code class} and the entity name in
+     * {@code name}; Hibernate's {@code <class>} has them in {@code name} and {@code entity-name}.
+     */
     private void add(Element element) {
         boolean entity = element.name().equals("entity");
         Optional<String> type = element.attribute(entity ? "class" : "name");
@@ -82,7 +85,10 @@ public final class MappedClasses {
         });
     }
 
-    /** Hibernate's own format uses an attribute, and its extension of {@code orm.xml} uses an element. */
+    /**
+     * Whether a class is mapped with {@code mutable} set to false. That is an attribute in {@code *.hbm.xml}, and a
+     * child element in Hibernate's extension of {@code orm.xml}.
+     */
     private static boolean isReadOnly(Element element) {
         return element.attribute("mutable")
                 .or(() -> child(element, "mutable").map(MappedClasses::text))

@@ -17,8 +17,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Finds the SQL in JPA's {@code orm.xml} and Hibernate's {@code *.hbm.xml}: named queries, custom SQL that replaces
- * generated statements, and database objects. None of it belongs to an interface method.
+ * Finds the SQL in JPA's {@code orm.xml} and Hibernate's {@code *.hbm.xml}: named queries, custom SQL such as
+ * {@code <sql-update>}, and {@code <database-object>} DDL. Unlike MyBatis statements, these are not tied to a Java
+ * method.
  */
 public final class MappingFiles {
 
@@ -57,7 +58,7 @@ public final class MappingFiles {
         return WRITE.matcher(query.text().text()).lookingAt();
     }
 
-    /** The XML parser limits the nesting depth. */
+    /** Adds the SQL statements below an element. The recursion is bounded by the XML parser's depth limit. */
     private void below(Element element) {
         List<XmlNode> children = element.children();
         SqlText ofFile = XmlComments.ofFile(children);
@@ -87,7 +88,10 @@ public final class MappingFiles {
                 .findFirst();
     }
 
-    /** Child elements, such as {@code <return alias="s"/>}, only describe the result. */
+    /**
+     * Adds the statement in an element's text. Child elements such as {@code <return alias="s"/>} are skipped, because
+     * they only describe the query's result.
+     */
     private void add(Element sql, SqlText comments) {
         SqlText.Builder text = SqlText.builder().append(comments);
         for (XmlNode child : sql.children()) {

@@ -20,16 +20,21 @@ import java.util.regex.Pattern;
  */
 public final class CodeStrings {
 
-    /** {@code $sku}, which is the same as <code>${sku}</code>. */
+    /**
+     * Matches an interpolated variable without braces, such as {@code $sku}, which is rewritten to <code>${sku}</code>.
+     */
     private static final Pattern VARIABLE = Pattern.compile("\\$([A-Za-z_]\\w*+)(?!\\$)");
 
-    /** {@code %s} and {@code %(sku)s}, the parameters of Python's drivers. */
+    /** Matches {@code %s} and {@code %(sku)s}, the parameter markers of Python's database drivers. */
     private static final Pattern FORMATTED = Pattern.compile("%(?:\\((\\w++)\\))?s\\b");
 
     private static final Pattern MARGIN = Pattern.compile("(?m)^\\s*+\\|");
     private static final Pattern WITHOUT_MARGIN = Pattern.compile("\\s*+\\.(?:strip|trim)Margin\\b");
 
-    /** A concatenation, with the prefix of the next string or the variable that is appended. */
+    /**
+     * Matches a {@code +} after a string literal, and then either the prefix of the next literal (the {@code f} of
+     * {@code f"…"}) or the name of an appended variable, which is group 1.
+     */
     private static final Pattern JOINED =
             Pattern.compile("\\s*+\\+\\s*+(?:[A-Za-z]{1,4}+(?=[\"'])|([A-Za-z_][\\w.]*+)(?!\\s*+[(\\[{]))?");
 
@@ -54,7 +59,7 @@ public final class CodeStrings {
         return matching(file, isScript, dialects, text -> StatementText.isOne(text, dialects, file.path()));
     }
 
-    /** Returns the strings that a predicate accepts. */
+    /** Returns the string literals in a file that {@code wanted} accepts, each with the comments above it. */
     public static List<SqlSource> matching(
             TextFile file, boolean isScript, DialectChoice dialects, Predicate<SqlText> wanted) {
         CodeStrings strings = new CodeStrings(file.text(), isScript);
@@ -76,7 +81,9 @@ public final class CodeStrings {
         return isScript ? "#" : "//";
     }
 
-    /** Consumes one string, comment or other character. */
+    /**
+     * Advances past one string literal, comment or other character, and returns the text if it was a string literal.
+     */
     private Optional<SqlText> next() {
         if (code.startsWith(comment(), at)) {
             at = after("\n", at);
@@ -97,7 +104,9 @@ public final class CodeStrings {
         return found < 0 ? code.length() : found + mark.length();
     }
 
-    /** Consumes and returns the string that starts here, if any. */
+    /**
+     * Advances past the string literal at the current position and returns its text, or returns empty if there is none.
+     */
     private Optional<SqlText> string() {
         char quote = at < code.length() ? code.charAt(at) : ' ';
         if (quote != '"' && quote != '\'') {
@@ -115,14 +124,18 @@ public final class CodeStrings {
                             ? text.replace(MARGIN, " ")
                             : text);
         }
-        // An apostrophe need not start a string, and a single-quoted string ends on its own line.
+        // Only triple-quoted strings span lines. A quote that is not closed on its line, such as an apostrophe, starts
+        // no string.
         Optional<JavaLiteral> literal = JavaLiteral.at(code, at)
                 .filter(found -> code.substring(at, found.end()).indexOf('\n') < 0);
         literal.ifPresent(found -> at = found.end());
         return literal.map(JavaLiteral::text);
     }
 
-    /** Returns a string together with those concatenated to it. */
+    /**
+     * Joins a string literal with the literals and variables that are concatenated to it: {@code "DELETE FROM " +
+     * table} gives {@code DELETE FROM ${table}}.
+     */
     private SqlText joined(SqlText first) {
         SqlText.Builder all = SqlText.builder().append(first);
         boolean continues = true;

@@ -45,11 +45,14 @@ public final class ScriptIncludes {
         this.resolver = new IncludedFiles(ledger, List.of());
     }
 
-    /** Returns the files that some SQL runs, and records the references that cannot be followed. */
+    /**
+     * Returns the files that an SQL script includes with commands such as psql's {@code \i}. An included file that
+     * cannot be found is recorded as unread.
+     */
     public List<Path> inSql(TextFile file, SqlText sql) {
         List<Path> found = new ArrayList<>();
         Matcher command = COMMAND.matcher(sql.chars());
-        // Trying only the starts of lines is much faster than find().
+        // Matching only at the start of each line is much faster than Matcher.find() over the whole text.
         for (int line = 0; line < sql.length(); line = nextLine(sql.chars(), line)) {
             if (!mayBeCommand(sql.chars(), line)
                     || !command.region(line, sql.length()).lookingAt()) {
@@ -57,7 +60,8 @@ public final class ScriptIncludes {
             }
             String path = command.group("path").replaceAll("^['\"]|['\"]$", "");
             boolean sure = command.group("sure") != null;
-            // A variable or START TRANSACTION names no file.
+            // A line that starts with @, START or SOURCE may be ordinary SQL, such as a variable or START TRANSACTION.
+            // It counts as an include only if its argument looks like a path.
             if (sure || path.indexOf('.') > 0 || path.contains("/")) {
                 Optional<Path> target = find(file, path).or(() -> find(file, path + ".sql"));
                 target.ifPresent(found::add);
@@ -90,7 +94,10 @@ public final class ScriptIncludes {
         return at;
     }
 
-    /** The same for the files that a shell script passes to a database client. */
+    /**
+     * Returns the SQL files that a shell script passes to a database client, as in {@code psql -f load.sql}. A file
+     * that cannot be found is recorded as unread.
+     */
     public List<Path> inShell(TextFile file) {
         List<Path> found = new ArrayList<>();
         List<String> named = SQL_FILE.matcher(file.chars())
@@ -104,7 +111,8 @@ public final class ScriptIncludes {
             if (path == null) {
                 continue;
             }
-            // A variable may hold any SQL file that the script names.
+            // If the argument is a variable, as in psql -f "$FILE", assume it may be any .sql file that the script
+            // mentions.
             List<String> names = path.endsWith(".sql") ? List.of(path) : named;
             List<Path> targets = names.stream()
                     .flatMap(name -> matching(file, name).stream())
@@ -117,7 +125,10 @@ public final class ScriptIncludes {
         return found;
     }
 
-    /** Resolves a path that may start with a variable and end in a wildcard. */
+    /**
+     * Returns the files that a path in a shell script refers to. A leading variable such as {@code $DIR/} is ignored,
+     * and the file name may contain the wildcard {@code *}.
+     */
     private List<Path> matching(TextFile from, String written) {
         String path = written.replaceFirst("^.*\\$[^/]*/", "");
         String name = path.substring(path.lastIndexOf('/') + 1);
@@ -128,7 +139,7 @@ public final class ScriptIncludes {
                             .filter(file -> glob.matches(ReportPath.of(folder, file))))
                     .toList();
         }
-        // A container sees the project's files under other paths.
+        // If the path does not exist, it may be a path inside a container, so look for project files of the same name.
         return find(from, path)
                 .map(List::of)
                 .orElseGet(() -> ledger.analysedFiles().stream()

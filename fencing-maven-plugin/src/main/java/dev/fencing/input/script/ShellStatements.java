@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds the SQL that a shell script passes to a client, also through nested shells: {@code ssh db "psql -c '…'"}. */
+/**
+ * Finds the SQL that a shell script passes to a database client, even through nested shells, as in {@code ssh db "psql
+ * -c '…'"}.
+ */
 public final class ShellStatements {
 
     private static final int DEEPEST = 4;

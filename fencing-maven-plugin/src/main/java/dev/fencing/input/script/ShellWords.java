@@ -8,8 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Parses the words and here documents that a shell script passes to a client: {@code psql -c "UPDATE …"}, {@code mysql
- * <<EOF}. Variables become placeholders.
+ * Extracts the quoted arguments and here documents of a shell script, which may be SQL for a database client:
+ * {@code psql -c "UPDATE …"}, {@code mysql <<EOF}. Shell variables become placeholders such as {@code ${name}}.
  */
 final class ShellWords {
 
@@ -36,9 +36,9 @@ final class ShellWords {
     }
 
     /**
-     * A quoted word or a here document.
+     * A quoted argument or a here document.
      *
-     * @param command the start of its command's line
+     * @param command the offset of the line on which its command starts
      */
     record Word(SqlText text, int command) {}
 
@@ -63,7 +63,10 @@ final class ShellWords {
                 end);
     }
 
-    /** Parses commands up to {@code close}, which is not consumed. */
+    /**
+     * Parses shell commands until the character {@code close}, such as the {@code )} of a subshell, and stops before
+     * it.
+     */
     private void commands(char close, int depth) {
         if (depth >= DEEPEST) {
             unreadFrom = Math.min(unreadFrom, at);
@@ -133,7 +136,10 @@ final class ShellWords {
         at++;
     }
 
-    /** Parses one piece of text in which the shell expands variables. */
+    /**
+     * Appends the next escape, variable, command substitution or run of plain text from a double-quoted string or a
+     * here document.
+     */
     private void expanded(SqlText.Builder word, int depth) {
         char c = text.charAt(at);
         if (c == '\\' && at + 1 < to && "\"\\$`\n".indexOf(text.charAt(at + 1)) >= 0) {
@@ -173,7 +179,7 @@ final class ShellWords {
         }
     }
 
-    /** Reads a here document. */
+    /** Reads the body of the here document whose operator, such as {@code <<EOF}, was matched by {@code begin}. */
     private void document(Matcher begin) {
         int from = at;
         int end = at;
@@ -182,7 +188,8 @@ final class ShellWords {
         }
         endless |= end >= to;
         if (endless) {
-            // Otherwise the operator was a shift, or the document holds no SQL.
+            // No closing delimiter was found. Report the rest as unread only if the next line may be an SQL write;
+            // otherwise the << was an arithmetic shift, or the here document holds no SQL.
             if (from < unreadFrom && StatementText.mayWrite(text.substring(from, endOfLine(from)))) {
                 unreadFrom = from;
             }
@@ -208,7 +215,9 @@ final class ShellWords {
         at = text.indexOf(begin.group("end"), end) + begin.group("end").length();
     }
 
-    /** Whether a line is the delimiter of a here document. A closing parenthesis may follow it. */
+    /**
+     * Whether the line at this offset is {@code word}, which ends a here document. A closing parenthesis may follow it.
+     */
     private boolean ends(int line, String word) {
         String rest = text.substring(line, endOfLine(line)).strip();
         return rest.equals(word) || rest.equals(word + ")");

@@ -27,7 +27,10 @@ import java.util.stream.Stream;
 /** Finds SQL among the named values in properties, YAML, JSON and other XML files, such as Spring bean definitions. */
 public final class ValueFiles {
 
-    /** A larger file is data. Parsing it would take many times its size in memory, so it is only searched. */
+    /**
+     * The maximum size, in characters, of a file that is parsed. Parsing takes many times a file's size in memory, so a
+     * larger file is recorded as unread and only searched as text.
+     */
     private static final int MAX_LENGTH = 16_000_000;
 
     private ValueFiles() {}
@@ -89,7 +92,10 @@ public final class ValueFiles {
         return found;
     }
 
-    /** The XML parser limits the nesting depth. */
+    /**
+     * Collects the SQL in the attributes and text of a node and its descendants. The recursion is bounded by the XML
+     * parser's depth limit.
+     */
     private static void below(DocumentNode node, SqlText above, Predicate<SqlText> isStatement, List<SqlText> found) {
         SqlText comments = with(above, node.comments());
         Stream.concat(node.attributes().values().stream(), Stream.of(node.text()))
