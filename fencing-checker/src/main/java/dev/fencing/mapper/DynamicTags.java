@@ -9,14 +9,17 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** Collects the dynamic tags of a statement and of the fragments that it includes, for its fingerprint. */
+/**
+ * Collects the dynamic tags, such as {@code <if test="…">}, of a statement and of the fragments that it includes. They
+ * become part of the hash by which a baseline identifies the statement's findings.
+ */
 final class DynamicTags {
 
     private static final Pattern SPACE = Pattern.compile("\\s+");
 
     private final List<String> tokens = new ArrayList<>();
 
-    /** Adds a tag with its attributes and its own text. */
+    /** Adds a tag's name, its attributes and the SQL directly inside it. */
     void add(Element tag) {
         tokens.add(tag.name());
         new TreeMap<>(tag.attributes())

@@ -9,14 +9,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The parameters that a statement computes itself, by {@code <bind>} or {@code <selectKey>}. They are not the caller's
- * epoch.
+ * The parameters that a MyBatis statement computes itself, by {@code <bind>} or {@code <selectKey>}. The caller does
+ * not pass their values, so they must not count as the claim's epoch.
  */
 final class LocalParameters {
 
     private static final Pattern PARAMETER = Pattern.compile("#\\{([\\w.]++)}");
 
-    /** Matches an expression that is only an alias for one of the caller's parameters. */
+    /** Matches a {@code <bind>} value that only renames a parameter of the caller, such as {@code token.epoch()}. */
     private static final Pattern ALIAS =
             Pattern.compile("(?:_parameter\\.)?([A-Za-z_][\\w.]*?)(\\.(?:epoch|getEpoch)\\(\\))?");
 
@@ -44,7 +44,10 @@ final class LocalParameters {
         return replacements.isEmpty();
     }
 
-    /** Rewrites each computed parameter as a function call, which the proofs do not accept as an epoch. */
+    /**
+     * Rewrites each computed parameter as a function call, so that it is not accepted as an epoch: <code>#{e}</code>
+     * becomes <code>bind(#{e})</code>. A parameter that only renames another is replaced by that other parameter.
+     */
     SqlText resolve(SqlText text) {
         return text.replace(PARAMETER, use -> Optional.ofNullable(replacements.get(use.group(1))));
     }

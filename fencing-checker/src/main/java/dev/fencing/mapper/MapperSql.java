@@ -45,7 +45,7 @@ public final class MapperSql {
         return text.text().stripLeading().startsWith(SCRIPT);
     }
 
-    /** Returns a statement without dynamic tags, with the options of its parameters removed. */
+    /** Removes options such as {@code jdbcType=BIGINT} from the parameters of a statement that has no dynamic tags. */
     public static SqlText plain(SqlText text) {
         return MapperTextReader.plain(text, Map.of());
     }

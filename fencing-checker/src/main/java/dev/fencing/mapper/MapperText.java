@@ -35,7 +35,11 @@ sealed interface MapperText {
         }
     }
 
-    /** A body that is trimmed and, unless the result is empty, wrapped in a prefix and a suffix. */
+    /**
+     * A {@code <trim>}, {@code <where>} or {@code <set>}. MyBatis removes one of {@code prefixes} (such as {@code AND})
+     * and one of {@code suffixes} from the ends of the body, and wraps it in {@code prefix} and {@code suffix}. A blank
+     * body produces nothing.
+     */
     record Trimmed(
             MapperText body, String prefix, String suffix, List<String> prefixes, List<String> suffixes, int start)
             implements MapperText {
@@ -48,7 +52,10 @@ sealed interface MapperText {
     /** The body of a {@code <foreach>}. It is expanded twice, so that the separator appears in the SQL. */
     record Repeated(MapperText body, String open, String separator, String close, int start) implements MapperText {}
 
-    /** Selects an alternative for each choice. {@link #UNKNOWN} replaces the choice by a hole. */
+    /**
+     * Selects an alternative for each choice, by its index. {@link #UNKNOWN} replaces the choice by a hole, the marker
+     * for unknown SQL.
+     */
     @FunctionalInterface
     interface Decision {
 
@@ -57,12 +64,15 @@ sealed interface MapperText {
         int of(Choice choice);
     }
 
-    /** Returns the SQL that results from a decision. */
+    /** Returns the SQL that MyBatis sends if each choice takes the alternative that {@code decision} selects. */
     default SqlText expand(Decision decision) {
         return expand(decision, true);
     }
 
-    /** MyBatis separates the parts with a space, except inside a trimmed element. */
+    /**
+     * If {@code spaced}, joins the parts with a space. MyBatis does that everywhere except inside {@code <trim>},
+     * {@code <where>} and {@code <set>}.
+     */
     private SqlText expand(Decision decision, boolean spaced) {
         if (this instanceof Plain plain) {
             return plain.text();

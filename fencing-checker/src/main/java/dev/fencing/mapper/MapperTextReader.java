@@ -70,7 +70,7 @@ final class MapperTextReader {
     }
 
     private MapperText dynamic(Element element, Map<String, String> properties, int depth) {
-        // Nested includes can grow exponentially, so anything past the limits becomes a hole.
+        // Nested includes can grow exponentially, so an element past the limits is treated as unknown SQL (a hole).
         if (depth > MAX_DEPTH || parts++ > MAX_PARTS) {
             return hole(
                     element,
@@ -152,7 +152,8 @@ final class MapperTextReader {
         if (prefix.equals("WHERE")
                 && element.text().text().isBlank()
                 && element.elements().stream().allMatch(child -> child.name().equals("foreach"))) {
-            // For an empty collection MyBatis drops the whole clause.
+            // This <where> contains only <foreach> elements. For empty collections MyBatis drops the whole WHERE
+            // clause.
             body = new MapperText.Choice(choices++, List.of(body, nothing()), element.start());
         }
         return new MapperText.Trimmed(body, prefix, "", prefixes, suffixes, element.start());
@@ -182,7 +183,10 @@ final class MapperTextReader {
         return found.size() == 1 ? found.get(0) : new MapperText.Choice(choices++, found, element.start());
     }
 
-    /** Substitutes the properties of an include in attributes, where they apply as they do in text. */
+    /**
+     * Substitutes the {@code <property>} values of the enclosing {@code <include>} in an element's attributes. MyBatis
+     * replaces <code>${name}</code> there as well as in SQL text.
+     */
     private static Element withProperties(Element element, Map<String, String> properties) {
         Map<String, String> attributes = new HashMap<>(element.attributes());
         attributes.replaceAll(
@@ -190,7 +194,10 @@ final class MapperTextReader {
         return new Element(element.name(), attributes, element.children(), element.start(), element.end());
     }
 
-    /** Substitutes the properties of an include, and removes options such as {@code jdbcType} from parameters. */
+    /**
+     * Replaces each <code>${name}</code> with the {@code <property>} value from the enclosing {@code <include>}, and
+     * removes options such as {@code jdbcType} from parameters.
+     */
     static SqlText plain(SqlText text, Map<String, String> properties) {
         SqlText filled = text;
         if (!properties.isEmpty()) {

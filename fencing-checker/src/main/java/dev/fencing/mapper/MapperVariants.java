@@ -13,9 +13,10 @@ import java.util.function.Consumer;
 /**
  * Enumerates the SQL strings that a dynamic statement can produce.
  *
- * <p>With few choices, every combination is generated. With many, each choice is varied once with all others included
- * and once with all others omitted. This finds both a predicate that may be missing and a condition that may be added.
- * A statement that never writes needs only one variant.
+ * <p>A choice is an element such as {@code <if>} or {@code <choose>}. With few choices, every combination is generated.
+ * With many, each choice is varied once with all others included and once with all others omitted. This finds both a
+ * predicate that may be missing and a condition that may be added. A statement that never writes needs only one
+ * variant.
  */
 final class MapperVariants {
 
@@ -44,7 +45,7 @@ final class MapperVariants {
             variants.putIfAbsent(variant.text(), variant);
         }
         if (size > MAX_TOTAL_LENGTH || decisions.isEmpty()) {
-            // There are too many variants. Replace the choices by holes, so that no proof relies on them.
+            // There are too many variants. Treat the SQL of every choice as unknown, so that no proof relies on it.
             SqlText withHoles = text.expand(choice -> Decision.UNKNOWN);
             variants.put(withHoles.text(), withHoles);
             if (choices.stream().anyMatch(PlainQuery::writes)) {

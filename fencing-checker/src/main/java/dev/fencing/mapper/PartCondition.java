@@ -4,7 +4,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A normalised test expression, used to recognise parts that are included together or exclude each other.
+ * The normalised test expression of an {@code <if>} or {@code <when>}. It shows which parts of a statement are included
+ * together, and which exclude each other, as {@code a == null} and {@code a != null} do.
  *
  * @param text the test without its negation, with normalised white space
  * @param negated whether the part is included if {@code text} is false

@@ -11,7 +11,8 @@ import java.util.regex.Pattern;
 /**
  * Recognises dynamic statements that never write: queries that contain no write keyword in any branch.
  *
- * <p>Search queries have the most variants of all statements, and no finding depends on them.
+ * <p>Search queries with many optional filters have the most variants of all statements. No finding depends on those
+ * variants, so they need not be generated.
  */
 final class PlainQuery {
 
@@ -56,7 +57,10 @@ final class PlainQuery {
         return parts.stream().anyMatch(PlainQuery::writes);
     }
 
-    /** Returns whether the text is only a converted XML comment. */
+    /**
+     * Returns whether the text is one SQL block comment, which is how {@link MapperTextReader} represents an XML
+     * comment.
+     */
     private static boolean isComment(String text) {
         return text.startsWith("/* ")
                 && text.indexOf("*/") == text.stripTrailing().length() - 2;

@@ -85,7 +85,11 @@ public final class SqlMaps {
         return new Element(element.name(), element.attributes(), body, element.start(), element.end());
     }
 
-    /** Converts {@code prepend} to a {@code <trim>}. The outer prefix may replace that of the first nested element. */
+    /**
+     * Converts the {@code prepend}, {@code open} and {@code close} attributes to a {@code <trim>}. In {@code <dynamic
+     * prepend="WHERE">}, or with {@code removeFirstPrepend}, iBATIS drops the {@code prepend} of the first nested
+     * element, such as {@code AND}.
+     */
     private static Element trimmed(Element element, List<XmlNode> body) {
         String prepend = element.attribute("prepend").orElse("");
         boolean first =

@@ -16,7 +16,8 @@ public record CheckResult(List<Finding> findings, List<WriteSite> sites) {
     }
 
     /**
-     * Whether there is no finding other than {@link Rule#UnfencedInsert}, a warning that must not hide further checks.
+     * Whether the SQL passed its checks. {@link Rule#UnfencedInsert} findings are ignored: callers run further checks
+     * only on accepted SQL, and that warning must not prevent them.
      */
     public boolean isAccepted() {
         return findings.stream().allMatch(finding -> finding.rule() == Rule.UnfencedInsert);

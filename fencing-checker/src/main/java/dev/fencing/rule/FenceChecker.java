@@ -43,8 +43,9 @@ public final class FenceChecker {
     }
 
     /**
-     * Runs checks whose statements belong to one program, so that a claim in one text can make a delete in another an
-     * {@link Rule#EpochReset}. The checks must use the checker that they are given, and may be run twice.
+     * Runs several checks whose SQL belongs to one program, so that their statements are judged together. For example,
+     * a DELETE from a claim table is an {@link Rule#EpochReset} if a claim elsewhere inserts a constant epoch.
+     * {@code checks} must use the checker that it is given, and may be run twice.
      */
     public <T> T acrossStatements(Function<FenceChecker, T> checks) {
         return engine.acrossStatements(shared -> checks.apply(new FenceChecker(shared)));
@@ -80,7 +81,10 @@ public final class FenceChecker {
         return engine.history(migrations);
     }
 
-    /** Returns, for each migration of a history, the declared tables that can be protected when it runs. */
+    /**
+     * Returns, for each migration in the list, the declared tables that may already be protected when it runs. See
+     * {@link #history} for when protection starts.
+     */
     public List<Set<TableName>> protectedTables(List<Migration> migrations) {
         return engine.protectedTables(migrations);
     }

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  * @param remedy the corrected statement, or instructions
  * @param edits the edits that produce the corrected statement; empty if there is none, or if the statement does not
  *     appear verbatim in the file
- * @param statement identifies the SQL for baselines; {@link #equals} ignores it
+ * @param statement a hash of the SQL, by which a baseline recognises the finding; {@link #equals} ignores it
  */
 public record Finding(
         Rule rule,
@@ -69,7 +69,10 @@ public record Finding(
         return new Finding(other, path, start, end, table, message, remedy, edits, statement);
     }
 
-    /** Returns a copy that uses the declared table name, for a query that names an entity. */
+    /**
+     * Returns a copy that names the table {@code declared}. It is for a JPQL query, whose finding first has the name of
+     * the entity.
+     */
     public Finding of(String declared) {
         String named = table.orElse(declared);
         return new Finding(
@@ -84,7 +87,10 @@ public record Finding(
                 statement);
     }
 
-    /** Returns a copy with a word replaced in the message, fix and edits, such as a column by its attribute. */
+    /**
+     * Returns a copy with {@code word} replaced by {@code other} in the message, fix and edits. For example, a JPQL
+     * finding must name the entity's attribute instead of the column.
+     */
     public Finding calling(String word, String other) {
         Pattern whole = Pattern.compile("\\b" + Pattern.quote(word) + "\\b");
         String with = Matcher.quoteReplacement(other);
@@ -110,14 +116,14 @@ public record Finding(
         return new Finding(rule, path, start, end, table, newMessage, Optional.of(advice), List.of(), statement);
     }
 
-    /** Returns the same finding about another statement. */
+    /** Returns a copy with another statement digest, the hash by which a baseline recognises the finding. */
     public Finding about(StatementDigest other) {
         return new Finding(rule, path, start, end, table, message, remedy, edits, Optional.of(other));
     }
 
     /**
-     * Returns a copy whose digest also covers the other finding's statement, so that a baseline notices a change to
-     * either.
+     * Returns a copy whose statement digest also includes the statement of {@code other}. A baseline entry for the copy
+     * stops matching if either statement changes.
      */
     public Finding alsoCovering(Finding other) {
         return other.statement

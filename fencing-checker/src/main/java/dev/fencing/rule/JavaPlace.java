@@ -9,7 +9,8 @@ import java.util.Optional;
  *
  * @param permission which tables may be written here
  * @param claims whether this is a {@code @ClaimStatement} method
- * @param moduleHasClaims whether the module has such a method, so that all claims must be in one
+ * @param moduleHasClaims whether the module has any {@code @ClaimStatement} method; if so, a claim outside such a
+ *     method is reported
  * @param run whether the string is known to be executed; if not, prose that resembles SQL is ignored
  * @param bindings the origins of the bound values
  * @param method the interface method that declares the SQL, if any
@@ -40,7 +41,7 @@ public record JavaPlace(
     }
 
     /**
-     * An interface method whose SQL a library executes.
+     * An interface method whose SQL a library executes, such as a method of a MyBatis mapper.
      *
      * @param name its display name, such as {@code InventoryMapper.setQuantity}
      * @param takesEpoch whether it takes the claim's epoch
@@ -50,7 +51,7 @@ public record JavaPlace(
     /** The tables that the enclosing code may write. */
     public sealed interface Permission {
 
-        /** No table, because the code is not in a {@code @FencedWrite} method. */
+        /** Permits no table, because the code is not in a {@code @FencedWrite} method. */
         record None() implements Permission {}
 
         /**

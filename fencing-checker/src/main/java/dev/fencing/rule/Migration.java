@@ -15,11 +15,11 @@ public record Migration(String name, List<SqlSource> texts, List<SqlSource> undo
 
     /** When a migration can run, relative to the others of its history. */
     public enum Timing {
-        /** Once, after those before it. */
+        /** The migration runs once, after the migrations that are listed before it. */
         IN_ORDER,
-        /** Once, but possibly after later ones. */
+        /** The migration runs once, but possibly after migrations that are listed later. */
         OUT_OF_ORDER,
-        /** In order, and again in later deployments. */
+        /** The migration runs in its listed position, and can run again in later deployments. */
         REPEATED
     }
 

@@ -8,7 +8,10 @@ public enum Notation {
     ENTITIES,
     /** A MyBatis statement without dynamic elements. */
     MAPPER,
-    /** A MyBatis statement with dynamic elements. No single variant can replace it. */
+    /**
+     * A MyBatis statement with dynamic elements such as {@code <if>}. It produces several SQL strings, so a fix cannot
+     * be shown as one corrected statement.
+     */
     DYNAMIC_MAPPER,
     /** An iBATIS 2 statement, translated to MyBatis syntax. */
     SQL_MAP

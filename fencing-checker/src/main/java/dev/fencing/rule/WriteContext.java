@@ -8,10 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What the surrounding Java code establishes about a statement.
+ * Facts about a SQL statement that are known from the Java code around it.
  *
  * @param inFencedTransaction whether it is executed on the connection of a {@code FencedTransaction}
- * @param generated whether its text is a placeholder for row writes that a library generates
+ * @param generated whether the SQL is a stand-in that Fencing made up for row writes whose real SQL a library generates
  * @param nonJobTables the tables that {@code @NonJobWriter} declares here, each with the reason
  * @param configuredTables the tables that {@code @ConfiguredTable} declares here
  * @param values what is bound to the parameters
@@ -44,7 +44,7 @@ public record WriteContext(
         return new WriteContext(inFencedTransaction, generated, nonJobTables, configured, bound);
     }
 
-    /** Returns the declared reason, if the table is written here by a writer that is not a job. */
+    /** Returns the reason given in the {@code @NonJobWriter} that covers this table here, if there is one. */
     public Optional<String> nonJobReason(TableName table) {
         return nonJobTables.entrySet().stream()
                 .filter(entry -> entry.getKey().matches(table))

@@ -7,7 +7,7 @@ package dev.fencing.rule;
  * @param kind the statement kind: {@code UPDATE}, {@code DELETE}, {@code TRUNCATE}, …
  * @param path the file
  * @param start the offset in the file, in UTF-16 units from 0
- * @param note the reason of an allowance, the rule of a violation, otherwise empty
+ * @param note the allowance's reason if the write is allowed, the rule's id if it is a violation, otherwise empty
  */
 public record WriteSite(String table, String kind, String path, int start, Status status, String note) {
 

@@ -57,12 +57,15 @@ public record AllowanceComment(
                 .or(() -> terms.defect(declarations, today).map(defect -> AllowanceMessages.forComment(terms, defect)));
     }
 
-    /** Whether its keyword or its date cannot be parsed. */
+    /** Whether {@code fencing:allow} is misspelt, or the date after {@code until} cannot be parsed. */
     boolean isMalformed() {
         return misspelling.isPresent() || terms.hasInvalidDate();
     }
 
-    /** Like {@link Matcher#find(int)}, which is slow for a pattern that ignores case. */
+    /**
+     * Does the same as {@link Matcher#find(int)}, but tries the pattern only at an {@code f} or {@code F}. The JDK's
+     * search is slow for a pattern that ignores case.
+     */
     private static boolean find(Matcher keyword, Chars text, int from) {
         for (int at = from; at < text.length(); at++) {
             char c = text.charAt(at);

@@ -19,7 +19,10 @@ final class AllowanceScopes {
 
     private final ParsedScript script;
 
-    /** The statement last parsed, and its writes by position. Comments are looked up in order. */
+    /**
+     * The statement that was parsed last; {@code writes} holds its writes in source order. Caching one statement is
+     * enough, because comments are looked up in source order.
+     */
     private @Nullable Step parsed;
 
     private List<Write> writes = List.of();
@@ -83,7 +86,10 @@ final class AllowanceScopes {
         return Optional.of(follows ? Scope.of(before + 1) : new Scope(0, 0, Optional.empty(), Optional.empty(), true));
     }
 
-    /** A comment inside a statement applies to the next write of a routine body. Anywhere else it is misplaced. */
+    /**
+     * Returns the scope of a comment that lies inside a statement. In the body of a stored routine, it applies to the
+     * write that follows it. Anywhere else it is misplaced.
+     */
     private Optional<Scope> inside(AllowanceComment comment, int step) {
         Step statement = parse(step);
         Tokens tokens = statement.statement().tokens();

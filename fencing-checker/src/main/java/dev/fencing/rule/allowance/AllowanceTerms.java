@@ -27,7 +27,7 @@ public record AllowanceTerms(List<TableName> tables, String reason, Optional<Str
      */
     public record Defect(Kind kind, String value) {
 
-        /** The defects in the order in which they are looked for. */
+        /** The kinds of defect, in the order in which {@link AllowanceTerms#defect} tests for them. */
         public enum Kind {
             INVALID_DATE,
             NO_TABLE,
@@ -62,7 +62,10 @@ public record AllowanceTerms(List<TableName> tables, String reason, Optional<Str
         return tables.stream().anyMatch(table::matches);
     }
 
-    /** Whether it covers a write that may reach these tables. Every allowance covers a write with an unknown target. */
+    /**
+     * Whether the allowance names one of the tables that a write may reach. An empty list means that the write's target
+     * is unknown, and every allowance covers such a write.
+     */
     public boolean covers(List<TableName> candidates) {
         return candidates.isEmpty() || candidates.stream().anyMatch(this::covers);
     }

@@ -62,7 +62,8 @@ public final class Allowances {
                 .toList();
         Set<Integer> seen = new HashSet<>();
         for (AllowanceComment comment : comments) {
-            // A comment at the top of a file may have been prepended to the text twice.
+            // A file's allowance is copied to the start of its statements, so one comment may occur twice. Apply it
+            // once.
             boolean first = seen.add(script.text().sourceOffset(comment.start()));
             scopes.of(comment).filter(scope -> first).ifPresent(scope -> {
                 List<PendingResult> candidates = scope.statement()
@@ -77,7 +78,8 @@ public final class Allowances {
     private void applyOne(AllowanceComment comment, AllowanceScopes.Scope scope, List<PendingResult> inScope) {
         AllowanceTerms terms = comment.terms();
         Optional<String> problem = comment.problem(declarations, today).or(scope::problem);
-        // It is unclear which table a malformed allowance means, so it replaces all findings of the statement.
+        // If the allowance is malformed or names no declared table, it is unclear which table was meant. It is then
+        // reported instead of all violations in its scope.
         boolean anyTable = comment.isMalformed() || !terms.namesDeclaredTable(declarations);
         List<PendingResult> covered = inScope.stream()
                 .filter(result -> result.isViolation() && !allowed.containsKey(result))
@@ -103,7 +105,10 @@ public final class Allowances {
                 script.path(), start, end, comment.terms().tables().stream().findFirst()));
     }
 
-    /** Returns the results whose key is at least {@code from} and less than {@code to}. They must be sorted by it. */
+    /**
+     * Returns the results whose key is at least {@code from} and less than {@code to}. The list must be sorted by that
+     * key.
+     */
     private static List<PendingResult> range(
             List<PendingResult> sorted, ToIntFunction<PendingResult> key, int from, int to) {
         return sorted.subList(

@@ -13,15 +13,16 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Combines the results of texts that share an allowance comment. The file allowance of a changelog or mapper is
- * prepended to each of its statements. It is reported as unused once, and only if no statement needs it.
+ * Combines the results of SQL texts that share an allowance comment. A {@code fencing:allow-file} comment in a
+ * Liquibase changelog or a mapper file is copied to the start of each statement. It is reported as unused once, and
+ * only if no statement needs it.
  */
 public final class SharedAllowances {
 
     private SharedAllowances() {}
 
     /**
-     * Concatenates the results.
+     * Concatenates the results, keeping an {@code UnusedAllowance} finding only if no text uses that allowance.
      *
      * @param results one result for each text
      */

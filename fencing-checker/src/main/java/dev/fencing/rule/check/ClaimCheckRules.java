@@ -18,7 +18,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The rules for writes that no epoch predicate can fence: those to transaction-fenced tables, and inserts. */
+/**
+ * The rules for writes that no epoch predicate can fence: inserts, and writes to tables declared with
+ * {@code Fence.TRANSACTION}. Such a write must run in a fenced transaction or contain a claim check: a subquery that
+ * locks the job's row in the claim table and compares its epoch.
+ */
 final class ClaimCheckRules {
 
     private final Declarations declarations;
@@ -31,7 +35,7 @@ final class ClaimCheckRules {
         this.bindings = bindings;
     }
 
-    /** Checks a write to a table that is fenced by the transaction. */
+    /** Checks a write to a table that is declared with {@code Fence.TRANSACTION} and so has no epoch column. */
     Optional<Diagnostic> transaction(DeclaredWrite write, FencedTable table) {
         return diagnoseTransaction(write, table)
                 .map(each -> write.advisor(origin).adapt(each, table.name()));
@@ -60,13 +64,17 @@ final class ClaimCheckRules {
                 declared.isIndirect() ? Rule.IndirectWrite : Rule.UnfencedWrite, subject + problem, advice(write)));
     }
 
-    /** Checks the rows that a proved write inserts. A new row has no epoch to compare, so the claim must be checked. */
+    /**
+     * Reports {@code UnfencedInsert} for a write that passed the other checks but can insert rows. A new row has no
+     * stored epoch to compare, so the write must run in a fenced transaction or check the claim table itself.
+     */
     Optional<Diagnostic> insert(DeclaredWrite declared, FencedTable table, Verdict verdict) {
         Write.ToTable write = declared.write();
         boolean inserts = write instanceof Write.Insert
                 || (write instanceof Write.Merge merge
                         && merge.branches().stream().anyMatch(Write.Branch.Inserts.class::isInstance));
-        // Seed data has no epoch parameter, and no worker runs the statements of a migration.
+        // Only workers can be stale. No worker runs an insert without an epoch parameter (seed data), or a statement
+        // that a migration executes directly.
         boolean byWorker =
                 !(verdict instanceof Verdict.Fenced fenced && fenced.uses().isEmpty())
                         && !(origin instanceof SqlOrigin.Migration && declared.isTopLevel());
@@ -88,7 +96,10 @@ final class ClaimCheckRules {
                 advice(write)));
     }
 
-    /** The body of a routine or trigger runs later, not in the transaction that defines it. */
+    /**
+     * Whether the write runs in a fenced transaction. A write in the body of a routine or trigger does not count: it
+     * runs later, not in the transaction that defines it.
+     */
     private boolean isInTransaction(DeclaredWrite write) {
         return origin.context().inFencedTransaction() && write.isTopLevel();
     }

@@ -30,7 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Proves writes to claim tables using facts from the surrounding code. */
+/** Checks writes to claim tables, using the statement and what is known about the Java code or routine around it. */
 final class ClaimRules {
 
     private static final Set<String> SIMULTANEOUS_ASSIGNMENT =
@@ -40,7 +40,10 @@ final class ClaimRules {
     private final EpochBindings bindings;
     private final ClaimTableEvidence evidence;
 
-    /** Caches the locks of the most recent routine, keyed by its statement and body. */
+    /**
+     * Caches the row locks of the stored routine that was checked last. The key is its statement and the text of its
+     * body.
+     */
     private final Map<List<Object>, RoutineLocks> routine = new HashMap<>();
 
     ClaimRules(SqlOrigin origin, EpochBindings bindings, ClaimTableEvidence evidence) {
@@ -94,10 +97,11 @@ final class ClaimRules {
     }
 
     /**
-     * Records what a write shows about the table's lease, and returns the kind of lease under which to check it. Where
-     * both kinds give the same accepted result, none is assumed, which saves a second pass.
+     * Returns whether to treat the table's lease column as an expiry time or as the time of the last heartbeat, and
+     * records what this write suggests about that. If the write is correct either way, the kind is left unknown, so
+     * that later evidence cannot force the statements to be checked a second time.
      *
-     * @param seen the table under the name by which the statement writes it
+     * @param seen {@code table}, renamed as the statement refers to it, for example through a view
      */
     ClaimTable.LeaseKind leaseKind(
             Write.ToTable write, ClaimTable table, ClaimTable seen, ProofRules rules, ClaimSetting setting) {
@@ -121,7 +125,7 @@ final class ClaimRules {
         }
         List<Object> key = List.of(step, write.at().text());
         routine.keySet().retainAll(Set.of(key));
-        // PostgreSQL, whose bodies are quoted, and Oracle run a routine in one transaction.
+        // PostgreSQL and Oracle run a routine in one transaction. A quoted body ($$ … $$) indicates PostgreSQL.
         return routine.computeIfAbsent(
                         key,
                         unused -> new RoutineLocks(
@@ -130,7 +134,10 @@ final class ClaimRules {
                 .before(write);
     }
 
-    /** Checks what the statement alone does not show: its place, its bindings and the table's other statements. */
+    /**
+     * Checks a write whose SQL is correct by itself: that a claim is in a {@code @ClaimStatement} method, that the
+     * claim's epoch is bound, that a DELETE does not restart the epoch, and that an acknowledgement tests the key.
+     */
     Optional<Diagnostic> check(Write.ToTable write, ClaimTable table, ClaimVerdict.Sound sound) {
         if (sound.startsAtConstant()) {
             evidence.addConstantClaim(table.name());
@@ -154,7 +161,10 @@ final class ClaimRules {
                         : Optional.empty());
     }
 
-    /** Only a declared key is required: a table with one row or a shared counter needs none. */
+    /**
+     * Whether the WHERE clause of a single-table write lacks a column of the declared key. If no key is declared, none
+     * is required: the table may have only one row, or take all epochs from one shared counter.
+     */
     private static boolean omitsKey(Write write, ClaimTable table) {
         boolean singleTable = (write instanceof Write.Update update
                         && update.others().isEmpty())

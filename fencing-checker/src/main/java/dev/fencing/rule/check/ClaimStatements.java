@@ -29,17 +29,17 @@ import java.util.function.Function;
 public record ClaimStatements(Declarations declarations) {
 
     /**
-     * A statement that takes a row and raises its epoch.
+     * A statement that claims a job's row and increases its epoch.
      *
      * @param stored the values that it stores, by column
      */
     public record Claim(Grant grant, Map<String, BoundValue> stored) {}
 
     /**
-     * A query of the epoch.
+     * A query that reads the epoch from a claim table.
      *
-     * @param required the values that it requires, by column
-     * @param givenEpoch whether it selects the row by its epoch, and so cannot return another one
+     * @param required the values that its condition compares for equality, by column
+     * @param givenEpoch whether its condition includes {@code epoch = ?}, so that it cannot return any other epoch
      */
     public record Read(EpochQuery query, Map<String, BoundValue> required, boolean givenEpoch) {}
 
@@ -78,7 +78,10 @@ public record ClaimStatements(Declarations declarations) {
                 .toList();
     }
 
-    /** Returns the setting that the bindings of a string give its statements. */
+    /**
+     * Returns the {@link ClaimSetting} that tells the claim proof which values are bound to the parameters of
+     * {@code text}.
+     */
     ClaimSetting setting(ParsedSql text, WriteContext context) {
         Function<Token, Optional<BoundValue>> bound = bindings(text, context.values());
 
@@ -88,12 +91,14 @@ public record ClaimStatements(Declarations declarations) {
                 .or(() -> ClaimSetting.NONE.bound().apply(token)));
     }
 
-    /** Returns a result column of a query whose parameters have these values. */
+    /**
+     * Describes the column {@code label} of a query's result, together with the values bound to the query's parameters.
+     */
     public static BoundValue.Selected resultColumn(ParsedSql query, String label, WriteContext.Values values) {
         return new BoundValue.Selected(query.tokens(), label, bindings(query, values));
     }
 
-    /** Looks up values by the parameter tokens of a string. */
+    /** Returns a function that maps each parameter token of {@code text} to the value that is bound to it. */
     private static Function<Token, Optional<BoundValue>> bindings(ParsedSql text, WriteContext.Values values) {
         EpochBindings parameters = EpochBindings.of(text, Bindings.unknown());
         WriteContext context = WriteContext.NONE.with(List.of(), values);

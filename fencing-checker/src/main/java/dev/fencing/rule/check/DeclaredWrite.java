@@ -12,7 +12,7 @@ import dev.fencing.write.Write;
 import dev.fencing.write.WriteScope;
 
 /**
- * A write to a declared table, as the rules receive it.
+ * A write to a fenced table or claim table, with the context that the rules need to check it.
  *
  * @param schema the schema when the write runs
  */
@@ -27,12 +27,12 @@ record DeclaredWrite(Step step, Write.ToTable write, WrittenTable target, Schema
         return step.script().dialect();
     }
 
-    /** Whether the write is outside any routine, trigger or rule. */
+    /** Whether the write is outside the body of any stored routine, trigger or {@code CREATE RULE}. */
     boolean isTopLevel() {
         return write.surroundings().kind() == WriteScope.Kind.SCRIPT;
     }
 
-    /** Whether a trigger or rule performs the write. */
+    /** Whether the write is in the body of a trigger or of a PostgreSQL {@code CREATE RULE}. */
     boolean isIndirect() {
         return write.surroundings().kind() == WriteScope.Kind.TRIGGER
                 || write.surroundings().kind() == WriteScope.Kind.RULE;

@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reports {@code EpochReset} when a migration sets the stored epochs without the claim counter, or the counter without
- * the epochs.
+ * Reports {@code EpochReset} when a migration overwrites the epochs stored in a fenced table but not the claim counter,
+ * or the reverse. The claim counter is the claim table's epoch column, or a sequence.
  */
 final class EpochResetRules {
 
@@ -35,7 +35,10 @@ final class EpochResetRules {
         this.origin = origin;
     }
 
-    /** Whether an unfenced write counts as a reset. In Java code it is reported as an ordinary write instead. */
+    /**
+     * Whether an unfenced write is an epoch reset: an UPDATE that sets only the epoch column. In Java code, such an
+     * UPDATE is reported as an ordinary unfenced write instead.
+     */
     static boolean isReset(DeclaredWrite write, SqlOrigin origin) {
         return !(origin instanceof SqlOrigin.Code) && write.setsOnlyEpoch();
     }
@@ -58,7 +61,10 @@ final class EpochResetRules {
         }
     }
 
-    /** Returns the results for the resets of the migration that just ended. */
+    /**
+     * Returns a result for each reset in the migration that just ended. A reset is a violation unless the migration set
+     * both the stored epochs and the claim counter.
+     */
     List<PendingResult> endMigration() {
         boolean epochsSet = resets.stream().anyMatch(reset -> reset.table() instanceof DeclaredTable.Fenced);
         counterSet |= resets.stream().anyMatch(reset -> reset.table() instanceof DeclaredTable.Claims);

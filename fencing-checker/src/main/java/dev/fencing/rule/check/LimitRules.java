@@ -23,8 +23,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Reports SQL that exceeds a {@link Limit}: {@code UnparsableSql} if it names a protected table in one statement with a
- * write verb, otherwise {@code UnreadInput} if it may write. It looks only at words, including those in strings.
+ * Reports SQL that was not analysed because it exceeds a {@link Limit}. The finding is {@code UnparsableSql} if one
+ * statement contains both a write verb and a protected table's name, and otherwise {@code UnreadInput} if the SQL may
+ * write. The SQL is only scanned for words, including words in string literals.
  */
 final class LimitRules {
 
@@ -33,7 +34,10 @@ final class LimitRules {
     private final DeclaredTables declaredTables;
     private final TableResolver resolver;
 
-    /** Many statements can share the same unread assignments, which are scanned once. */
+    /**
+     * Caches the scan of each piece of unanalysed SQL. Many statements can refer to the same piece, such as the text
+     * assigned to a variable.
+     */
     private final IdentityHashMap<List<Tokens>, WriteMentions> scans = new IdentityHashMap<>();
 
     LimitRules(DeclaredTables declaredTables, TableResolver resolver) {
@@ -42,7 +46,8 @@ final class LimitRules {
     }
 
     /**
-     * Returns the results for unread SQL, one for each table.
+     * Returns the results for SQL that was not analysed: an error for each protected table that it appears to write, or
+     * else at most one warning.
      *
      * @param isProtected which declared tables are protected at this point
      * @param isSql whether the text is known to be executed; if not, only errors are reported

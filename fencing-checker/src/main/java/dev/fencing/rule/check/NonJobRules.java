@@ -39,7 +39,10 @@ final class NonJobRules {
                 "Use an UPDATE or INSERT that names its columns, and leave out " + columns + "."));
     }
 
-    /** Lists the accepted writes of a non-job writer as allowed instead of fenced, because they have no claim. */
+    /**
+     * Changes the status of a {@code @NonJobWriter}'s accepted writes from fenced to allowed. They have no claim, so
+     * the report must not call them fenced.
+     */
     static CheckResult markAllowed(CheckResult result, WriteContext context) {
         return context.nonJobTables().isEmpty()
                 ? result

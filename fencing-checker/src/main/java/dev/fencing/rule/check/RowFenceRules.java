@@ -35,7 +35,12 @@ final class RowFenceRules {
         this.claimCheckRules = claimCheckRules;
     }
 
-    /** @param notPermitted the result of {@link PermissionRules}, which takes precedence */
+    /**
+     * Checks a write to a table with an epoch column.
+     *
+     * @param notPermitted the violation from {@link PermissionRules} if the write is not in a permitted
+     *     {@code @FencedWrite} method; it is reported in preference to any other
+     */
     WriteOutcome check(DeclaredWrite write, FencedTable table, Optional<Diagnostic> notPermitted) {
         if (write.write() instanceof Write.NeverFenced never) {
             return WriteOutcome.of(notPermitted.or(() -> checkBulkWrite(write, never, table)));
@@ -49,7 +54,7 @@ final class RowFenceRules {
                             each, table, write.target(), verdict, corrected -> isFenced(corrected, write, table)));
         }
         if (notPermitted.isPresent()) {
-            // The user has to correct the SQL as well as move it, so both steps are shown.
+            // The user must move the SQL into a permitted method. If the SQL is also wrong, show both steps.
             return WriteOutcome.violation(
                     proved || diagnostic.isEmpty()
                             ? notPermitted.get()
@@ -63,7 +68,10 @@ final class RowFenceRules {
         return new WriteOutcome(diagnostic, !write.isIndirect() && EpochResetRules.isReset(write, origin));
     }
 
-    /** A bulk write is accepted only if it fills a replacement for the table and copies the epochs into it. */
+    /**
+     * Checks a write that cannot have an epoch predicate, such as TRUNCATE or a bulk load. It is accepted only if it
+     * copies rows, with their epochs, into another table that later replaces the fenced table.
+     */
     private Optional<Diagnostic> checkBulkWrite(DeclaredWrite write, Write.NeverFenced bulk, FencedTable table) {
         boolean copiesEpochs = write.target().hasOtherName()
                 && bulk.copy().filter(copy -> isFenced(copy, write, table)).isPresent();

@@ -36,7 +36,10 @@ final class SchemaChecker {
     private final List<PendingResult> results = new ArrayList<>();
     /** The tables dropped in the current migration, which may still create them again. */
     private final Map<DeclaredTable, PendingResult> dropped = new LinkedHashMap<>();
-    /** The tables renamed in the current migration, in which another table may still take their name. */
+    /**
+     * The declared tables renamed in the current migration. Another table may still take the old name before the
+     * migration ends.
+     */
     private final Map<DeclaredTable, Renamed> renamed = new LinkedHashMap<>();
     /** By table id, the statement that left the epoch column nullable. */
     private final Map<Integer, PendingResult> nullable = new LinkedHashMap<>();
@@ -56,7 +59,7 @@ final class SchemaChecker {
         this.resolver = timeline.resolver();
     }
 
-    /** Checks a change before it is applied. */
+    /** Checks a schema change against the schema as it was before that change. */
     void before(SchemaChange change, Step step, Schema schema) {
         if (change instanceof SchemaChange.DropColumn drop) {
             for (DeclaredTable declared : withEpochColumn(drop.table(), drop.column(), step, schema)) {
@@ -183,7 +186,8 @@ final class SchemaChecker {
 
     private void checkCascade(ForeignKey key, DeclaredTable.Fenced declared) {
         Step step = foreignKeys.get(key.at());
-        // A cascade runs in the transaction of the parent's write, so a claim check there covers it.
+        // A cascade runs in the same transaction as the write to the parent table. If both tables use
+        // Fence.TRANSACTION, the claim check for the parent's write also covers the cascade.
         boolean covered = !declared.hasEpochColumn()
                 && tables.named(key.parent()).stream().anyMatch(parent -> !parent.hasEpochColumn());
         if (step == null || !key.writesChildren() || covered) {
@@ -278,7 +282,10 @@ final class SchemaChecker {
                 .findFirst();
     }
 
-    /** Whether a new table accepts every claim: it has the epoch column, and new rows start at 0. */
+    /**
+     * Whether a table that was dropped and created again can still be fenced: its epoch column starts at 0, it needs no
+     * epoch column, or its columns are unknown.
+     */
     private static boolean startsAtEpochZero(Table table, DeclaredTable declared) {
         return !declared.hasEpochColumn()
                 || (table.created() && !table.columnsKnown())

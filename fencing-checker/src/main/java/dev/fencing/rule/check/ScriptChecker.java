@@ -19,8 +19,9 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Checks scripts in the order in which the database runs them, each statement against the schema at that point. The
- * writes of routines, triggers and rules are checked against the final schema, because they run later.
+ * Checks scripts in the order in which the database runs them, each statement against the schema at that point. Writes
+ * in the bodies of stored routines, triggers and {@code CREATE RULE} statements are checked against the final schema,
+ * because they run later.
  */
 final class ScriptChecker {
 
@@ -102,7 +103,8 @@ final class ScriptChecker {
     }
 
     /**
-     * An anonymous block that defines a routine may have writes of its own, which run even if the routine never does.
+     * Whether a write runs as soon as its statement does, although that statement also defines a routine. For example,
+     * a {@code DO} block can create a function and also run an UPDATE of its own.
      */
     private static boolean runsImmediately(Step step, Write write) {
         Tokens tokens = step.statement().tokens();
@@ -139,7 +141,7 @@ final class ScriptChecker {
             if (result.reset().isPresent()) {
                 resetRules.add(result.pending(), result.reset().get());
             } else {
-                // Alternatives of dynamic SQL that start at the same position count as one write.
+                // Dynamic SQL can have several possible texts. Their writes at one source position count as one.
                 writeResults.add(result.pending(), write.surroundings().boundElsewhere());
             }
         }

@@ -58,7 +58,10 @@ public final class SqlChecker {
     private final Set<String> relevantNames;
     private final TableNamePrefilter prefilter;
 
-    /** Present only for the duration of {@link #acrossStatements}. */
+    /**
+     * What the statements checked so far show about the claim tables. Present only while {@link #acrossStatements}
+     * runs.
+     */
     private final Optional<ClaimTableEvidence> evidence;
 
     /** Creates a checker that uses {@code today} to expire allowances. */
@@ -84,7 +87,10 @@ public final class SqlChecker {
         this.prefilter = other.prefilter;
     }
 
-    /** Runs checks that share their {@link ClaimTableEvidence}, and repeats them if later evidence changes a result. */
+    /**
+     * Runs {@code checks} with one shared {@link ClaimTableEvidence}. They run a second time if a later statement
+     * changes an earlier result, as when a claim that inserts a constant epoch makes an accepted DELETE an epoch reset.
+     */
     public <T> T acrossStatements(Function<SqlChecker, T> checks) {
         if (evidence.isPresent()) {
             return checks.apply(this);
@@ -127,7 +133,10 @@ public final class SqlChecker {
         return acrossStatements(checker -> checker.checkHistory(migrations));
     }
 
-    /** Returns, for each migration, the declared tables that can be protected when it runs. */
+    /**
+     * Returns, for each migration, the declared tables that may already be protected when it runs (see
+     * {@link ProtectionTimeline}).
+     */
     public List<Set<TableName>> protectedTables(List<Migration> migrations) {
         ProtectionTimeline timeline = ProtectionTimeline.forHistory(
                 tables, migrations, HistoryLoader.load(migrations, relevantNames), schema);
@@ -209,7 +218,7 @@ public final class SqlChecker {
         return new ScriptChecker(tables, timeline, origin, writes, schema);
     }
 
-    /** Turns pending results into findings, script by script. */
+    /** Applies each script's allowance comments to its results, and turns the remaining violations into findings. */
     private CheckResult report(
             List<ParsedScript> scripts, List<PendingResult> pending, SqlOrigin origin, boolean commentsApply) {
         Map<ParsedScript, List<PendingResult>> byScript = new LinkedHashMap<>();

@@ -16,7 +16,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** Tracks the routines, triggers and rules that contain writes, to find out which of them can run. */
+/**
+ * Tracks the stored routines, triggers and PostgreSQL rules ({@code CREATE RULE}) that contain writes, to find out
+ * which of them can run.
+ */
 final class StoredRoutines {
 
     private final List<Routine> all = new ArrayList<>();
@@ -32,7 +35,7 @@ final class StoredRoutines {
         final Step step;
         final List<Definition> definitions;
 
-        /** Whether a statement called it while a table was protected. */
+        /** Whether a statement called this routine at a point where any declared table was protected. */
         boolean called;
 
         Routine(Step step, List<Definition> definitions) {

@@ -20,15 +20,17 @@ public record UnreadPart(
         String reason,
         String remedy) {
 
-    /** What is known about the part without reading it. */
+    /** What is known about the part without analysing it. This decides when the part is reported. */
     public enum Kind {
-        /** It may hold anything, and is reported only if its content looks like a write. */
+        /** The part may hold anything. It is reported only if its content looks like a SQL write. */
         UNKNOWN,
-        /** It runs against the tables that it names, and is reported only if one of them is protected. */
+        /** The part affects only the tables that it names. It is reported only if one of them is protected. */
         TARGETED,
-        /** It runs against the database. */
+        /** The part is known to be executed on the database, so it is reported whatever its content. */
         EXECUTED,
-        /** It is a migration, mapper or script that cannot be opened, decoded or parsed. Always an error. */
+        /**
+         * The part is a migration, mapper or script that cannot be opened, decoded or parsed. This is always an error.
+         */
         CORRUPT
     }
 }

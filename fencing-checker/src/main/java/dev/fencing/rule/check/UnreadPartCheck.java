@@ -30,21 +30,27 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reports unread input that may write, unless an allowance covers it. */
+/**
+ * Reports the files, or parts of files, that were not analysed and may write a protected table, unless an allowance
+ * covers them.
+ */
 public final class UnreadPartCheck {
 
-    /** A schema or alias before a dot, which is not a table even if it has a table's name. */
+    /**
+     * Matches a schema or alias with its dot, such as {@code orders.} in {@code orders.archive}. That word is not a
+     * table, even if a declared table has the same name.
+     */
     private static final Pattern QUALIFIER = Pattern.compile("[\\p{L}\\w]++[\"`\\]}\\\\]*+\\.");
 
     /**
-     * The start of a SQL write within text of any syntax, up to its targets. Every repetition is bounded, so the search
-     * is linear.
+     * Matches the start of a SQL write up to its target tables, such as {@code DELETE FROM inventory}, in a file of any
+     * format. Every repetition in the pattern is bounded, so the search takes linear time.
      */
     private static final Pattern WRITE = Pattern.compile(
             "(?i)\\b(?:update(?=\\s(?<joined>[^;]{1,200}?)\\sset\\s)|delete\\s{1,80}+from|(?:insert|merge|replace)\\s{1,80}+(?:ignore\\s)?into|truncate(?:\\s{1,80}+table)?)"
                     + "\\s{1,80}+(?:only\\s{1,80}+)?[\\p{L}\\w$%{}.\"`\\[\\]\\\\]{1,200}+");
 
-    /** How much of a statement is needed to tell SQL from a label. */
+    /** How many characters of a possible statement are examined to tell SQL from English, such as a button label. */
     private static final int SAMPLE = 400;
 
     private static final Pattern WORD = Pattern.compile("\\S{1,1000}");
@@ -63,7 +69,8 @@ public final class UnreadPartCheck {
     }
 
     /**
-     * Adds the findings for the unread parts to the result for the analysed input, with which they share allowances.
+     * Returns {@code analysed} plus the findings for the parts that were not analysed. If an allowance applies to such
+     * a part, any finding in {@code analysed} that calls it unused or invalid is dropped.
      */
     public static CheckResult addTo(
             CheckResult analysed, List<UnreadPart> parts, Declarations declarations, LocalDate today) {
@@ -119,8 +126,8 @@ public final class UnreadPartCheck {
     }
 
     /**
-     * The syntax of the file is unknown, so a statement is assumed to end at its closing quote or at the end of its
-     * line.
+     * Whether a match of {@link #WRITE} is SQL rather than English. The format of the file is unknown, so the statement
+     * is tried with several possible ends: its closing quote, an XML end tag, the end of its line or of the sample.
      */
     private static boolean isSql(CharSequence content, Matcher write) {
         String sample = content.subSequence(write.start(), Math.min(content.length(), write.start() + SAMPLE))
@@ -173,7 +180,8 @@ public final class UnreadPartCheck {
                 table.map(TableName::toString),
                 part.reason() + consequence,
                 Optional.of(part.remedy()));
-        // A baseline entry must lapse when the unread content changes, even if the finding marks only a point in it.
+        // A baseline entry must stop matching when the unanalysed content changes. If the content is longer than the
+        // finding's range, attach a hash of the whole content.
         findings.add(
                 part.content().length() <= part.end() - part.start()
                         ? finding

@@ -17,7 +17,8 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 
 /**
- * Decides whether an update count can reveal a rejected write. That of a plain insert cannot: it succeeds or throws.
+ * Decides whether a statement's update count can show that the worker was fenced out. The count of a plain INSERT
+ * cannot, because the INSERT either succeeds or throws.
  */
 public final class UpdateCountRules {
 
@@ -52,7 +53,8 @@ public final class UpdateCountRules {
                 .fenced(table)
                 .filter(fenced -> !fenced.hasEpochColumn())
                 .isPresent()) {
-            // A fenced transaction throws; only a statement that checks the claim itself reports through its count.
+            // A fenced transaction throws if the claim is stale. The update count shows that only if the statement
+            // itself checks the claim table.
             return ClaimCheck.of(write, ProofRules.CODE, declarations) instanceof ClaimCheck.Checked;
         }
         if (declarations.fenced(table).isPresent()) {

@@ -46,7 +46,7 @@ final class WriteChecker {
     /**
      * The result for one write and table.
      *
-     * @param reset the table whose epoch the write sets by hand, if it does nothing else
+     * @param reset the written table, if the write is an unfenced UPDATE of only its epoch column
      */
     record Result(PendingResult pending, Optional<DeclaredTable> reset) {
 
@@ -70,7 +70,10 @@ final class WriteChecker {
         this.claimRules = new ClaimRules(origin, bindings, evidence);
     }
 
-    /** Returns no result if the write cannot reach a protected table. */
+    /**
+     * Checks a write, and returns its results for the protected tables that it reaches. The list is empty if it reaches
+     * none.
+     */
     List<Result> check(Step step, Write write, Schema schema, Predicate<DeclaredTable> isProtected) {
         if (write instanceof Write.ToTable toTable) {
             if (!origin.isKnownSql() && SqlStringClassifier.isEnglish(toTable)) {

@@ -8,7 +8,8 @@ import java.util.Optional;
  * What the rules decide about one write.
  *
  * @param diagnostic the violation; empty if the write is correct
- * @param isReset whether the write only sets the epoch by hand, in which case {@link EpochResetRules} decides
+ * @param isReset whether the write is an unfenced UPDATE of only the epoch column; if so, {@link EpochResetRules}
+ *     decides whether to report it
  */
 record WriteOutcome(Optional<Diagnostic> diagnostic, boolean isReset) {
 

@@ -95,7 +95,10 @@ final class EnglishPhrases {
         return mayBeEnglish(token) && !isOneOf(EXPRESSION_KEYWORDS, token) && !isOneOf(CLAUSE_KEYWORDS, token);
     }
 
-    /** Whether a word may be English. An upper-case word is not, because it may be a placeholder for other SQL. */
+    /**
+     * Whether a word may be English. A word without lower-case letters is assumed not to be: it may be a placeholder,
+     * such as {@code CONDITION}, that the program replaces with SQL.
+     */
     static boolean mayBeEnglish(Token token) {
         return token.kind() == TokenKind.WORD && token.value().chars().anyMatch(Character::isLowerCase);
     }

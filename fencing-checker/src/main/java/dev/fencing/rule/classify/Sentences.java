@@ -38,7 +38,9 @@ public final class Sentences {
     }
 
     /**
-     * An unknown part of a possible sentence is more likely a word than a table name, so it is not parsed as a hole.
+     * Makes the parser treat the parts of a string that are computed at run time (holes) as ordinary characters. In a
+     * string that may be a sentence, such as {@code "Update " + what}, the unknown part is more likely a word than a
+     * table name.
      */
     private static ParsedSql withoutHoles(ParsedSql string) {
         return string.text().hasHoles()

@@ -20,13 +20,15 @@ public final class SqlStringClassifier {
             Pattern.compile("(?!\\s{0,200}+(?:--|/\\*|#))[^A-Za-z]{0,200}+([A-Za-z]{1,200}+)");
 
     /**
-     * Matches an apostrophe inside a word. A SQL string prefix such as {@code N'…'} has only one letter. Only the start
-     * of the text is searched, because this runs for each unparsable statement in it.
+     * Matches a text whose first single quote is an apostrophe inside a word, as in "Can't". Two letters must precede
+     * it, which excludes a SQL string prefix such as {@code N'…'}. Only the start of the text is searched, because the
+     * pattern runs once for each unparsable statement in the text.
      */
     private static final Pattern APOSTROPHE = Pattern.compile("[^']{0,200}+(?<=\\p{L}{2})'\\p{L}");
 
     /**
-     * The longest introduction before a colon. The bound keeps a text with many writes from being searched for each.
+     * The maximum length of an introduction such as "Then run:" before a statement. Without this bound, a text with
+     * many writes would be searched in full for each of them.
      */
     private static final int MAX_INTRODUCTION = 200;
 

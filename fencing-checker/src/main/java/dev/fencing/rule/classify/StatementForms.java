@@ -100,8 +100,8 @@ final class StatementForms {
     }
 
     /**
-     * Rejects a label such as {@code "Update inventory set-up"}. An empty SET list can still be SQL, because the
-     * program may insert or append the assignments.
+     * Whether the text after {@code UPDATE table} has a SQL SET list, unlike the label {@code "Update inventory
+     * set-up"}. An empty SET list can still be SQL, because the program may insert or append the assignments.
      */
     private static boolean hasAssignments(Tokens rest, boolean capitalised) {
         int set = 0;
@@ -124,7 +124,10 @@ final class StatementForms {
                 || (token.kind() == TokenKind.SYMBOL && "-.,;:!".contains(token.value()));
     }
 
-    /** In {@code "Delete from user group"}, the last word is English: as an alias it would be unused. */
+    /**
+     * Whether a DELETE is an English label such as {@code "Delete from user group"}. In SQL the last word would be a
+     * table alias that nothing uses.
+     */
     private static boolean isLabel(Tokens at, Tokens rest) {
         return at.get(0).isCapitalised() && rest.size() == 1 && EnglishPhrases.mayBeEnglish(rest.get(0));
     }
@@ -172,7 +175,10 @@ final class StatementForms {
         return token.kind() == TokenKind.SYMBOL || SqlStringClassifier.isQuestionMark(token);
     }
 
-    /** MySQL's {@code DELETE FROM a, b USING …} and {@code DELETE a, b FROM …}. */
+    /**
+     * Whether further tables follow the first, as in MySQL's {@code DELETE FROM a, b USING …} and {@code DELETE a, b
+     * FROM …}.
+     */
     private static boolean isListOfTables(Tokens rest) {
         int i = 0;
         while (rest.is(i, ",")) {

@@ -9,8 +9,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Collects the facts about a claim table that depend on several statements: whether its epoch restarts when a row is
- * deleted, and whether its lease is an expiry or a heartbeat.
+ * Collects facts about a claim table that only several statements together can show: whether deleting a row restarts
+ * its epoch (because a claim inserts a constant epoch), and whether its lease column holds an expiry time or the time
+ * of the last heartbeat.
  */
 public final class ClaimTableEvidence {
 
@@ -19,7 +20,10 @@ public final class ClaimTableEvidence {
 
     private final Map<TableName, Set<LeaseEvidence>> leases = new ConcurrentHashMap<>();
 
-    /** The kinds of lease that earlier results assumed. */
+    /**
+     * The kinds of lease that were assumed while checking statements. If later evidence contradicts one, the statements
+     * are checked again.
+     */
     private final Set<Assumption> assumed = ConcurrentHashMap.newKeySet();
 
     private record Assumption(ClaimTable declared, ClaimTable.LeaseKind kind) {}
@@ -28,7 +32,10 @@ public final class ClaimTableEvidence {
         leases.computeIfAbsent(table, name -> ConcurrentHashMap.newKeySet()).addAll(evidence);
     }
 
-    /** Returns the kind of lease that the statements so far show, and records that a result depends on it. */
+    /**
+     * Returns the kind of lease, expiry time or heartbeat, that the statements seen so far suggest. The answer is
+     * recorded, so that {@link #needsSecondPass} notices if it changes.
+     */
     public ClaimTable.LeaseKind assumeLease(ClaimTable declared) {
         ClaimTable.LeaseKind kind = lease(declared);
         assumed.add(new Assumption(declared, kind));
@@ -43,7 +50,10 @@ public final class ClaimTableEvidence {
         constant.add(table);
     }
 
-    /** Records a delete, and returns whether it is known so far to restart the epoch. */
+    /**
+     * Records a DELETE from a claim table. Returns whether it restarts the epoch, which it does if a claim seen so far
+     * inserts a constant epoch.
+     */
     public boolean addDelete(TableName table) {
         if (constant.contains(table)) {
             return true;
@@ -52,7 +62,10 @@ public final class ClaimTableEvidence {
         return false;
     }
 
-    /** Whether later evidence changes the result of a statement that was already checked. */
+    /**
+     * Whether the statements must be checked again, because a later statement contradicted what was assumed for an
+     * earlier one.
+     */
     public boolean needsSecondPass() {
         return !Collections.disjoint(constant, acceptedDeletes)
                 || assumed.stream().anyMatch(each -> lease(each.declared()) != each.kind());

@@ -2,9 +2,12 @@ package dev.fencing.rule.context;
 
 /** How an allowance comment is written in a file. */
 public enum CommentStyle {
-    /** With {@code --}, directly before the statement. */
+    /** A SQL comment ({@code --}) directly before the statement. */
     SQL,
 
-    /** With {@code #}, in the line above. In a one-line {@code psql -c "…"}, {@code --} would hide the statement. */
+    /**
+     * A shell comment ({@code #}) in the line above the command. Inside a one-line {@code psql -c "…"}, a {@code --}
+     * comment would comment out the statement too.
+     */
     SHELL
 }

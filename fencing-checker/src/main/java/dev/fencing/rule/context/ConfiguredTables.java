@@ -16,7 +16,10 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Substitutes the table that {@code @ConfiguredTable} declares for a name that is only known at run time. */
+/**
+ * Replaces a table name that is only known at run time, as in {@code "UPDATE " + table}, with the table that
+ * {@code @ConfiguredTable} declares.
+ */
 public final class ConfiguredTables {
 
     private static final Pattern SOURCE = Pattern.compile("(?i)\\b(?:FROM|JOIN)\\s+([^\\s,();]+)");
@@ -24,8 +27,8 @@ public final class ConfiguredTables {
     private ConfiguredTables() {}
 
     /**
-     * Substitutes each unknown target that matches exactly one configured table. Other targets stay unknown and are
-     * reported.
+     * Replaces each write target whose name is computed at run time, if exactly one of the {@code configured} tables
+     * fits the known parts of the name. Other such targets stay unknown and are reported.
      */
     public static ParsedSql resolve(ParsedSql sql, List<TableName> configured, Declarations declarations) {
         if (configured.isEmpty()) {
@@ -34,7 +37,10 @@ public final class ConfiguredTables {
         return sql.rewrittenAs(substitute(sql.text(), sql.writes(), configured, new DeclaredTables(declarations)));
     }
 
-    /** Resolves the table of the query that returned a value, if only one of its tables is unknown. */
+    /**
+     * If {@code value} was read by a query with exactly one table name computed at run time, returns a copy whose query
+     * names the configured table instead. Otherwise returns {@code value}.
+     */
     public static BoundValue resolve(
             BoundValue value, List<TableName> configured, DeclaredTables tables, Dialect dialect) {
         if (configured.isEmpty() || value.selected().isEmpty()) {
@@ -50,7 +56,7 @@ public final class ConfiguredTables {
         if (unknown.size() != 1) {
             return value;
         }
-        // The name resolves exactly as it would as the target of a write.
+        // Put the name in a dummy DELETE, so that it is resolved by the same code as the target of a write.
         SqlText write = SqlText.builder()
                 .appendWithHoles("DELETE FROM " + unknown.get(0), 0)
                 .build();
@@ -60,7 +66,10 @@ public final class ConfiguredTables {
                 new BoundValue.Selected(Lexer.tokens(resolved, dialect), selected.column(), token -> Optional.empty()));
     }
 
-    /** Replaces in {@code text} the unknown targets of {@code writes}. */
+    /**
+     * Takes the computed table names that {@code writes} target, and replaces them in {@code text} with configured
+     * tables.
+     */
     private static SqlText substitute(
             SqlText text, List<Write> writes, List<TableName> configured, DeclaredTables tables) {
         SqlText resolved = text;

@@ -46,7 +46,10 @@ public final class EpochBindings {
         return Optional.empty();
     }
 
-    /** Whether all uses are bound to the claim's epoch and one stores it, even if their parameter names differ. */
+    /**
+     * Whether all these parameters are bound to the claim's epoch, and the statement stores at least one of them in the
+     * epoch column. The parameters may have different names.
+     */
     public boolean storesClaim(List<TokenUse> uses) {
         boolean stored = false;
         for (TokenUse use : uses) {

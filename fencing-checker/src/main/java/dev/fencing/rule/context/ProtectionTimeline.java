@@ -18,7 +18,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Records from when each declared table is protected.
+ * Records at which point in the migrations each declared table becomes protected. Only writes after that point must be
+ * fenced.
  *
  * <p>Protection starts at the end of the migration that adds the epoch column, or that creates the table if it needs no
  * such column. If no migration does, the table is protected from the start.
@@ -30,7 +31,9 @@ public final class ProtectionTimeline {
     private final DeclaredTables tables;
     private final TableResolver resolver;
 
-    /** For a single script, the tables that are protected when it starts. Empty for a migration history. */
+    /**
+     * For a single script, tests whether a table is protected when the script starts. Absent for a list of migrations.
+     */
     private final Optional<Predicate<DeclaredTable>> protectedAtStart;
 
     /** For an undo script, the index of the statement that drops each table's epoch column. */
@@ -110,7 +113,8 @@ public final class ProtectionTimeline {
             case IN_ORDER -> false;
             case REPEATED -> true;
             case OUT_OF_ORDER -> {
-                // The epoch column cannot be added before its table has been created.
+                // A late migration may run after the table is protected. The exceptions are the migration that creates
+                // the table and the one that adds its epoch column: neither can run after that column is added.
                 Creation creation = created.get(table);
                 yield !isProtectedAfter(table, migration)
                         && (creation == null
@@ -139,7 +143,10 @@ public final class ProtectionTimeline {
         return missing;
     }
 
-    /** A table without an epoch column is not protected before the migration that installs its first guard. */
+    /**
+     * Moves the start of protection for a table without an epoch column to the migration that installs its first guard
+     * trigger, if there is one. Writes in earlier migrations are then not reported.
+     */
     private void postponeUntilGuarded(List<ParsedScript> scripts) {
         Map<DeclaredTable, Integer> guardedIn = new HashMap<>();
         for (ParsedScript script : scripts) {
@@ -152,7 +159,8 @@ public final class ProtectionTimeline {
                     .filter(table -> !table.hasEpochColumn())
                     .forEach(table -> guardedIn.putIfAbsent(table, script.migration()));
         }
-        // A migration that can run late may run after the guards.
+        // If the preceding migration can run out of order, it may run after the guard is installed. Keep the earlier
+        // start in that case.
         guardedIn.values().removeIf(at -> at > 0 && timings.get(at - 1) == Migration.Timing.OUT_OF_ORDER);
         guardedIn.forEach((table, migration) -> startedIn.merge(table, migration - 1, Math::max));
     }
@@ -180,7 +188,8 @@ public final class ProtectionTimeline {
     }
 
     /**
-     * If a statement changes an epoch column that no migration added, the column existed before the first migration.
+     * Returns the tables that this change shows to be protected from before the first migration. For example, if it
+     * alters an epoch column that no migration added, that column must already have existed.
      */
     private List<DeclaredTable> protectedBeforeHistory(SchemaChange change, Schema schema) {
         if (change instanceof SchemaChange.CreateTable create && isSelectInto(create)) {
@@ -207,7 +216,10 @@ public final class ProtectionTimeline {
                         .toList();
     }
 
-    /** {@code SELECT … INTO} is checked as a write. Although it creates the table, it does not delay protection. */
+    /**
+     * Whether the table is created by {@code SELECT … INTO}. That statement is itself checked as a write, so the table
+     * must count as protected already, not only from the end of the migration.
+     */
     private static boolean isSelectInto(SchemaChange.CreateTable create) {
         return create.at().is(0, "SELECT");
     }
@@ -226,7 +238,8 @@ public final class ProtectionTimeline {
         }
         for (Table table : schema.tables()) {
             for (DeclaredTable declared : resolver.declared(table, schema)) {
-                // If the columns are unknown, it is safer to assume that they include the epoch.
+                // If a new table's columns are unknown, assume that they include the epoch, so that later writes are
+                // checked.
                 boolean ready = table.column(declared.epochColumn()).isPresent()
                         || (table.created() && (!table.columnsKnown() || !declared.hasEpochColumn()));
                 if (ready && unprotected.remove(declared)) {

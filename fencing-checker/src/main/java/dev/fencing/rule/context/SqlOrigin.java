@@ -40,12 +40,18 @@ public sealed interface SqlOrigin {
         return isProgram() ? ProofRules.CODE : ProofRules.SCRIPT;
     }
 
-    /** Whether the text is known to be SQL. A Java string that reaches no known sink may be an English sentence. */
+    /**
+     * Whether the text is known to be SQL. A Java string that is never passed to a known database API may be an English
+     * sentence.
+     */
     default boolean isKnownSql() {
         return !(this instanceof Code code) || code.java().run();
     }
 
-    /** Whether the caller of a statement outside any routine can pass it a claim's epoch. */
+    /**
+     * Whether whoever runs this SQL can bind a claim's epoch to it. Java code and mappers can, and so can the caller of
+     * a script whose statement has parameters. This does not apply to statements inside stored routines.
+     */
     default boolean canBindEpoch(boolean hasParameters) {
         return isProgram() || (this instanceof Script && hasParameters);
     }
@@ -69,7 +75,10 @@ public sealed interface SqlOrigin {
         return notation() == Notation.ENTITIES;
     }
 
-    /** Whether a corrected statement can replace the original. One variant of dynamic SQL cannot. */
+    /**
+     * Whether a fix can be shown as one corrected statement. That is impossible for a dynamic mapper statement, which
+     * produces several SQL strings.
+     */
     default boolean canReplaceStatement() {
         return switch (notation()) {
             case SQL, ENTITIES, MAPPER -> true;

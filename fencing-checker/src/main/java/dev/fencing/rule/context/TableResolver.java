@@ -21,7 +21,10 @@ public final class TableResolver {
 
     private final DeclaredTables tables;
 
-    /** By table id, the declared tables whose name the table has at any point in the scripts. */
+    /**
+     * For each table id, the declared tables whose name that table has at some point in the scripts, before or after a
+     * rename.
+     */
     private final Map<Integer, Set<DeclaredTable>> everNamed = new HashMap<>();
 
     /** By table id, the state of the table after the last statement. */

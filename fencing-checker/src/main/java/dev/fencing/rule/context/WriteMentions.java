@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Finds the protected tables that share a statement with a write verb, in text that cannot be parsed.
+ * The protected tables whose names occur in the same statement as a write verb such as UPDATE. They are found by
+ * scanning words, for text that cannot be parsed.
  *
  * @param mayWrite whether the text has a write verb, executes other text, or is incomplete
  */
@@ -38,13 +39,19 @@ public record WriteMentions(Set<DeclaredTable> tables, boolean mayWrite) {
             "writetext",
             "updatetext");
 
-    /** A word, the end of a statement, a hole, or an escaped line break that would otherwise join the next word. */
+    /**
+     * Matches a word, a semicolon, a hole (the marker for unknown text), or an escape such as {@code \n}, whose letter
+     * would otherwise be read as part of the next word.
+     */
     private static final Pattern WORD =
             Pattern.compile("\\\\[nrt]|[\\p{L}\\p{N}_][\\p{L}\\p{N}_$]{0,255}+|[;" + SqlText.HOLE + "]");
 
     private static final Pattern SEPARATOR = Pattern.compile("^\\d++|\\$\\d*+");
 
-    /** Looks only at words, including those in strings. {@code resolve} returns the tables written through a name. */
+    /**
+     * Scans the words of the texts, including those in string literals. {@code resolve} returns the declared tables
+     * that a write to a given name would reach.
+     */
     public static WriteMentions in(
             List<? extends CharSequence> texts, Function<TableName, List<DeclaredTable>> resolve) {
         Set<DeclaredTable> written = new LinkedHashSet<>();
@@ -73,8 +80,8 @@ public record WriteMentions(Set<DeclaredTable> tables, boolean mayWrite) {
     }
 
     /**
-     * Returns the word and its parts. A {@code $} may belong to a name or a dollar quote, and leading digits to a name
-     * or a number.
+     * Returns the word, and also the parts that it may consist of. A {@code $} may belong to a name or to a dollar
+     * quote, as in {@code body$update}. Leading digits may belong to a name or be a separate number.
      */
     private static List<String> interpretations(String word) {
         if (word.indexOf('$') < 0 && !Character.isDigit(word.charAt(0))) {

@@ -13,7 +13,10 @@ import java.util.Optional;
  */
 public record WrittenTable(DeclaredTable declared, TableName name, Optional<String> epochColumn) {
 
-    /** Represents a hidden epoch column. No condition can refer to this name, so no proof succeeds. */
+    /**
+     * The name used for an epoch column that a view does not expose. No condition can refer to this name, so no write
+     * through that view is proved to be fenced.
+     */
     private static final String HIDDEN = " ";
 
     static WrittenTable direct(DeclaredTable table) {
@@ -25,7 +28,10 @@ public record WrittenTable(DeclaredTable declared, TableName name, Optional<Stri
         return !name.equals(declared.name());
     }
 
-    /** Returns the declaration with the statement's names, which are the ones that the proof must look for. */
+    /**
+     * Returns a copy of the declaration with the table name and epoch column name that the statement uses, such as
+     * those of a view. The proof must look for these names.
+     */
     public FencedTable rename(FencedTable table) {
         return new FencedTable(
                 name,
@@ -36,7 +42,9 @@ public record WrittenTable(DeclaredTable declared, TableName name, Optional<Stri
                 table.fence());
     }
 
-    /** Returns the declaration of a claim table with the statement's names. */
+    /**
+     * Returns a copy of a claim table's declaration with the table name and epoch column name that the statement uses.
+     */
     public ClaimTable rename(ClaimTable table) {
         return hasOtherName() ? table.renamed(name, epochColumn.orElse(HIDDEN)) : table;
     }

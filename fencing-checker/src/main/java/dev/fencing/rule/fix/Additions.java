@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Describes which clauses to add to a dynamic mapper statement. No corrected statement can be shown for it, because
- * each variant lacks the parts of the others.
+ * Describes in words which clauses to add to a dynamic mapper statement. No corrected statement can be shown for it:
+ * the statement produces several SQL strings, and none of them need contain all of its optional parts.
  */
 final class Additions {
 
@@ -24,7 +24,7 @@ final class Additions {
     /**
      * Describes the additions that fence a write.
      *
-     * @return nothing if existing SQL has to be replaced
+     * @return empty if adding clauses is not enough, because existing SQL has to be replaced
      */
     static Optional<String> to(Write.ToTable write, FencedTable table, Verdict verdict, SqlOrigin origin) {
         String column = table.epochColumn();
@@ -55,7 +55,10 @@ final class Additions {
                 : Optional.empty();
     }
 
-    /** Describes the additions that make a claim increment the epoch, or another write to a claim table compare it. */
+    /**
+     * Describes what to add to a write to a claim table: a claim must increment the epoch, and any other write must
+     * compare the epoch in its condition.
+     */
     static Optional<String> to(Write.ToTable write, ClaimTable table, boolean isClaim, SqlOrigin origin) {
         String column = table.epochColumn();
         if (isClaim) {

@@ -8,7 +8,7 @@ import dev.fencing.write.Write;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Builds the edits that make a claim increment the epoch and return it to the worker. */
+/** Generates candidate fixes that make a claim increment the epoch and return the new epoch to the worker. */
 final class ClaimFixes {
 
     private final EpochClauses clauses;
@@ -16,7 +16,7 @@ final class ClaimFixes {
     private final Dialect dialect;
     private final Tokens statement;
 
-    /** @param statement the whole statement that contains the claim */
+    /** @param statement the whole statement that contains the claim, including any WITH clause or enclosing SELECT */
     ClaimFixes(EpochClauses clauses, Dialect dialect, Tokens statement) {
         this.statement = statement;
         this.clauses = clauses;
@@ -24,7 +24,12 @@ final class ClaimFixes {
         this.dialect = dialect;
     }
 
-    /** @param token the placeholder for an epoch parameter, in the statement's syntax */
+    /**
+     * Returns the candidate fixes for a claim. Each candidate is a list of edits.
+     *
+     * @param token the spelling of a parameter that can receive the new epoch in {@code RETURNING … INTO}, such as
+     *     {@code ?}
+     */
     List<List<Edit>> ways(Write.ToTable write, String token) {
         String own = clauses.column(Fixes.nameOf(write.target()));
         if (write instanceof Write.Update update) {
@@ -32,7 +37,7 @@ final class ClaimFixes {
             return withReturnedEpoch(increments(update.assignments(), column), column, token);
         }
         if (write instanceof Write.Insert insert) {
-            // After ON CONFLICT, an unqualified name could refer to the incoming row.
+            // In ON CONFLICT DO UPDATE, qualify the epoch column: a bare name could also mean the row being inserted.
             return insert.onExisting() instanceof Write.OnExisting.Updates updates
                     ? withReturnedEpoch(increments(updates.assignments(), own), clauses.epochColumn(), token)
                     : startsAtZero(insert);
@@ -54,7 +59,7 @@ final class ClaimFixes {
         return all;
     }
 
-    /** A new job has not been claimed, so its epoch is 0. */
+    /** Makes an INSERT store 0 as the epoch, because a new job has not been claimed yet. */
     private List<List<Edit>> startsAtZero(Write.Insert insert) {
         int epoch = insert.columns().orElse(List.of()).indexOf(clauses.epochColumn());
         if (epoch < 0 || !(insert.source() instanceof Write.Source.Values values)) {
@@ -74,7 +79,7 @@ final class ClaimFixes {
         return EpochClauses.both(ways, List.of(returnEpoch(column, token)));
     }
 
-    /** Adds the epoch to the columns that the statement returns, if it returns any. */
+    /** Adds the epoch column to the statement's RETURNING, OUTPUT or enclosing SELECT list, if it has one. */
     private List<Edit> returnEpoch(String column, String token) {
         for (String list : List.of("RETURNING", "OUTPUT")) {
             List<Integer> places = layout.places(list);
@@ -83,7 +88,7 @@ final class ClaimFixes {
                 return addToColumnList(layout, places.get(0) + 1, given, token);
             }
         }
-        // H2: SELECT id FROM FINAL TABLE (UPDATE …)
+        // H2 returns the updated rows through an enclosing query: SELECT id FROM FINAL TABLE (UPDATE …)
         int update = StatementLayout.of(statement).indexAt(layout.tokens().start());
         boolean read = statement.text() == layout.tokens().text()
                 && statement.is(0, "SELECT")
@@ -92,7 +97,11 @@ final class ClaimFixes {
         return read ? addToColumnList(StatementLayout.of(statement), 1, clauses.epochColumn(), token) : List.of();
     }
 
-    /** @param first the index of the column list's first token */
+    /**
+     * Appends {@code given} to a list of returned columns, unless the list already includes the epoch.
+     *
+     * @param first the index of the list's first token
+     */
     private List<Edit> addToColumnList(StatementLayout whole, int first, String given, String token) {
         Tokens tokens = whole.tokens();
         int end = first;
@@ -113,7 +122,8 @@ final class ClaimFixes {
                 last += 2;
             }
             if (!whole.isParameter(last) || dialect.atNamesAreVariables()) {
-                // The user must first declare a variable or table to receive the epoch.
+                // The INTO target is a variable or table. The user would first have to declare one for the epoch, so
+                // suggest no edit.
                 return List.of();
             }
             edits.add(Edits.insert(tokens.get(last).end(), ", " + token));

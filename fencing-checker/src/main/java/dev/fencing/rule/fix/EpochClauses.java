@@ -18,7 +18,9 @@ import java.util.OptionalInt;
  */
 record EpochClauses(StatementLayout layout, String epochColumn, String operator, Optional<Tokens> wrongEpoch) {
 
-    /** One candidate without edits. */
+    /**
+     * A single candidate with no edits, for a clause that needs no change. An empty list would mean that no fix exists.
+     */
     static final List<List<Edit>> AS_IT_IS = List.of(List.of());
 
     /** Combines each candidate of one list with each candidate of the other. */
@@ -67,7 +69,10 @@ record EpochClauses(StatementLayout layout, String epochColumn, String operator,
         return candidates;
     }
 
-    /** Corrects the operator of a comparison such as {@code epoch = ?}, which already has the right operands. */
+    /**
+     * Finds a comparison of the epoch column with a parameter and corrects its operator, for example from {@code epoch
+     * = ?} to {@code epoch < ?}.
+     */
     private Optional<Edit> comparison(Tokens condition) {
         int from = layout.indexAt(condition.start());
         int to = from + condition.size();
@@ -95,7 +100,10 @@ record EpochClauses(StatementLayout layout, String epochColumn, String operator,
         return List.of(Edits.insert(condition.start(), "("), Edits.insert(condition.end(), ") AND " + predicate));
     }
 
-    /** Returns the candidate that makes a SET list store this value in the epoch column, if there is one. */
+    /**
+     * Returns the candidate that makes a SET list assign {@code value} to the epoch column. The result is empty if the
+     * SET list is empty or has an assignment without a value.
+     */
     List<List<Edit>> stores(List<Assignment> assignments, String value) {
         List<Edit> edits = new ArrayList<>();
         boolean assigned = false;

@@ -10,7 +10,10 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Chooses how a fix spells the epoch parameter: as the statement already does, or like its other parameters. */
+/**
+ * Chooses how a fix writes the epoch parameter, such as {@code ?}, {@code :epoch} or {@code $3}. It reuses the
+ * statement's epoch parameter if there is one, or follows the style of the other parameters.
+ */
 final class EpochSpelling {
 
     private static final List<String> COMPARISONS = List.of("<", "<=", "=", ">=", ">");
@@ -73,7 +76,10 @@ final class EpochSpelling {
         return found;
     }
 
-    /** Spells {@code epoch} like another parameter. Text substitutions such as <code>${x}</code> are not imitated. */
+    /**
+     * Returns a parameter named {@code epoch} in the style of the parameter {@code written}: {@code :sku} gives
+     * {@code :epoch}. For a text substitution such as <code>${x}</code>, returns {@code otherwise}.
+     */
     private static String inStyleOf(String written, String otherwise) {
         return switch (written.charAt(0)) {
             case '?' -> "?";

@@ -21,15 +21,15 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Chooses the most useful fix for a write that a rule has rejected. That is the corrected statement if one can be
- * verified, and otherwise instructions that suit the origin of the SQL.
+ * Chooses the fix to suggest for a write that violates a rule. It is a corrected statement if one passes the checks.
+ * Otherwise it is instructions that suit where the SQL comes from, such as Java code or a migration.
  */
 public record FixAdvisor(Step step, Write.ToTable write, SqlOrigin origin) {
 
     /**
      * Adds the fix for a write to a table with an epoch column.
      *
-     * @param isFenced proves a corrected write
+     * @param isFenced tests whether a corrected write is fenced
      */
     public Diagnostic forFencedTable(
             Diagnostic diagnostic,
@@ -51,7 +51,7 @@ public record FixAdvisor(Step step, Write.ToTable write, SqlOrigin origin) {
      * Adds the fix for a write to a claim table.
      *
      * @param isClaim whether the write claims a job, as opposed to changing a job that is already claimed
-     * @param isSound proves a corrected write
+     * @param isSound tests whether a corrected write satisfies the rules for claim tables
      */
     public Diagnostic forClaimTable(
             Diagnostic diagnostic, ClaimTable table, boolean isClaim, Predicate<Write.ToTable> isSound) {
@@ -77,7 +77,10 @@ public record FixAdvisor(Step step, Write.ToTable write, SqlOrigin origin) {
                         .orElseGet(() -> inRoutine(diagnostic));
     }
 
-    /** Adapts the instructions of a diagnostic for which no corrected statement can be generated. */
+    /**
+     * Adapts a diagnostic's instructions to a script, migration or stored routine. It is for writes for which no
+     * corrected statement can be generated.
+     */
     public Diagnostic adapt(Diagnostic diagnostic, TableName table) {
         return withoutClaim(table).map(diagnostic::withAdvice).orElseGet(() -> inRoutine(diagnostic));
     }

@@ -59,7 +59,8 @@ final class Fixes {
     }
 
     /**
-     * Returns the candidates that make a claim increment the epoch, or another write to a claim table compare it.
+     * Returns the candidates for a write to a claim table. They make a claim increment the epoch, and make any other
+     * write compare the epoch in its condition.
      *
      * @param statement the whole statement that contains the write
      */

@@ -70,7 +70,7 @@ final class InsertFixes {
         return isSetForm() ? clauses.epochColumn() + " = " + epoch : epoch;
     }
 
-    /** MySQL: {@code INSERT INTO t SET a = 1}. */
+    /** Whether the INSERT has MySQL's form {@code INSERT INTO t SET a = 1}. */
     private boolean isSetForm() {
         return layout.tokens().is(layout.indexAt(insert.target().written().end()), "SET");
     }

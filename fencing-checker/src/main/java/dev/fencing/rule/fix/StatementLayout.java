@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Where the clauses of one statement stand, as far as text is to be put between them. */
+/** Locates the clauses and tokens of one statement, so that a fix can insert text at the right offsets. */
 final class StatementLayout {
 
-    /** Words that may stand behind a condition, so that one may be put in front of them. */
+    /** The keywords that can follow a WHERE clause. A new WHERE clause can be inserted directly before them. */
     private static final List<String> BEHIND_WHERE = List.of("RETURNING", "ORDER", "LIMIT", "OPTION");
 
     private final Tokens statement;
@@ -31,7 +31,10 @@ final class StatementLayout {
         return statement;
     }
 
-    /** The token that begins at or behind the place in the text; the statement's size if none does. */
+    /**
+     * Returns the index of the first token that starts at or after the text offset {@code place}, or the number of
+     * tokens if there is none.
+     */
     int indexAt(int place) {
         int low = 0;
         int high = statement.size();
@@ -46,22 +49,27 @@ final class StatementLayout {
         return low;
     }
 
-    /** Whether the word stands directly before the part. */
+    /** Whether the token directly before {@code part} is the keyword {@code word}. */
     boolean precedes(String word, Tokens part) {
         return !part.isEmpty() && statement.is(indexAt(part.start()) - 1, word);
     }
 
-    /** The token behind the one at {@code index}, or behind the parenthesis or CASE that begins there. */
+    /**
+     * Returns the index of the token after {@code index}. If a parenthesis or CASE expression starts at {@code index},
+     * all of it is skipped.
+     */
     int next(int index) {
         return cursor.next(index);
     }
 
-    /** Where the parenthesis that opens at {@code index} closes; negative if none does. */
+    /**
+     * Returns the index of the parenthesis that closes the one at {@code index}, or a negative number if there is none.
+     */
     int closing(int index) {
         return statement.is(index, "(") ? cursor.closing(index) : -1;
     }
 
-    /** The places of a word outside parentheses. */
+    /** Returns the token indexes at which a keyword occurs outside parentheses and CASE expressions. */
     List<Integer> places(String word) {
         List<Integer> places = new ArrayList<>();
         for (int i = 0; i < statement.size(); i = next(i)) {
@@ -76,7 +84,10 @@ final class StatementLayout {
         return Stream.of(words).anyMatch(word -> statement.is(index, word));
     }
 
-    /** Whether one of the words stands between two places outside parentheses. */
+    /**
+     * Whether one of the words occurs outside parentheses, from token index {@code from} up to but excluding
+     * {@code to}.
+     */
     boolean has(int from, int to, String... words) {
         for (int i = from; i < to; i = next(i)) {
             if (isAny(i, words)) {
@@ -86,19 +97,25 @@ final class StatementLayout {
         return false;
     }
 
-    /** The place behind a value, or behind the row that it ends: {@code SET (a, b) = (1, 2)}. */
+    /**
+     * Returns the offset at which an assignment ends, given the offset {@code place} at which its value ends. They
+     * differ in {@code SET (a, b) = (1, 2)}, where the assignment ends after the closing parenthesis.
+     */
     int behindRow(int place) {
         int next = indexAt(place);
         return statement.is(next, ")") ? statement.get(next).end() : place;
     }
 
-    /** Whether a condition may be put behind {@code place}: nothing follows, or only what follows conditions. */
+    /**
+     * Whether a WHERE clause can be inserted at the offset {@code place}: the statement ends there, or continues with a
+     * clause such as RETURNING.
+     */
     boolean endsBeforeWhere(int place) {
         int next = indexAt(place);
         return next >= statement.size() || BEHIND_WHERE.stream().anyMatch(word -> statement.is(next, word));
     }
 
-    /** A name as it stands in the statement, with its quotes and in its case. */
+    /** Returns a name as the statement first spells it, with its quotes and letter case. */
     Optional<String> spelled(String name) {
         return statement.list().stream()
                 .filter(t -> t.isName() && t.value().equalsIgnoreCase(name))

@@ -16,14 +16,14 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * A corrected statement that has been parsed and proved like any other.
+ * A suggested correction of a statement that has been parsed again and has passed the same proof as the user's SQL.
  *
  * @param statement the corrected statement
  * @param edits the source edits that produce it; empty if the statement does not appear verbatim in the source
  */
 record VerifiedFix(String statement, List<Edit> edits) {
 
-    /** A longer statement is not repeated in a message. */
+    /** The length, in characters, of the longest statement for which a message shows a corrected version. */
     private static final int MAX_LENGTH = 600;
 
     private static final int MAX_CANDIDATES = 12;
@@ -32,7 +32,10 @@ record VerifiedFix(String statement, List<Edit> edits) {
         edits = List.copyOf(edits);
     }
 
-    /** Whether the write is short enough to print, and is not dynamic SQL whose parameters are bound elsewhere. */
+    /**
+     * Whether a corrected version of the write can be shown. The write must be short, and must not be dynamic SQL (as
+     * in {@code EXECUTE '…' USING}) whose parameters are bound outside its text.
+     */
     static boolean mayBeShown(Write write) {
         return write.at().end() - write.at().start() <= MAX_LENGTH
                 && !write.surroundings().boundElsewhere();
@@ -43,7 +46,7 @@ record VerifiedFix(String statement, List<Edit> edits) {
      *
      * @param statement the whole statement that contains the write, including any WITH clause or enclosing SELECT
      * @param candidates alternative lists of edits to the text of the write
-     * @param isCorrect proves a corrected write
+     * @param isCorrect tests whether a corrected write satisfies the rules
      */
     static Optional<VerifiedFix> of(
             Write.ToTable write,
@@ -129,7 +132,8 @@ record VerifiedFix(String statement, List<Edit> edits) {
     private static List<Edit> toSourceEdits(SqlText text, List<Edit> edits) {
         List<Edit> sourceEdits = new ArrayList<>();
         for (Edit edit : Edits.sorted(edits)) {
-            // Inside a string of another language, quotes and backslashes would need that language's escapes.
+            // The SQL may be inside a string literal, such as a Java string, where quotes and backslashes would need
+            // escaping. Offer no source edits if they contain such characters.
             boolean needsNoEscapes = edit.text().chars().noneMatch(c -> c == '\'' || c == '"' || c == '\\' || c == '`');
             int from = Math.min(edit.start() - 1, edit.end() - 1);
             if (!needsNoEscapes || from < 0 || !text.isVerbatim(from, edit.end())) {

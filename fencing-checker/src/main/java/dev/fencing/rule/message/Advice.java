@@ -9,7 +9,7 @@ import java.util.List;
  *
  * @param parts the text before, between and after the gaps
  * @param epoch the spelling that fills the gaps
- * @param fullStop whether the text ends with a full stop, which SQL for copying does not
+ * @param fullStop whether to append a full stop; false if the text ends with SQL that the user may copy
  */
 public record Advice(List<String> parts, String epoch, boolean fullStop) {
 

@@ -14,7 +14,8 @@ import java.util.stream.Collectors;
 /** The messages and fixes for writes to claim tables. */
 public final class ClaimMessages {
 
-    // These only choose the wording, never the verdict.
+    // These patterns guess a statement's purpose from its names and values. They affect only the wording of a finding,
+    // never whether it is reported.
     private static final Pattern CANCELS = Pattern.compile("(?i)cancel|abort|revok|kill|pause|suspend|terminat");
     private static final Pattern IDENTITY =
             Pattern.compile("(?i)worker|owner|holder|keeper|^who$|_by$|token|ticket|uuid|nonce|receipt|rand|newid");
@@ -61,7 +62,10 @@ public final class ClaimMessages {
                         && part.list().stream().noneMatch(token -> token.is("UPDATE") || token.is("UPDLOCK")));
     }
 
-    /** A finished job is free too, but must not be claimed again. */
+    /**
+     * Returns the SQL condition for a job that may be claimed: it is waiting, or its lease has expired. "Not claimed"
+     * would be too broad, because it also matches finished jobs.
+     */
     private static String claimable(ClaimTable table) {
         if (!table.hasStatus()) {
             return free(table);
@@ -70,7 +74,10 @@ public final class ClaimMessages {
         return table.statusColumn() + " = <the waiting status>" + (table.hasLease() ? " OR " + expired : "");
     }
 
-    /** Waiting for a timeout is also safe for an expiry, so it is the advice unless the column is known to hold one. */
+    /**
+     * Returns the SQL condition for an expired lease. Unless the lease column is known to hold an expiry time, it may
+     * hold the last heartbeat, so the condition subtracts a timeout. That is safe for both kinds of column.
+     */
     private static String expired(ClaimTable table) {
         return table.leaseColumn() + " < CURRENT_TIMESTAMP"
                 + (table.leaseKind() == ClaimTable.LeaseKind.EXPIRY ? "" : " - INTERVAL '<timeout>' SECOND");
@@ -90,7 +97,10 @@ public final class ClaimMessages {
         return table.statusColumn() + " NOT IN " + claimed(table) + (table.hasLease() ? " OR " + expired : "");
     }
 
-    /** Explains why an owner name, ticket or attempt counter in the statement cannot replace an epoch. */
+    /**
+     * Returns a sentence explaining why an owner name, random ticket or attempt counter cannot replace an epoch. It is
+     * empty if the clauses mention none of these.
+     */
     private static String noOrder(ClaimTable table, List<Tokens> clauses) {
         String change = ": set " + table.epochColumn() + " = " + table.epochColumn()
                 + " + 1 in each claim and compare it afterwards.";
@@ -121,7 +131,10 @@ public final class ClaimMessages {
                         + " WHERE …, or draw every epoch from a sequence.");
     }
 
-    /** Whether the caller supplies the status, so that the write may complete the job. */
+    /**
+     * Whether the UPDATE sets the status to something other than a string literal, such as a parameter. The statement
+     * may then be meant to finish a job rather than to claim it.
+     */
     private static boolean mayEndClaim(ClaimTable table, Write write) {
         return write instanceof Write.Update update
                 && update.assignments().stream()
@@ -195,7 +208,10 @@ public final class ClaimMessages {
                                 .collect(Collectors.joining()));
     }
 
-    /** A numeric status does not show whether the holder completes the job or someone else cancels it. */
+    /**
+     * Adds a second suggestion, for callers without an epoch, if the UPDATE sets a numeric status. {@code SET status =
+     * 3} does not show whether the claim's holder completes the job or someone else cancels it.
+     */
     public static Diagnostic orCancellation(ClaimTable table, Write write, Diagnostic fault) {
         boolean numeric = write instanceof Write.Update update
                 && update.assignments().stream()
@@ -209,7 +225,10 @@ public final class ClaimMessages {
                 fault.rule(), fault.message(), Advice.of(fault.advice().text() + alternative), fault.edits());
     }
 
-    /** Whether the statement looks like a cancellation or a reaper, whose caller has no epoch. */
+    /**
+     * Whether the statement appears to cancel a job or to release expired leases. The caller of such a statement holds
+     * no claim, and so has no epoch.
+     */
     public static boolean isFromOutside(ClaimTable table, Write write) {
         List<Tokens> condition = condition(write);
         boolean cancels = write instanceof Write.Update update
@@ -233,8 +252,8 @@ public final class ClaimMessages {
     }
 
     /**
-     * Whether the statement has no condition. The epoch alone would also select other workers' jobs with the same
-     * epoch.
+     * Whether an UPDATE or DELETE has no condition. Adding only an epoch comparison would not fix it, because other
+     * workers' jobs can have the same epoch.
      */
     public static boolean reachesAll(Write write) {
         return (write instanceof Write.Update update

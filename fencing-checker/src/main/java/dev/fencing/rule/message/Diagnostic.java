@@ -33,7 +33,10 @@ public record Diagnostic(Rule rule, String message, Advice advice, List<Edit> ed
         return of(rule, message, other);
     }
 
-    /** Returns a copy whose advice has a further step on a new line. The edits would be incomplete, and are dropped. */
+    /**
+     * Returns a copy whose advice has a further step on a new line. The copy has no edits, because they would not
+     * perform that step.
+     */
     public Diagnostic withFurtherStep(String step) {
         return withAdvice(Advice.of(advice.text() + "\n" + step));
     }

@@ -133,8 +133,9 @@ public final class Messages {
     }
 
     /**
-     * A mapper usually sets only the epoch to stamp a row. The text is the same for all variants of a statement,
-     * because the way that equal findings are merged affects their fingerprint.
+     * Reports a mapper UPDATE that sets only the epoch column. Its usual purpose is to stamp the row with the claim's
+     * epoch, not to reset epochs. The text must be the same for all variants of a dynamic statement: equal findings are
+     * merged, and merging affects the fingerprint by which a baseline recognises them.
      */
     public static Diagnostic resetInMapper(FencedTable table, SqlOrigin origin) {
         return Diagnostic.of(
@@ -242,7 +243,10 @@ public final class Messages {
                 + (notation == Notation.SQL_MAP ? "a " : "an ") + dynamicElement(notation) + ".";
     }
 
-    /** Names the conditional elements of a mapper. iBATIS 2 has too many to list. */
+    /**
+     * Returns what messages call the conditional XML elements of a mapper. iBATIS 2 has too many to list, so it gets a
+     * general term.
+     */
     public static String dynamicElement(Notation notation) {
         return notation == Notation.SQL_MAP ? "dynamic element" : "<if> or <choose>";
     }

@@ -16,13 +16,16 @@ import java.util.Set;
 /**
  * Parses the migrations that can affect a declared table, and skips the others.
  *
- * <p>A script can matter without naming a declared table: it may drop a trigger on one, or write through a view. So
- * each parsed script adds the names that it links to declared tables, and the search repeats until it finds no new
- * name.
+ * <p>A script can matter without naming a declared table: it may drop a trigger on such a table, or write to it through
+ * a view. So each parsed script adds the names of the related views, triggers and tables to the search, which repeats
+ * until it finds no new name.
  */
 public final class HistoryLoader {
 
-    /** The last round parses every script. Real migrations do not have such long chains of names. */
+    /**
+     * The maximum number of searches through the migrations. The last one parses every remaining script, so nothing is
+     * missed. Real migrations need far fewer.
+     */
     private static final int MAX_ROUNDS = 12;
 
     private final Set<String> names;

@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * A SQL text as part of a check: its file, its position in the migration history, and its statements as steps. The
- * statements that change the schema are parsed in advance, because they decide which tables are protected.
+ * A SQL text that is being checked, with its file, the index of its migration, and a {@link Step} for each statement.
+ * Statements that change the schema are parsed in advance, because they decide which tables are protected.
  */
 public final class ParsedScript {
 
@@ -28,7 +28,10 @@ public final class ParsedScript {
     private final int migration;
     private final Map<Integer, Step> schemaSteps = new LinkedHashMap<>();
 
-    /** The statements in which the first pass found no write and no schema change. They are not parsed again. */
+    /**
+     * The indexes of the statements in which the advance parse found no write and no schema change. They are not parsed
+     * again.
+     */
     private final BitSet readOnly = new BitSet();
 
     private ParsedScript(String path, ParsedSql sql, int migration) {
@@ -48,7 +51,8 @@ public final class ParsedScript {
         for (int i = 0; i < sql.statements().size(); i++) {
             if (!sql.statements().get(i).dataOnly()) {
                 Step step = script.step(i);
-                // A limit reached in this pass may hide a schema change, so it must be reported in the next.
+                // A statement that exceeds the limit on dynamic SQL may hide a schema change. Keep this parse of it, so
+                // that the limit is reported when the statements are checked.
                 if (!step.changes().isEmpty()
                         || step.writes().stream().anyMatch(ParsedScript::exceedsDynamicSqlLimit)) {
                     script.schemaSteps.put(i, step);
@@ -106,7 +110,8 @@ public final class ParsedScript {
             int index = i;
             Step known = schemaSteps.get(i);
             if (readOnly.get(i)) {
-                // It may still call a routine or set a counter, which its tokens show.
+                // A statement without writes may still call a routine or set a sequence. Its tokens are enough to
+                // detect that.
                 ParsedStatement tokens =
                         new ParsedStatement(statements().get(i).tokens(), List.of(), List.of(), Map.of());
                 action.accept(new Step(this, i, tokens, false, List.of(), List.of()));
@@ -139,7 +144,7 @@ public final class ParsedScript {
     /**
      * One statement of the script.
      *
-     * @param hasParameters whether it writes and has bind parameters
+     * @param hasParameters whether the statement contains a write and has bind parameters
      */
     public record Step(
             ParsedScript script,

@@ -32,12 +32,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * One SQL text with its dialect, split into statements and parsed on demand. Not thread-safe.
  *
- * <p>A short text keeps its results, so each statement is parsed once. A long text keeps none and a script keeps none
- * for its plain DML, so that memory does not grow with the amount of data.
+ * <p>A short text caches its parsed statements, so each is parsed once. To keep memory from growing with the amount of
+ * data, a long text caches nothing, and a script does not cache statements that only change data, such as INSERT.
  */
 public final class ParsedSql {
 
-    /** The length of the longest text that keeps its results. */
+    /** The length, in characters, of the longest text whose parsed statements are cached. */
     private static final int SHORT_TEXT = 100_000;
 
     private enum Kind {
@@ -49,7 +49,7 @@ public final class ParsedSql {
     /**
      * What one statement does.
      *
-     * @param hasParameters whether it writes and has bind parameters
+     * @param hasParameters whether the statement contains a write and has bind parameters
      */
     record Effects(ParsedStatement statement, boolean hasParameters, List<SchemaChange> changes, List<Write> writes) {}
 
@@ -69,7 +69,7 @@ public final class ParsedSql {
         this.kind = kind;
     }
 
-    /** Wraps a script or migration, whose data is checked once and then dropped. */
+    /** Wraps a script or migration. Its data statements, such as INSERT, are checked once and not kept in memory. */
     public static ParsedSql ofScript(SqlSource source) {
         return new ParsedSql(source.text(), source.dialect(), Kind.SCRIPT);
     }
@@ -92,14 +92,18 @@ public final class ParsedSql {
     }
 
     /**
-     * Returns the dialect in which fingerprints are computed. For a Java string it is always the detected one, because
-     * javac and the plugin share a baseline even if only one of them has a dialect option.
+     * Returns the dialect used to compute fingerprints, the hashes by which a baseline recognises findings. For a Java
+     * string it is always detected from the text and ignores the dialect option: javac and the Maven plugin share a
+     * baseline, and the option may be set for only one of them.
      */
     public Dialect fingerprintDialect() {
         return kind == Kind.JAVA_STRING ? Dialects.detect(text) : dialect;
     }
 
-    /** Returns the parse of a text that was derived from this one by substitution, in the same dialect. */
+    /**
+     * Returns the parsed form of {@code other}, in this text's dialect. {@code other} is this text with some parts
+     * replaced, such as a configured table name.
+     */
     public ParsedSql rewrittenAs(SqlText other) {
         return other.equals(text)
                 ? this
@@ -130,7 +134,7 @@ public final class ParsedSql {
         return tokens;
     }
 
-    /** Returns the text that the statements refer to, in which psql variables are substituted. */
+    /** Returns the text with psql variables substituted. The offsets of the statements' tokens refer to this text. */
     SqlText substitutedText() {
         return substituted().text();
     }
@@ -142,7 +146,7 @@ public final class ParsedSql {
         return statements;
     }
 
-    /** Parses a statement, unless its result was kept. */
+    /** Returns the writes and schema changes of a statement, from the cache if possible. */
     Effects effects(int index) {
         Statement statement = statements().get(index);
         boolean keep = text.length() <= SHORT_TEXT && (kind != Kind.SCRIPT || !statement.dataOnly());
@@ -158,7 +162,10 @@ public final class ParsedSql {
         }
     }
 
-    /** Resets the limit on dynamic SQL, which applies to each pass over the statements. */
+    /**
+     * Resets the count of dynamic SQL analysed so far. Its limit applies separately to each iteration over the
+     * statements.
+     */
     void startPass() {
         statements().forEach(statement -> statement.batch().startPass());
     }
@@ -203,7 +210,10 @@ public final class ParsedSql {
                 writes);
     }
 
-    /** A statement counts as unread if a limit kept a psql variable from being substituted in it. */
+    /**
+     * Returns a {@link Write.Unread}, which reports the statement as not analysed, if a psql variable in it was left
+     * unsubstituted because {@link Limit#PSQL_SUBSTITUTION} was reached.
+     */
     private Optional<Write> skippedSubstitutions(Tokens statement) {
         List<List<Tokens>> parts = new ArrayList<>();
         for (String value : substituted()

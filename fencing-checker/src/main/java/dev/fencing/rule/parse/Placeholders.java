@@ -6,11 +6,13 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * The parameters of a statement. Unknown text, such as the list after {@code IN}, may hold further ones.
+ * Counts the bind parameters of a statement. A gap is text computed at run time that may hold further parameters, such
+ * as the list in {@code "… IN (" + marks + ")"}.
  *
- * @param count how many values the known text takes: one for each {@code ?}, and one for each name or number
- * @param beforeGaps how many of them precede all such text, so that their position is known
- * @param afterGaps how many follow it, so that their distance from the end is known
+ * @param count how many values the known text takes: one for each {@code ?}, and one for each distinct named or
+ *     numbered parameter
+ * @param beforeGaps how many parameters precede the first gap, so that their position is known
+ * @param afterGaps how many parameters follow the last gap, so that their distance from the end is known
  */
 public record Placeholders(int count, int beforeGaps, int afterGaps) {
 
@@ -33,7 +35,7 @@ public record Placeholders(int count, int beforeGaps, int afterGaps) {
                 firstGap = Math.min(firstGap, count);
                 lastGap = count;
             }
-            // What follows an operator is taken for one literal value.
+            // Unknown text after an operator, as in "id = " + id, is assumed to be one literal without parameters.
             operand = token.kind() == TokenKind.SYMBOL && !"(),".contains(token.value());
         }
         return names.isEmpty()

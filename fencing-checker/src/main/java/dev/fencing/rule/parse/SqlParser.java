@@ -16,7 +16,10 @@ import java.util.function.Function;
  */
 public final class SqlParser {
 
-    /** The total length of the cached strings. Files are checked one by one, so old entries are rarely needed again. */
+    /**
+     * The maximum total length of the cached strings. Files are checked one by one, so old entries are rarely needed
+     * again.
+     */
     private static final int CACHED_CHARACTERS = 500_000;
 
     private final Function<SqlText, Dialect> dialectOf;
@@ -67,8 +70,8 @@ public final class SqlParser {
      * A string with its source positions. Findings and edits point into the source, so equal strings at different
      * positions cannot share a parse.
      *
-     * @param runs for each run of characters with a regular mapping: its offset, its source offset, and 1 if it is
-     *     verbatim
+     * @param runs the mapping from the string to the source file. Each range of characters has three numbers: its
+     *     offset in the string, its offset in the file, and 1 if it is copied verbatim from the file or else 0
      */
     private record Key(String text, List<Integer> runs) {
 

@@ -112,7 +112,10 @@ public final class TableNamePrefilter {
                         .anyMatch(at -> text.regionMatches(true, at, name, 0, name.length())));
     }
 
-    /** Whether a placeholder follows instead of a name. */
+    /**
+     * Whether the next token after {@code from} starts like a placeholder, such as {@code :table} or {@code %s}, rather
+     * than like a table name.
+     */
     private static boolean isFollowedByPlaceholder(Chars text, int from) {
         int i = from;
         while (i < text.length() && Character.isWhitespace(text.charAt(i))) {

@@ -7,7 +7,10 @@ import dev.fencing.sql.StatementDigest;
 import java.util.IdentityHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Computes the digests for the findings of one text in linear time, although their statements may overlap. */
+/**
+ * Computes the statement digests (the hashes by which a baseline recognises findings) for one script. It takes linear
+ * time even if the findings' statements overlap.
+ */
 final class Digests {
 
     private static final int MAX_PASSES = 32;
@@ -24,7 +27,8 @@ final class Digests {
     StatementDigest of(Extent extent) {
         SqlText text = extent.text();
         long length = (long) extent.to() - extent.from();
-        // After dozens of passes, hash the whole text once instead. That is safe: the baseline then suppresses less.
+        // Once MAX_PASSES times the text's length has been hashed, use one cached hash of the whole text. That is safe:
+        // any change to the text then invalidates the baseline entry, so the baseline suppresses less.
         return hashedLength.merge(text, length, Long::sum) <= (long) MAX_PASSES * text.length()
                 ? StatementDigest.of(text, extent.from(), extent.to(), dialect())
                 : wholeTextDigests.computeIfAbsent(text, all -> StatementDigest.of(all, 0, all.length(), dialect()));

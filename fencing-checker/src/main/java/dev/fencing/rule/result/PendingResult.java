@@ -16,7 +16,8 @@ import java.util.stream.Stream;
  * @param statement the index of its statement in the script
  * @param start the source offset at which a finding starts
  * @param end the source offset at which a finding ends
- * @param extents the SQL that identifies the finding; several if dynamic SQL has alternatives
+ * @param extents the ranges of SQL that are hashed to identify the finding in a baseline; several if dynamic SQL has
+ *     several possible texts
  * @param tables the declared tables that it may affect; empty if the target is unknown
  * @param kind the statement kind, if it is a write
  * @param diagnostic the violation; empty if the write is correct
@@ -67,7 +68,10 @@ public record PendingResult(
         return new PendingResult(script, statement, start, end, extents, tables, newKind, newDiagnostic);
     }
 
-    /** Merges two results for the same write: the first violation wins, and covers the SQL of both. */
+    /**
+     * Merges two results for the same write. A violation is preferred to a correct result. If both are violations, the
+     * merged result has this one's diagnostic and the extents of both.
+     */
     PendingResult or(PendingResult other) {
         if (!isViolation() || !other.isViolation()) {
             return isViolation() ? this : other;

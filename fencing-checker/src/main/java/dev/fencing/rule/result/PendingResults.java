@@ -13,7 +13,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Collects one result for each write, and bounds the memory that the inserts of a database dump need. */
+/**
+ * Collects one result for each write. It limits the number of separate findings for inserts, so that checking a
+ * database dump does not exhaust memory.
+ */
 public final class PendingResults {
 
     /** How many inserts in one script get their own finding, per rule and table. A dump can have millions. */
@@ -40,7 +43,10 @@ public final class PendingResults {
 
     private record Group(ParsedScript script, Rule rule, List<TableName> tables) {}
 
-    /** Starts a statement, or the next chunk of its rows. */
+    /**
+     * Starts collecting the results of a statement. A long INSERT is checked in chunks of rows, and this is called for
+     * each chunk.
+     */
     public void begin(ParsedScript.Step next) {
         laterChunk = step != null && step.script().equals(next.script()) && step.index() == next.index();
         if (!laterChunk && !current.isEmpty()) {
@@ -52,7 +58,8 @@ public final class PendingResults {
     /**
      * Adds the result for a write of the current statement.
      *
-     * @param alternative whether an earlier result at the same position is for the same write
+     * @param alternative whether to merge the result with an earlier one at the same position, as for the possible
+     *     texts of one dynamic statement
      */
     public void add(PendingResult result, boolean alternative) {
         Integer earlier = current.putIfAbsent(new Site(result.start(), result.tables()), all.size());
@@ -67,7 +74,10 @@ public final class PendingResults {
         return all;
     }
 
-    /** Past the limit, inserts share one diagnostic, for which {@link ScriptFindings} reports one finding. */
+    /**
+     * Returns the result unchanged until {@link #MAX_INSERT_FINDINGS} is exceeded. Further violating inserts share one
+     * summary diagnostic, which {@link ScriptFindings} reports as one finding.
+     */
     private PendingResult limited(PendingResult result) {
         if (!result.isViolation() || result.kind().filter(INSERTS::contains).isEmpty()) {
             return result;

@@ -12,7 +12,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Combines results. A problem in several variants of a dynamic statement is reported once. */
+/**
+ * Combines check results. A dynamic mapper statement is checked once for each SQL string (variant) that it can produce,
+ * and a problem found in several variants is reported once.
+ */
 public final class ResultMerger {
 
     /** The rules that can apply to the variants of one write, most important first. Other rules precede all of them. */
@@ -93,8 +96,8 @@ public final class ResultMerger {
     }
 
     /**
-     * Keeps the most important finding for each position and table. A variant that is invalid SQL, or that sets only
-     * the epoch, is less informative than a problem in the other variants.
+     * Keeps one finding for each position and table, chosen by {@link #PRECEDENCE}. Omitting optional parts can leave a
+     * variant that is invalid SQL or that sets only the epoch. A finding about another variant is more useful then.
      */
     private static List<Finding> mostImportant(List<Finding> findings) {
         Map<String, Finding> byPosition = new LinkedHashMap<>();
@@ -112,7 +115,9 @@ public final class ResultMerger {
         return PRECEDENCE.indexOf(rule);
     }
 
-    /** Keeps one site for each write: violating if any variant is, otherwise allowed if any variant is. */
+    /**
+     * Keeps one site for each write, with the worst status among its variants: violating, then allowed, then fenced.
+     */
     private static List<WriteSite> worstStatus(List<WriteSite> sites) {
         Map<String, WriteSite> byPosition = new HashMap<>();
         for (WriteSite site : sites) {

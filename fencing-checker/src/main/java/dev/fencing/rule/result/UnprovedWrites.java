@@ -8,7 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Reports writes that look correct but are not proved, and changes their status from fenced to violating. */
+/**
+ * Reports writes whose SQL passed the checks but whose bound epoch, or full text, could not be determined from the Java
+ * code. Their status changes from fenced to violating.
+ */
 public final class UnprovedWrites {
 
     private UnprovedWrites() {}
@@ -17,7 +20,10 @@ public final class UnprovedWrites {
         return found.isAccepted() && found.sites().stream().anyMatch(site -> site.status() == WriteSite.Status.FENCED);
     }
 
-    /** Whether the update count must be tested: nothing is wrong with the SQL, except perhaps an unknown epoch. */
+    /**
+     * Whether to check that the caller tests the update count. That is done only if the SQL is accepted, ignoring any
+     * {@code UnverifiableEpoch} finding.
+     */
     public static boolean countMatters(CheckResult found) {
         return new CheckResult(
                         found.findings().stream()
