@@ -23,7 +23,14 @@ final class PlainScriptMigrationTest extends MigratedProject {
     }
 
     @Test
-    void anOutdatedScriptIsNotOverwritten() throws IOException {
+void aVariableInAnInitLocationSelectsAnyFolder() throws IOException {
+resource("application.properties", "spring.sql.init.schema-locations=classpath*:db/${database}/schema.sql");
+resource("db/h2/schema.sql", CREATE);
+
+assertThat(findings(project())).isEmpty();
+}
+
+@Test void anOutdatedScriptIsNotOverwritten() throws IOException {
         resource("schema.sql", CREATE);
         resource("db/fencing/h2.sql", "-- edited");
 
