@@ -58,7 +58,7 @@ public final class UnseenStatements {
                 method.span(),
                 "No mapper file was found for " + type.name() + "." + method.name()
                         + ", so it may write a fenced table.",
-                "Pass the folder of the mapper file with -Dfencing.mappers. If " + type.name()
-                        + " writes no fenced table, add @SuppressWarnings(\"UnverifiableSql\").");
+                "Add the folder of the mapper file to the checked files (in Maven, -Dfencing.mappers). If "
+                        + type.name() + " writes no fenced table, add @SuppressWarnings(\"UnverifiableSql\").");
     }
 }

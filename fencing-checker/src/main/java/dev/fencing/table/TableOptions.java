@@ -44,11 +44,9 @@ public final class TableOptions {
     /** The value that javac's {@code -XepOpt:name} and Maven's {@code -Dname} pass for an option without a value. */
     private static final String NO_VALUE = "true";
 
-    private static final Kind FENCED = new Kind("tables", "table:epochColumn:STRICT|REENTRANT:sequenceColumn", 4);
-    private static final Kind CLAIM = new Kind(
-            "claimTables",
-            "table:epochColumn:statusColumn:claimed|running:leaseColumn:keyColumns:holderColumn:EXPIRY|HEARTBEAT",
-            8);
+    private static final String FENCED_FORM = "table:epochColumn:STRICT|REENTRANT:sequenceColumn";
+    private static final String CLAIM_FORM =
+            "table:epochColumn:statusColumn:claimed|running:leaseColumn:keyColumns:holderColumn:EXPIRY|HEARTBEAT";
 
     private TableOptions() {}
 
@@ -60,9 +58,14 @@ public final class TableOptions {
      * @throws DeclarationException if an entry is invalid or a table is declared twice
      */
     public static Declarations parse(String tables, String claimTables) {
+        return parse("tables", tables, "claimTables", claimTables);
+    }
+
+    /** Parses options that have other names, which the errors then use. */
+    public static Declarations parse(String tablesName, String tables, String claimTablesName, String claimTables) {
         Map<TableName, Spelling> spellings = new HashMap<>();
         List<FencedTable> fenced = new ArrayList<>();
-        for (Entry entry : entries(tables, FENCED)) {
+        for (Entry entry : entries(tables, new Kind(tablesName, FENCED_FORM, 4))) {
             fenced.add(fenced(entry));
             spellings.put(
                     entry.table(),
@@ -72,7 +75,7 @@ public final class TableOptions {
                             entry.field(3).orElse("")));
         }
         List<ClaimTable> claims = new ArrayList<>();
-        for (Entry entry : entries(claimTables, CLAIM)) {
+        for (Entry entry : entries(claimTables, new Kind(claimTablesName, CLAIM_FORM, 8))) {
             claims.add(claim(entry)
                     .withKey(entry.isAbsent(5) ? List.of() : entry.columns(5))
                     .withHolder(entry.isAbsent(6) ? Optional.empty() : entry.column(6))

@@ -31,7 +31,7 @@ final class BaselineCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         CheckConfig config = input.config(folder);
-        Consumer<String> progress = line -> terminal.err().println(OptionNames.translate(line));
+        Consumer<String> progress = terminal.err()::println;
         terminal.out()
                 .println(prune ? BaselineRun.prune(List.of(config), progress) : BaselineRun.write(config, progress));
         return Main.CLEAN;

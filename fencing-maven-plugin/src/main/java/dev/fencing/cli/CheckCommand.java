@@ -59,15 +59,12 @@ final class CheckCommand implements Callable<Integer> {
         sarif.ifPresent(file -> requireReplaceable("--sarif", file, "sarif-schema"));
         html.ifPresent(file -> requireReplaceable("--html", file, "<title>Fencing"));
         junit.ifPresent(file -> requireReplaceable("--junit", file, "<testsuite"));
-        Report report = OptionNames.translate(CheckRun.of(input.config(folder), terminal.err()::println));
-        for (ConsoleReport.Message message : ConsoleReport.of(report)) {
-            // Only findings have several lines, and they already use the command line's option names.
-            terminal.out()
-                    .println(
-                            message.text().contains("\n")
-                                    ? message.text()
-                                    : (message.level() == ConsoleReport.Level.WARNING ? "warning: " : "")
-                                            + OptionNames.translate(message.text()));
+        Report report = CheckRun.of(input.config(folder), terminal.err()::println);
+        for (ConsoleReport.Message message : ConsoleReport.of(report, "'baseline --prune'")) {
+            // Only findings have several lines, and they state their own severity.
+            boolean needsLevel = message.level() == ConsoleReport.Level.WARNING
+                    && !message.text().contains("\n");
+            terminal.out().println((needsLevel ? "warning: " : "") + message.text());
         }
         sarif.ifPresent(file -> write(file, SarifReport.of(report, Main.version())));
         html.ifPresent(file -> write(file, HtmlReport.of(report, Objects.toString(folder.getFileName(), "/"))));

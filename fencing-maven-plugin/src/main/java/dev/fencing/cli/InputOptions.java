@@ -3,6 +3,7 @@ package dev.fencing.cli;
 import dev.fencing.driver.CheckConfig;
 import dev.fencing.driver.ConfigurationException;
 import dev.fencing.driver.Controls;
+import dev.fencing.driver.FrontEnd;
 import dev.fencing.driver.Locations;
 import dev.fencing.driver.TableIndexes;
 import dev.fencing.input.file.Project;
@@ -129,7 +130,8 @@ final class InputOptions {
                 baseline,
                 complete,
                 false,
-                Controls.parse(severities, excludes));
+                Controls.parse(severities, excludes),
+                FrontEnd.COMMAND_LINE);
     }
 
     private static ResourceDirectory resourceRoot(Path folder, String name) {

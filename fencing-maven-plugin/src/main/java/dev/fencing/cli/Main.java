@@ -92,8 +92,11 @@ public final class Main implements Callable<Integer> {
     }
 
     private static int fail(Throwable failure, Terminal terminal) {
-        if (failure instanceof ConfigurationException || failure instanceof DeclarationException) {
-            return terminal.fail(OptionNames.translate(String.valueOf(failure.getMessage())));
+        if (failure instanceof ConfigurationException invalid) {
+            return terminal.fail(invalid.onCommandLine());
+        }
+        if (failure instanceof DeclarationException) {
+            return terminal.fail(String.valueOf(failure.getMessage()));
         }
         if (failure instanceof OutOfMemoryError) {
             return terminal.fail("The run exceeds the heap limit: raise it with java -Xmx.");

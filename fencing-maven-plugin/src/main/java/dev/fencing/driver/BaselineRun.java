@@ -4,6 +4,7 @@ import dev.fencing.baseline.Baseline;
 import dev.fencing.baseline.BaselineEntry;
 import dev.fencing.baseline.BaselineFile;
 import dev.fencing.baseline.BaselineMatcher;
+import dev.fencing.driver.FrontEnd.Option;
 import dev.fencing.report.Counted;
 import dev.fencing.report.Report;
 import java.nio.file.Files;
@@ -49,8 +50,8 @@ public final class BaselineRun {
         Map<Path, List<CheckConfig>> byFile =
                 modules.stream().collect(Collectors.groupingBy(Baselines::source, TreeMap::new, Collectors.toList()));
         if (byFile.keySet().stream().noneMatch(Files::exists)) {
-            throw new ConfigurationException("There is no " + BaselineFile.DEFAULT_NAME
-                    + " to prune: create it first, or name the file with fencing.baseline.");
+            throw new ConfigurationException(frontEnd -> "There is no " + BaselineFile.DEFAULT_NAME
+                    + " to prune: create it first, or name the file with " + frontEnd.name(Option.BASELINE) + ".");
         }
         synchronized (WRITING) {
             return byFile.entrySet().stream()
@@ -95,7 +96,8 @@ public final class BaselineRun {
                 && !report.coverage().analysedAny()
                 && report.coverage().unreadable() == 0) {
             throw new ConfigurationException(
-                    "Nothing was checked, because every file is excluded: correct the paths or fencing.excludes.");
+                    frontEnd -> "Nothing was checked, because every file is excluded: correct the paths or "
+                            + frontEnd.name(Option.EXCLUDES) + ".");
         }
         // A misspelt table makes all of its findings look fixed.
         report.coverage().notes().forEach(note -> progress.accept("warning: " + note));

@@ -3,6 +3,7 @@ package dev.fencing.driver;
 import dev.fencing.baseline.Baseline;
 import dev.fencing.baseline.BaselineException;
 import dev.fencing.baseline.BaselineFile;
+import dev.fencing.driver.FrontEnd.Option;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
@@ -15,14 +16,14 @@ final class Baselines {
     /** Returns the file to read. A configured one must exist. */
     static Path source(CheckConfig config) {
         return config.baseline()
-                .map(name -> Locations.existing("fencing.baseline", name, config))
+                .map(name -> Locations.existing(config.frontEnd().name(Option.BASELINE), name, config))
                 .orElseGet(() -> nearest(config));
     }
 
     /** Returns the file to write. */
     static Path target(CheckConfig config) {
         return config.baseline()
-                .map(name -> Locations.resolved("fencing.baseline", name, config.folder()))
+                .map(name -> Locations.resolved(config.frontEnd().name(Option.BASELINE), name, config.folder()))
                 .orElseGet(() -> nearest(config));
     }
 

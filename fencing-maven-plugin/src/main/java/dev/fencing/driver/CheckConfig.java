@@ -27,6 +27,7 @@ import java.util.OptionalInt;
  * @param complete whether this is the whole build, so that no other module can use its declarations
  * @param allowEmpty whether to accept a run without declared tables or without input
  * @param controls severities and excludes
+ * @param frontEnd whose names for options the messages use
  */
 public record CheckConfig(
         Path root,
@@ -46,7 +47,8 @@ public record CheckConfig(
         Optional<String> baseline,
         boolean complete,
         boolean allowEmpty,
-        Controls controls) {
+        Controls controls,
+        FrontEnd frontEnd) {
 
     public CheckConfig {
         migrations = List.copyOf(migrations);
@@ -132,6 +134,7 @@ public record CheckConfig(
         private boolean complete = true;
         private boolean allowEmpty;
         private Controls controls = Controls.NONE;
+        private FrontEnd frontEnd = FrontEnd.MAVEN;
 
         Builder(Path folder) {
             this.root = folder;
@@ -158,6 +161,7 @@ public record CheckConfig(
             complete = from.complete;
             allowEmpty = from.allowEmpty;
             controls = from.controls;
+            frontEnd = from.frontEnd;
         }
 
         CheckConfig build() {
@@ -179,7 +183,8 @@ public record CheckConfig(
                     baseline,
                     complete,
                     allowEmpty,
-                    controls);
+                    controls,
+                    frontEnd);
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.fencing.driver;
 
 import dev.fencing.baseline.Baseline;
+import dev.fencing.driver.FrontEnd.Option;
 import dev.fencing.input.InputReader;
 import dev.fencing.input.Inputs;
 import dev.fencing.input.file.Location;
@@ -36,10 +37,14 @@ import java.util.stream.Stream;
 /** Runs the check and returns its report. */
 public final class CheckRun {
 
-    static final String NOTHING_DECLARED = "No table is declared, so there is nothing to protect: declare one with"
-            + " @FencedTable, in <tables>, or with -Dfencing.tables=inventory:writer_epoch";
-
     private CheckRun() {}
+
+    /** Returns the error for a run without tables, with no full stop. */
+    static String nothingDeclared(FrontEnd frontEnd) {
+        return "No table is declared, so there is nothing to protect: declare one with @FencedTable"
+                + frontEnd.choose(", in <tables>,", "") + " or with " + frontEnd.argument(Option.TABLES)
+                + "=inventory:writer_epoch";
+    }
 
     /**
      * Reads and checks the configured inputs.
@@ -81,17 +86,17 @@ public final class CheckRun {
         List<String> notes = new ArrayList<>();
         inputs.sources().stream()
                 .filter(file -> file.malformed().isPresent())
-                .forEach(file -> notes.add(file.path() + " is not valid " + file.encoding()
-                        + ": set its encoding with -Dfencing.encoding."));
+                .forEach(file -> notes.add(file.path() + " is not valid " + file.encoding() + ": set its encoding with "
+                        + config.frontEnd().argument(Option.ENCODING) + "."));
         if (config.complete()) {
             notes.addAll(UnseenTables.in(
-                    here, declarations, sources.fencedWrites(), inputs.texts().values()));
+                    here, declarations, sources.fencedWrites(), inputs.texts().values(), config.frontEnd()));
         }
         LocalDate today = LocalDate.now(ZoneId.systemDefault());
         FenceChecker checker = new FenceChecker(declarations, today);
         progress.now("reading the schema from migrations");
         Schema schema = new MigrationCheck(inputs, checker).schema();
-        notes.addAll(ClaimColumns.unknown(declarations, schema));
+        notes.addAll(ClaimColumns.unknown(declarations, schema, config.frontEnd()));
         CheckResult analysed = checker.acrossStatements(each -> check(
                 inputs,
                 sources,
@@ -174,7 +179,13 @@ public final class CheckRun {
 
     private static Declarations declaredHere(CheckConfig config, JavaSources sources) {
         try {
-            return TableOptions.parse(config.tables(), config.claimTables()).and(sources.declared());
+            FrontEnd frontEnd = config.frontEnd();
+            return TableOptions.parse(
+                            frontEnd.name(Option.TABLES),
+                            config.tables(),
+                            frontEnd.name(Option.CLAIM_TABLES),
+                            config.claimTables())
+                    .and(sources.declared());
         } catch (DeclarationException wrong) {
             throw new ConfigurationException(String.valueOf(wrong.getMessage()));
         }
@@ -182,13 +193,17 @@ public final class CheckRun {
 
     private static void requireSomething(Declarations declarations, Coverage coverage) {
         if (declarations.isEmpty()) {
-            throw new ConfigurationException(NOTHING_DECLARED + " (or set -Dfencing.allowEmpty=true).");
+            throw new ConfigurationException(frontEnd -> nothingDeclared(frontEnd) + orAllowEmpty(frontEnd));
         }
         if (coverage.nothing()) {
-            throw new ConfigurationException("No SQL, mapper or Java file was found: correct or add paths with"
-                    + " -Dfencing.migrations, -Dfencing.mappers or -Dfencing.sources"
-                    + " (or set -Dfencing.allowEmpty=true).");
+            throw new ConfigurationException(
+                    frontEnd -> "No SQL, mapper or Java file was found: correct or add paths with "
+                            + frontEnd.pathArguments() + orAllowEmpty(frontEnd));
         }
+    }
+
+    private static String orAllowEmpty(FrontEnd frontEnd) {
+        return frontEnd.choose(" (or set -Dfencing.allowEmpty=true).", ".");
     }
 
     /** @param afterwards a checker that knows the schema after all migrations */

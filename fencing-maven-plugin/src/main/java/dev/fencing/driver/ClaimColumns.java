@@ -1,5 +1,6 @@
 package dev.fencing.driver;
 
+import dev.fencing.driver.FrontEnd.Option;
 import dev.fencing.schema.Column;
 import dev.fencing.schema.Schema;
 import dev.fencing.schema.Table;
@@ -23,12 +24,12 @@ final class ClaimColumns {
      *
      * @param schema the schema after all migrations, or that of a live database
      */
-    static List<String> unknown(Declarations declarations, Schema schema) {
+    static List<String> unknown(Declarations declarations, Schema schema, FrontEnd frontEnd) {
         List<String> said = new ArrayList<>();
         for (ClaimTable claims : declarations.claims()) {
             for (Table table : schema.tables(claims.name())) {
                 if (table.columnsKnown()) {
-                    missing(claims, table)
+                    missing(claims, table, frontEnd)
                             .ifPresent(sentence -> said.add(sentence + " Its columns are " + columns(table) + "."));
                 }
             }
@@ -37,12 +38,12 @@ final class ClaimColumns {
     }
 
     /** The lease column is optional. The status column may be missing only if a lease column is declared instead. */
-    private static Optional<String> missing(ClaimTable claims, Table table) {
+    private static Optional<String> missing(ClaimTable claims, Table table, FrontEnd frontEnd) {
         boolean hasLease = table.column(claims.leaseColumn()).isPresent();
         boolean isLeaseNamed = claims.hasLease()
                 && (!claims.hasStatus() || !claims.leaseColumn().equals(TableOptions.LEASE_COLUMN));
         if (claims.hasStatus() && table.column(claims.statusColumn()).isEmpty() && !(hasLease && isLeaseNamed)) {
-            return Optional.of(withoutStatus(claims, hasLease));
+            return Optional.of(withoutStatus(claims, hasLease, frontEnd));
         }
         return hasLease || !isLeaseNamed
                 ? Optional.empty()
@@ -50,12 +51,12 @@ final class ClaimColumns {
                         + ": declare its lease column.");
     }
 
-    private static String withoutStatus(ClaimTable claims, boolean hasLease) {
+    private static String withoutStatus(ClaimTable claims, boolean hasLease, FrontEnd frontEnd) {
         return "The claim table " + claims.name() + " has no column " + claims.statusColumn()
                 + ", so its claims are not recognised. Declare its status column and claimed statuses: @ClaimTable(value = \""
                 + claims.name()
                 + "\", statusColumn = \"…\", claimedStatuses = \"…\"" + (hasLease ? "" : ", leaseColumn = \"…\"")
-                + "), or -Dfencing.claimTables=" + claims.name() + ":" + claims.epochColumn()
+                + "), or " + frontEnd.argument(Option.CLAIM_TABLES) + "=" + claims.name() + ":" + claims.epochColumn()
                 + ":<status column>:<claimed status>:<lease column>.";
     }
 

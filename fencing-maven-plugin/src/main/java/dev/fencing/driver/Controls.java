@@ -1,5 +1,6 @@
 package dev.fencing.driver;
 
+import dev.fencing.driver.FrontEnd.Option;
 import dev.fencing.input.Inputs;
 import dev.fencing.input.file.Glob;
 import dev.fencing.input.file.ReportPath;
@@ -47,7 +48,7 @@ public record Controls(Map<String, Severity> severities, List<String> excludes) 
         }
         if (excludes.stream().anyMatch(String::isBlank)) {
             throw new ConfigurationException(
-                    "The option fencing.excludes has an empty entry: write a pattern such as **/data.sql.");
+                    Option.EXCLUDES, "has an empty entry: write a pattern such as **/data.sql.");
         }
         return new Controls(
                 changed, excludes.stream().map(String::strip).distinct().toList());
@@ -106,6 +107,6 @@ public record Controls(Map<String, Severity> severities, List<String> excludes) 
 
     private static ConfigurationException invalid(String problem, String value, String fix) {
         return new ConfigurationException(
-                "The option fencing.severities has " + problem + " '" + Locations.shown(value) + "': " + fix + ".");
+                Option.SEVERITIES, "has " + problem + " '" + Locations.shown(value) + "': " + fix + ".");
     }
 }

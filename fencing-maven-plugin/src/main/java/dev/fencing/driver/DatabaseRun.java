@@ -30,7 +30,7 @@ public final class DatabaseRun {
     public static Report of(CheckConfig config, Connection connection) throws SQLException {
         Declarations declarations = CheckRun.declarations(config);
         if (declarations.isEmpty() && !config.allowEmpty()) {
-            throw new ConfigurationException(CheckRun.NOTHING_DECLARED + ".");
+            throw new ConfigurationException(frontEnd -> CheckRun.nothingDeclared(frontEnd) + ".");
         }
         LiveSchema live = LiveSchema.read(connection, declarations);
         // The definitions have no order, so they are checked as one migration, in their final state.
@@ -43,7 +43,7 @@ public final class DatabaseRun {
                 .and(new CheckResult(live.nonTransactionalTables(), List.of()))
                 .and(new CheckResult(live.unreadableDefinitions(), List.of()));
 
-        List<String> notes = new ArrayList<>(ClaimColumns.unknown(declarations, schema));
+        List<String> notes = new ArrayList<>(ClaimColumns.unknown(declarations, schema, config.frontEnd()));
         notes.addAll(live.guardNotes());
         Coverage coverage = new Coverage(
                 CheckRun.names(declarations),

@@ -1,5 +1,6 @@
 package dev.fencing.driver;
 
+import dev.fencing.driver.FrontEnd.Option;
 import dev.fencing.input.DialectByPath;
 import dev.fencing.input.format.DialectChoice;
 import dev.fencing.sql.Dialect;
@@ -14,7 +15,7 @@ final class DialectOption {
 
     static DialectChoice of(String option) {
         if (option.isBlank()) {
-            throw new ConfigurationException("The option fencing.dialect is empty: write auto, or leave it out.");
+            throw new ConfigurationException(Option.DIALECT, "is empty: write auto, or leave it out.");
         }
         if (option.strip().equalsIgnoreCase("auto")) {
             return new DialectByPath();
@@ -23,8 +24,11 @@ final class DialectOption {
             Dialect dialect = Dialects.named(option);
             return (path, text) -> dialect;
         } catch (IllegalArgumentException unknown) {
-            throw new ConfigurationException("The option fencing.dialect is invalid: "
-                    + suggestion(option.strip().toLowerCase(Locale.ROOT)).orElse(String.valueOf(unknown.getMessage())));
+            throw new ConfigurationException(
+                    Option.DIALECT,
+                    "is invalid: "
+                            + suggestion(option.strip().toLowerCase(Locale.ROOT))
+                                    .orElse(String.valueOf(unknown.getMessage())));
         }
     }
 

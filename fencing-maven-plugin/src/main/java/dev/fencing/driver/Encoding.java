@@ -1,5 +1,6 @@
 package dev.fencing.driver;
 
+import dev.fencing.driver.FrontEnd.Option;
 import java.nio.charset.Charset;
 import java.nio.charset.IllegalCharsetNameException;
 import java.nio.charset.UnsupportedCharsetException;
@@ -14,7 +15,7 @@ public final class Encoding {
             return Charset.forName(name.strip());
         } catch (IllegalCharsetNameException | UnsupportedCharsetException e) {
             throw new ConfigurationException(
-                    "The option fencing.encoding names the unknown encoding '" + name + "': use a name such as UTF-8.");
+                    Option.ENCODING, "names the unknown encoding '" + name + "': use a name such as UTF-8.");
         }
     }
 }

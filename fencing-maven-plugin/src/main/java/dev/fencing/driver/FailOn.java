@@ -1,5 +1,6 @@
 package dev.fencing.driver;
 
+import dev.fencing.driver.FrontEnd.Option;
 import dev.fencing.report.Counted;
 import dev.fencing.report.Report;
 import dev.fencing.rule.Severity;
@@ -20,8 +21,7 @@ public enum FailOn {
                 return failOn;
             }
         }
-        throw new ConfigurationException(
-                "The option fencing.failOn is '" + name + "': use one of error, warning, never.");
+        throw new ConfigurationException(Option.FAIL_ON, "is '" + name + "': use one of error, warning, never.");
     }
 
     /** Describes the findings that fail the build, counted by rule. */

@@ -33,7 +33,7 @@ public final class GuardRun {
         }
         List<GuardedTable> tables = GuardedTable.of(CheckRun.declarations(config));
         if (tables.isEmpty() && !config.allowEmpty()) {
-            throw new ConfigurationException(CheckRun.NOTHING_DECLARED + ".");
+            throw new ConfigurationException(frontEnd -> CheckRun.nothingDeclared(frontEnd) + ".");
         }
         return GuardDialect.named(dialects.get(0)).scripts(tables);
     }

@@ -21,6 +21,6 @@ final class HeapLimit {
                 .orElse("");
         return new ConfigurationException(
                 "The check exceeds the heap limit of " + Runtime.getRuntime().maxMemory() / MEGABYTE + " MB." + largest
-                        + " Raise -Xmx in MAVEN_OPTS, or scan fewer files.");
+                        + " Raise -Xmx" + config.frontEnd().choose(" in MAVEN_OPTS", "") + ", or scan fewer files.");
     }
 }

@@ -41,7 +41,7 @@ final class InputAccount {
                     "",
                     LineComments.header(inputs.texts().getOrDefault(query.path(), Chars.of(""))),
                     "This query writes an entity whose class was not found.",
-                    "Add the folder of the entity's source to fencing.sources."));
+                    "Add the folder of the entity's source to the checked files (in Maven, fencing.sources)."));
         }
         this.toReport = new ArrayList<>(unread);
         Map<String, List<Finding>> byPath = analysed.findings().stream()

@@ -16,7 +16,7 @@ public final class Locations {
 
     static List<Location> of(CheckConfig config) {
         List<Location> locations = new ArrayList<>();
-        add(locations, "fencing.migrations", config.migrations(), config);
+        add(locations, config.frontEnd().choose("fencing.migrations", "PATH"), config.migrations(), config);
         add(locations, "fencing.mappers", config.mappers(), config);
         add(locations, "fencing.sources", config.sources(), config);
         locations.addAll(there(config.usual()));

@@ -89,7 +89,7 @@ public final class MigrationRun {
         List<Loaded> declaring =
                 modules.stream().filter(module -> !module.declared().isEmpty()).toList();
         if (declaring.isEmpty()) {
-            throw new ConfigurationException(CheckRun.NOTHING_DECLARED + ".");
+            throw new ConfigurationException(frontEnd -> CheckRun.nothingDeclared(frontEnd) + ".");
         }
         List<Candidate> found = declaring.stream()
                 .flatMap(module -> candidates(module, false).stream())

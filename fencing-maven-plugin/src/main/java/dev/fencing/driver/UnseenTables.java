@@ -54,7 +54,11 @@ final class UnseenTables {
      * @param texts the text of every input
      */
     static List<String> in(
-            Declarations declared, Declarations all, Set<TableName> fencedWrites, Collection<Chars> texts) {
+            Declarations declared,
+            Declarations all,
+            Set<TableName> fencedWrites,
+            Collection<Chars> texts,
+            FrontEnd frontEnd) {
         UnseenTables unseen = new UnseenTables(texts);
         List<String> said = new ArrayList<>();
         Collection<TableName> missing = unseen.unseen(names(declared));
@@ -63,8 +67,8 @@ final class UnseenTables {
             said.add("No scanned file mentions the declared table " + table + ": "
                     + Misspellings.nearest(table.name(), used)
                             .map(near -> "the closest name is " + near + ".")
-                            .orElse("correct its name, or add the missing files with -Dfencing.migrations,"
-                                    + " -Dfencing.mappers or -Dfencing.sources."));
+                            .orElse("correct its name, or add the missing files with " + frontEnd.pathArguments()
+                                    + "."));
         }
         Set<TableName> known = names(all);
         for (TableName table : fencedWrites) {

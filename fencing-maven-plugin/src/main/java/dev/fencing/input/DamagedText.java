@@ -32,7 +32,8 @@ final class DamagedText {
                     file,
                     file.malformed().getAsInt(),
                     "These bytes are not " + file.encoding() + ", so a name may be misread.",
-                    "Save the file as " + file.encoding() + ", or set its encoding with -Dfencing.encoding."));
+                    "Save the file as " + file.encoding()
+                            + ", or set its encoding with -Dfencing.encoding or --encoding."));
         }
         return Optional.empty();
     }

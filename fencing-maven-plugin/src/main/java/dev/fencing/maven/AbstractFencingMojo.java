@@ -6,6 +6,7 @@ import dev.fencing.driver.ConfigurationException;
 import dev.fencing.driver.Controls;
 import dev.fencing.driver.Dependencies;
 import dev.fencing.driver.FailOn;
+import dev.fencing.driver.FrontEnd;
 import dev.fencing.driver.Locations;
 import dev.fencing.driver.Outputs;
 import dev.fencing.driver.TableIndexes;
@@ -248,7 +249,8 @@ abstract class AbstractFencingMojo extends AbstractMojo {
                 Optional.ofNullable(baseline),
                 reactor.modules().size() <= 1,
                 allowEmpty || layout.isAggregator() || isDelegated(),
-                Controls.parse(given(severities), given(excludes)));
+                Controls.parse(given(severities), given(excludes)),
+                FrontEnd.MAVEN);
     }
 
     final Dependencies dependencies() {

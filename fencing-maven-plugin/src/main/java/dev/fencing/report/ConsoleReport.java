@@ -30,22 +30,26 @@ public final class ConsoleReport {
         INFO
     }
 
+    /** Returns the messages for Maven's log. */
     public static List<Message> of(Report report) {
+        return of(report, "mvn fencing:baseline -Dfencing.prune");
+    }
+
+    /** Returns the messages. {@code pruneCommand} is how the user removes fixed findings from the baseline. */
+    public static List<Message> of(Report report, String pruneCommand) {
         List<Message> messages = findings(report.findings());
         if (!report.stale().isEmpty()) {
-            messages.add(
-                    new Message(
-                            Level.WARNING,
-                            oneLine(
-                                    "The baseline lists " + Counted.of(new Baseline(report.stale()).size(), "finding")
-                                            + " no longer found in "
-                                            + Counted.list(
-                                                    report.stale().stream()
-                                                            .map(BaselineEntry::path)
-                                                            .distinct()
-                                                            .toList(),
-                                                    MAX_LISTED)
-                                            + ". Prune it with mvn fencing:baseline -Dfencing.prune (command line: baseline --prune).")));
+            messages.add(new Message(
+                    Level.WARNING,
+                    oneLine("The baseline lists " + Counted.of(new Baseline(report.stale()).size(), "finding")
+                            + " no longer found in "
+                            + Counted.list(
+                                    report.stale().stream()
+                                            .map(BaselineEntry::path)
+                                            .distinct()
+                                            .toList(),
+                                    MAX_LISTED)
+                            + ". Prune it with " + pruneCommand + ".")));
         }
         SarifReport.truncation(report.findings().size())
                 .ifPresent(text -> messages.add(new Message(Level.WARNING, text)));

@@ -23,14 +23,15 @@ final class PlainScriptMigrationTest extends MigratedProject {
     }
 
     @Test
-void aVariableInAnInitLocationSelectsAnyFolder() throws IOException {
-resource("application.properties", "spring.sql.init.schema-locations=classpath*:db/${database}/schema.sql");
-resource("db/h2/schema.sql", CREATE);
+    void aVariableInAnInitLocationSelectsAnyFolder() throws IOException {
+        resource("application.properties", "spring.sql.init.schema-locations=classpath*:db/${database}/schema.sql");
+        resource("db/h2/schema.sql", CREATE);
 
-assertThat(findings(project())).isEmpty();
-}
+        assertThat(findings(project())).isEmpty();
+    }
 
-@Test void anOutdatedScriptIsNotOverwritten() throws IOException {
+    @Test
+    void anOutdatedScriptIsNotOverwritten() throws IOException {
         resource("schema.sql", CREATE);
         resource("db/fencing/h2.sql", "-- edited");
 

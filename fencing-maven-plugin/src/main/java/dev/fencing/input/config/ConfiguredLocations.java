@@ -1,6 +1,5 @@
 package dev.fencing.input.config;
 
-import java.util.regex.Pattern;
 import dev.fencing.input.file.FileTree;
 import dev.fencing.input.file.Glob;
 import dev.fencing.input.file.IncludedFiles;
@@ -11,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -19,18 +19,24 @@ import java.util.stream.Stream;
  */
 public final class ConfiguredLocations {
 
-    /** A variable below a fixed folder, as in <code>db/${database}/schema.sql</code>. Every script that it can select is read. */
-private static final Pattern VARIABLE_IN_FOLDER = Pattern.compile("(?<=\\w/)\\$\\{[^{}]*+}");
+    /**
+     * A variable below a fixed folder, as in <code>db/${database}/schema.sql</code>. Every script that it can select is
+     * read.
+     */
+    private static final Pattern VARIABLE_IN_FOLDER = Pattern.compile("(?<=\\w/)\\$\\{[^{}]*+}");
 
-private ConfiguredLocations() {}
+    private ConfiguredLocations() {}
 
     /** Returns the SQL scripts that Spring Boot runs at startup, as listed in the {@code spring.sql.init} settings. */
     public static List<Path> initScripts(List<Map<String, Setting>> documents, InputLedger ledger) {
         return Settings.of("sql.init", ledger.project().exists() ? documents : List.of()).stream()
                 .flatMap(settings ->
                         Stream.of("schemaLocations", "dataLocations").flatMap(name -> settings.option(name).stream()))
-                .map(setting -> setting.withValue(VARIABLE_IN_FOLDER.matcher(setting.withDefaults()).replaceAll("*")))
-.flatMap(setting -> files(setting, ledger).stream()).toList(); }
+                .map(setting -> setting.withValue(
+                        VARIABLE_IN_FOLDER.matcher(setting.withDefaults()).replaceAll("*")))
+                .flatMap(setting -> files(setting, ledger).stream())
+                .toList();
+    }
 
     /**
      * Returns the files in the locations that a setting lists. Wildcards are expanded, and Spring Boot's

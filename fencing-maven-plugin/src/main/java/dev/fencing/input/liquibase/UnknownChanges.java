@@ -30,7 +30,9 @@ final class UnknownChanges {
         Optional<String> type = className(change);
         String reason = type.map(name -> "The source of the " + change.name() + " " + name + " was not found.")
                 .orElse("The change " + change.name() + " cannot be analysed.");
-        String remedy = (type.isPresent() ? "Add its folder to fencing.sources" : "Write it as SQL")
+        String remedy = (type.isPresent()
+                        ? "Add its folder to the checked files (in Maven, fencing.sources)"
+                        : "Write it as SQL")
                 + ", or review it and add the comment: fencing:allow <table> because <reason>";
         Region region = set.region(change);
         UnreadPart part = region.unread(UnreadPart.Kind.EXECUTED, reason, remedy);

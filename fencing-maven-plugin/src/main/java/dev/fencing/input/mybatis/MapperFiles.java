@@ -179,7 +179,7 @@ public final class MapperFiles {
                                 .unread(
                                         UnreadPart.Kind.EXECUTED,
                                         "This statement was not fully read: " + gap + ".",
-                                        "Add the folder of any missing mapper to fencing.mappers, or write the SQL in the statement."));
+                                        "Add the folder of any missing mapper to the checked files (in Maven, fencing.mappers), or write the SQL in the statement."));
         Notation notation = mapper.isIbatis()
                 ? Notation.SQL_MAP
                 : dynamic || variants.size() > 1 ? Notation.DYNAMIC_MAPPER : Notation.MAPPER;

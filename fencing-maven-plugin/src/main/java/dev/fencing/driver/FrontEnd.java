@@ -1,0 +1,47 @@
+package dev.fencing.driver;
+
+/** How the user started a check. Messages take the names of options from it. */
+public enum FrontEnd {
+    MAVEN,
+    COMMAND_LINE;
+
+    /** An option that both front ends have. */
+    enum Option {
+        TABLES("tables", "--tables"),
+        CLAIM_TABLES("claimTables", "--claim-tables"),
+        DIALECT("dialect", "--dialect"),
+        ENCODING("encoding", "--encoding"),
+        BASELINE("baseline", "--baseline"),
+        FAIL_ON("failOn", "--fail-on"),
+        SEVERITIES("severities", "--severity"),
+        EXCLUDES("excludes", "--exclude");
+
+        private final String property;
+        private final String flag;
+
+        Option(String property, String flag) {
+            this.property = property;
+            this.flag = flag;
+        }
+    }
+
+    /** Returns the option's name: {@code fencing.dialect} or {@code --dialect}. */
+    String name(Option option) {
+        return choose("fencing." + option.property, option.flag);
+    }
+
+    /** Returns the option as it is typed in a command: {@code -Dfencing.dialect} or {@code --dialect}. */
+    String argument(Option option) {
+        return choose("-D" + name(option), option.flag);
+    }
+
+    /** Returns the options that name input files. */
+    String pathArguments() {
+        return choose("-Dfencing.migrations, -Dfencing.mappers or -Dfencing.sources", "the PATH arguments");
+    }
+
+    /** Returns the wording for this front end. */
+    String choose(String maven, String commandLine) {
+        return this == MAVEN ? maven : commandLine;
+    }
+}
