@@ -1,6 +1,5 @@
 package dev.fencing.proof;
 
-import dev.fencing.proof.fence.Verdict.TokenUse;
 import dev.fencing.sql.Tokens;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -32,7 +31,7 @@ public record EpochBounds(
         boolean isNull,
         boolean isNotNull,
         Set<String> sequence,
-        Map<String, List<TokenUse>> equal,
+        Map<String, List<EpochUse>> equal,
         Optional<String> why) {
 
     /**
@@ -42,7 +41,7 @@ public record EpochBounds(
      * @param uses the occurrences of the claim's epoch that the bound depends on
      * @param culprit a compared value that is not the claim's epoch
      */
-    public record Bound(Strength strength, Set<String> sequence, List<TokenUse> uses, Optional<Culprit> culprit) {
+    public record Bound(Strength strength, Set<String> sequence, List<EpochUse> uses, Optional<Culprit> culprit) {
 
         private Bound and(Bound other) {
             return other.strength.compareTo(strength) > 0 ? other : this;
@@ -107,7 +106,7 @@ public record EpochBounds(
         return new EpochBounds(bounds, Optional.of(anyValue), false, false, Set.of(), Map.of(), Optional.empty());
     }
 
-    static EpochBounds equalTo(String token, List<TokenUse> uses) {
+    static EpochBounds equalTo(String token, List<EpochUse> uses) {
         return new EpochBounds(
                 Map.of(), Optional.empty(), false, true, Set.of(), Map.of(token, uses), Optional.empty());
     }
@@ -148,7 +147,7 @@ public record EpochBounds(
         Map<String, Bound> merged = new LinkedHashMap<>(bounds);
         other.bounds.forEach((token, bound) -> merged.merge(token, bound, Bound::and));
         merged.replaceAll((token, bound) -> bound.with(smaller));
-        Map<String, List<TokenUse>> same = new LinkedHashMap<>(equal);
+        Map<String, List<EpochUse>> same = new LinkedHashMap<>(equal);
         other.equal.forEach(same::putIfAbsent);
         return new EpochBounds(
                 merged,
@@ -167,7 +166,7 @@ public record EpochBounds(
     EpochBounds or(EpochBounds other) {
         Set<String> smaller = new LinkedHashSet<>(sequence);
         smaller.retainAll(other.sequence);
-        Map<String, List<TokenUse>> same = new LinkedHashMap<>();
+        Map<String, List<EpochUse>> same = new LinkedHashMap<>();
         equal.forEach((token, uses) -> {
             if (other.equal.containsKey(token)) {
                 same.put(

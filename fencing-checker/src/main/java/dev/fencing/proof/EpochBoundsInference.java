@@ -2,7 +2,6 @@ package dev.fencing.proof;
 
 import dev.fencing.proof.EpochBounds.Bound;
 import dev.fencing.proof.EpochBounds.Culprit;
-import dev.fencing.proof.fence.Verdict.TokenUse;
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.syntax.BooleanExpression;
 import dev.fencing.sql.syntax.BooleanExpression.Operator;
@@ -189,7 +188,7 @@ public final class EpochBoundsInference {
     private EpochBounds equal(EpochBounds facts, Operand other) {
         return facts.isNotNull() && other.token().isPresent()
                 ? EpochBounds.equalTo(
-                        other.token().get().key(), other.token().get().uses(TokenUse.Role.COMPARED))
+                        other.token().get().key(), other.token().get().uses(EpochUse.Role.COMPARED))
                 : EpochBounds.nothing();
     }
 
@@ -199,7 +198,7 @@ public final class EpochBoundsInference {
             return EpochBounds.bound(Map.of(), new Bound(strength, Set.of(), List.of(), Optional.of(culprit)));
         }
         EpochRef token = value.token().get();
-        Bound bound = new Bound(strength, Set.of(), token.uses(TokenUse.Role.COMPARED), Optional.empty());
+        Bound bound = new Bound(strength, Set.of(), token.uses(EpochUse.Role.COMPARED), Optional.empty());
         return EpochBounds.bound(Map.of(token.key(), bound), bound);
     }
 

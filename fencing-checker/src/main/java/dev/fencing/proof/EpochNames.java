@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * Recognises the SQL values that may hold the claim's epoch: bind parameters such as {@code ?} or {@code :epoch},
  * parameters of the enclosing stored routine, and {@code current_setting('fencing.epoch')}.
  */
-public record EpochNames(WriteScope surroundings, ProofRules rules, String epoch) {
+public record EpochNames(WriteScope writeScope, ProofRules rules, String epoch) {
 
     /** The session setting that holds the claim's epoch. */
     private static final String SETTING = "fencing.epoch";
@@ -71,7 +71,7 @@ public record EpochNames(WriteScope surroundings, ProofRules rules, String epoch
 
     /** Whether an unqualified name is a variable of the enclosing routine that may hold the claim's epoch. */
     public boolean names(String name) {
-        return surroundings.variables().tokens().contains(name);
+        return writeScope.variables().tokens().contains(name);
     }
 
     /**
@@ -119,7 +119,7 @@ public record EpochNames(WriteScope surroundings, ProofRules rules, String epoch
     }
 
     private Optional<String> routineName() {
-        return surroundings
+        return writeScope
                 .routine()
                 .map(name -> name.substring(name.lastIndexOf('.') + 1))
                 .map(name -> name.replaceAll("[\"`\\[\\]]", "").toLowerCase(Locale.ROOT));
@@ -128,7 +128,7 @@ public record EpochNames(WriteScope surroundings, ProofRules rules, String epoch
     private Optional<EpochRef> parameter(Token token, Tokens value) {
         if (token.value().isEmpty()) {
             String name = value.nameOf(token);
-            if (surroundings.variables().others().contains(name)) {
+            if (writeScope.variables().others().contains(name)) {
                 return Optional.empty();
             }
             String key = rules.placeholdersAreOneToken() ? "?" : name;
@@ -140,7 +140,7 @@ public record EpochNames(WriteScope surroundings, ProofRules rules, String epoch
                     ? Optional.of(new EpochRef("variable " + variable, List.of(token)))
                     : Optional.empty();
         }
-        Variables variables = surroundings.variables();
+        Variables variables = writeScope.variables();
         if (variables.others().contains(value.nameOf(token))) {
             return Optional.empty();
         }
@@ -157,7 +157,7 @@ public record EpochNames(WriteScope surroundings, ProofRules rules, String epoch
      */
     private boolean isToken(String variable) {
         return names(variable)
-                || (surroundings.kind() == WriteScope.Kind.SCRIPT
-                        && !surroundings.variables().others().contains(variable));
+                || (writeScope.kind() == WriteScope.Kind.SCRIPT
+                        && !writeScope.variables().others().contains(variable));
     }
 }

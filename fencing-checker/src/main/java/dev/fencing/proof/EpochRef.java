@@ -1,6 +1,5 @@
 package dev.fencing.proof;
 
-import dev.fencing.proof.fence.Verdict.TokenUse;
 import dev.fencing.sql.Token;
 import java.util.List;
 
@@ -16,7 +15,7 @@ public record EpochRef(String key, List<Token> tokens) {
         tokens = List.copyOf(tokens);
     }
 
-    public List<TokenUse> uses(TokenUse.Role role) {
-        return tokens.stream().map(token -> new TokenUse(token, role)).toList();
+    public List<EpochUse> uses(EpochUse.Role role) {
+        return tokens.stream().map(token -> new EpochUse(token, role)).toList();
     }
 }

@@ -58,10 +58,9 @@ public record Scope(
                 epoch,
                 sequence,
                 others.stream().filter(other -> !isTarget(other, target, name)).toList(),
-                derived(others, write.surroundings().loops()),
+                derived(others, write.writeScope().loops()),
                 new EpochNames(
-                        write.surroundings()
-                                .with(write.surroundings().variables().claiming(rules.claimTables())),
+                        write.writeScope().with(write.writeScope().variables().claiming(rules.claimTables())),
                         rules,
                         epoch));
     }

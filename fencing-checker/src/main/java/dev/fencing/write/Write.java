@@ -16,7 +16,7 @@ public sealed interface Write {
     /** Returns the tokens of the writing statement, starting at its verb. Findings are reported at the first token. */
     Tokens at();
 
-    WriteScope surroundings();
+    WriteScope writeScope();
 
     /** A write with a target table. */
     sealed interface ToTable extends Write {
@@ -30,7 +30,7 @@ public sealed interface Write {
      */
     record Update(
             Tokens at,
-            WriteScope surroundings,
+            WriteScope writeScope,
             Target target,
             List<Assignment> assignments,
             Condition condition,
@@ -38,7 +38,7 @@ public sealed interface Write {
             implements ToTable {}
 
     /** Any form of DELETE. */
-    record Delete(Tokens at, WriteScope surroundings, Target target, Condition condition, List<TableReference> others)
+    record Delete(Tokens at, WriteScope writeScope, Target target, Condition condition, List<TableReference> others)
             implements ToTable {}
 
     /**
@@ -48,7 +48,7 @@ public sealed interface Write {
      */
     record Insert(
             Tokens at,
-            WriteScope surroundings,
+            WriteScope writeScope,
             Target target,
             Optional<List<String>> columns,
             Source source,
@@ -62,7 +62,7 @@ public sealed interface Write {
      * @param on the join condition
      */
     record Merge(
-            Tokens at, WriteScope surroundings, Target target, TableReference source, Tokens on, List<Branch> branches)
+            Tokens at, WriteScope writeScope, Target target, TableReference source, Tokens on, List<Branch> branches)
             implements ToTable {}
 
     /**
@@ -73,12 +73,12 @@ public sealed interface Write {
      * @param copy the equivalent INSERT if the statement also creates the table; if that table later replaces a fenced
      *     one, it shows whether the rows kept their epochs
      */
-    public record NeverFenced(Tokens at, WriteScope surroundings, Target target, String kind, Optional<Insert> copy)
+    public record NeverFenced(Tokens at, WriteScope writeScope, Target target, String kind, Optional<Insert> copy)
             implements ToTable {
 
         /** Creates a write to an existing table. */
-        public NeverFenced(Tokens at, WriteScope surroundings, Target target, String kind) {
-            this(at, surroundings, target, kind, Optional.empty());
+        public NeverFenced(Tokens at, WriteScope writeScope, Target target, String kind) {
+            this(at, writeScope, target, kind, Optional.empty());
         }
     }
 
@@ -87,10 +87,10 @@ public sealed interface Write {
      *
      * @param why the reason, which completes "cannot be read: …"
      */
-    record Unreadable(Tokens at, WriteScope surroundings, Target target, String why) implements ToTable {}
+    record Unreadable(Tokens at, WriteScope writeScope, Target target, String why) implements ToTable {}
 
     /** Dynamic SQL whose text is unknown, such as {@code EXECUTE p_sql}. */
-    record UnknownText(Tokens at, WriteScope surroundings) implements Write {}
+    record UnknownText(Tokens at, WriteScope writeScope) implements Write {}
 
     /**
      * SQL that was not analysed because it exceeds a limit.
@@ -98,7 +98,7 @@ public sealed interface Write {
      * @param parts the unread SQL, in groups; a group that many statements share is the same list each time
      * @param executed whether it is executed although not even its first word is known
      */
-    public record Unread(Tokens at, WriteScope surroundings, Limit limit, List<List<Tokens>> parts, boolean executed)
+    public record Unread(Tokens at, WriteScope writeScope, Limit limit, List<List<Tokens>> parts, boolean executed)
             implements Write {
 
         public Unread {
@@ -106,8 +106,8 @@ public sealed interface Write {
         }
 
         /** Creates a write of which all of {@code at} is unread. */
-        public Unread(Tokens at, WriteScope surroundings, Limit limit) {
-            this(at, surroundings, limit, List.of(List.of(at)), false);
+        public Unread(Tokens at, WriteScope writeScope, Limit limit) {
+            this(at, writeScope, limit, List.of(List.of(at)), false);
         }
     }
 

@@ -308,7 +308,7 @@ class FenceProofTest {
         assertThat(verdict).as(before + "…" + after).isInstanceOf(kind);
     }
 
-    private static List<Verdict.TokenUse> uses(Given given, String role) {
+    private static List<EpochUse> uses(Given given, String role) {
         Verdict verdict = given.verdict(
                 "UPDATE inventory SET writer_epoch = :epoch" + " WHERE (writer_epoch, writer_seq) < (:epoch, :step)");
         return ((Verdict.NotAdvanced) verdict)

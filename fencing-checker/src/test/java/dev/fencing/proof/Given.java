@@ -62,7 +62,7 @@ public record Given(Declarations declarations, Dialect dialect, ProofRules rules
     }
 
     private ProofRules rulesAt(Write.ToTable write) {
-        return write.surroundings().kind() == WriteScope.Kind.SCRIPT ? rules : ProofRules.ROUTINE;
+        return write.writeScope().kind() == WriteScope.Kind.SCRIPT ? rules : ProofRules.ROUTINE;
     }
 
     private static dev.fencing.table.TableName table(Write.ToTable write) {

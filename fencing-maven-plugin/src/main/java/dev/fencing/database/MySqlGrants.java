@@ -63,8 +63,8 @@ final class MySqlGrants {
 
     /**
      * Converts the database name in a grant, which is a {@code LIKE} pattern such as {@code shop_%}, to a regular
-     * expression. Only a global grant, {@code ON *.*}, matches the name {@code *}, with which {@link #has} asks about
-     * all databases.
+     * expression. {@link #has} passes the name {@code *} to ask for a privilege on all databases, so only a grant
+     * {@code ON *.*} may match that name.
      */
     private static Pattern databases(String written) {
         if (written.equals("*")) {

@@ -40,7 +40,8 @@ public final class StartupCheck {
             throws SQLException {
         List<StartupFinding> findings =
                 new ArrayList<>(Jdbc.inOwnStatement(writes, connection -> tables(connection, jobs, fenced)));
-        // One transaction, because a pooler may send the next one to a session without the temporary table.
+        // The test of update counts creates and uses a temporary table. It needs a single transaction, because
+        // PgBouncer may run a second transaction in another session.
         findings.addAll(Jdbc.inOwnTransaction(
                 writes, connection -> counting(connection, Dialect.of(connection), !fenced.isEmpty())));
         findings.addAll(

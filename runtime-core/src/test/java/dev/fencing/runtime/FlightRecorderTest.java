@@ -37,8 +37,10 @@ class FlightRecorderTest {
         assertThat(Files.size(file)).isPositive();
         List<RecordedEvent> events = RecordingFile.readAllEvents(file).stream()
                 .filter(event -> event.getEventType().getName().startsWith("dev.fencing."))
-// The recording covers the whole JVM, including the renewals of other tests.
-.filter(event -> event.getThread().getJavaName().equals(Thread.currentThread().getName()))
+                // The recording covers the whole JVM, including the renewals of other tests.
+                .filter(event -> event.getThread()
+                        .getJavaName()
+                        .equals(Thread.currentThread().getName()))
                 .toList();
         assertThat(events)
                 .extracting(event -> event.getEventType().getName(), event -> event.getLong("epoch"))

@@ -1,11 +1,11 @@
 package dev.fencing.proof.claim;
 
+import dev.fencing.proof.EpochUse;
 import dev.fencing.proof.ProofRules;
 import dev.fencing.proof.Scope;
 import dev.fencing.proof.fence.InsertProof;
 import dev.fencing.proof.fence.InsertedRows;
 import dev.fencing.proof.fence.MergeProof;
-import dev.fencing.proof.fence.Verdict;
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.syntax.Select;
 import dev.fencing.sql.syntax.TokenCursor;
@@ -211,7 +211,7 @@ public final class ClaimProof {
         boolean constant = false;
         List<Grant> grants = new ArrayList<>();
         boolean acknowledges = false;
-        List<Verdict.TokenUse> uses = new ArrayList<>();
+        List<EpochUse> uses = new ArrayList<>();
         for (ClaimVerdict verdict : verdicts) {
             if (!(verdict instanceof ClaimVerdict.Sound sound)) {
                 return verdicts.stream()

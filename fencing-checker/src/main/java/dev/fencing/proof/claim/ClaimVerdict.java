@@ -1,6 +1,6 @@
 package dev.fencing.proof.claim;
 
-import dev.fencing.proof.fence.Verdict;
+import dev.fencing.proof.EpochUse;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,7 +16,7 @@ public sealed interface ClaimVerdict {
      * @param startsAtConstant whether the write inserts the row for a claim with a constant epoch, such as 0 or 1
      * @param uses the SQL parameters that must be bound to the claim's epoch
      */
-    record Sound(Optional<Grant> grant, boolean acknowledges, List<Verdict.TokenUse> uses, boolean startsAtConstant)
+    record Sound(Optional<Grant> grant, boolean acknowledges, List<EpochUse> uses, boolean startsAtConstant)
             implements ClaimVerdict {
         /** The verdict on a write that neither claims a job nor needs a claim, such as inserting a waiting job. */
         static final Sound UNCLAIMED = new Sound(Optional.empty(), false, List.of(), false);

@@ -3,6 +3,7 @@ package dev.fencing.proof.claim;
 import dev.fencing.proof.EpochBounds;
 import dev.fencing.proof.EpochNames;
 import dev.fencing.proof.EpochRef;
+import dev.fencing.proof.EpochUse;
 import dev.fencing.proof.Operand;
 import dev.fencing.proof.OperandParser;
 import dev.fencing.proof.Scope;
@@ -10,7 +11,6 @@ import dev.fencing.proof.Strength;
 import dev.fencing.proof.Term;
 import dev.fencing.proof.TermParser;
 import dev.fencing.proof.fence.StoredEpoch;
-import dev.fencing.proof.fence.Verdict.TokenUse;
 import dev.fencing.sql.BoundValue;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.Tokens;
@@ -155,12 +155,12 @@ record EpochChange(Scope scope, EpochBounds facts, ClaimSetting setting, Predica
      * Whether the parameter that the write stores holds the same value as the parameters that it compares the epoch
      * with. In {@code SET epoch = ? WHERE epoch < ?}, only the values that the program binds can show this.
      */
-    private boolean isSameBinding(EpochRef stored, List<TokenUse> compared) {
+    private boolean isSameBinding(EpochRef stored, List<EpochUse> compared) {
         if (!stored.key().equals("?")) {
             return true;
         }
         List<Token> parameters = Stream.concat(
-                        stored.tokens().stream(), compared.stream().map(TokenUse::token))
+                        stored.tokens().stream(), compared.stream().map(EpochUse::token))
                 .distinct()
                 .toList();
         return parameters.stream()

@@ -1,10 +1,10 @@
 package dev.fencing.proof.claim;
 
+import dev.fencing.proof.EpochUse;
 import dev.fencing.proof.OperandParser;
 import dev.fencing.proof.Scope;
 import dev.fencing.proof.Term;
 import dev.fencing.proof.TermParser;
-import dev.fencing.proof.fence.Verdict.TokenUse;
 import dev.fencing.sql.BoundValue;
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.syntax.Query;
@@ -42,7 +42,7 @@ final class LockedRows {
     private final Scope scope;
     private final RowChange change;
     private final ClaimSetting setting;
-    private final Optional<List<TokenUse>> uses;
+    private final Optional<List<EpochUse>> uses;
     private final List<Equality> required;
     private final JoinKey key;
 
@@ -53,7 +53,7 @@ final class LockedRows {
     private int budget = 64;
 
     /** @param required the {@code column = value} tests in the write's condition */
-    LockedRows(RowChange change, ClaimSetting setting, Optional<List<TokenUse>> uses, List<Equality> required) {
+    LockedRows(RowChange change, ClaimSetting setting, Optional<List<EpochUse>> uses, List<Equality> required) {
         this.required = required;
         this.key = new JoinKey(change.table(), change.scope());
         this.table = change.table();

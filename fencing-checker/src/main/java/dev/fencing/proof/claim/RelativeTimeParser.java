@@ -111,7 +111,7 @@ final class RelativeTimeParser {
         }
         Token token = value.get(0);
         String name = value.nameOf(token);
-        Variables variables = scope.tokens().surroundings().variables();
+        Variables variables = scope.tokens().writeScope().variables();
         if (token.kind() == TokenKind.STRING) {
             return name.equals("now") ? RelativeTime.of(RelativeTime.Base.DATABASE_CLOCK) : RelativeTime.UNKNOWN;
         }

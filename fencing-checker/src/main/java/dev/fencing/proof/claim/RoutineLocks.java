@@ -69,7 +69,7 @@ public final class RoutineLocks {
                 locks.clear();
                 inTransaction = true;
             } else if (inTransaction && (before.is(i, "SELECT") || before.is(i, "PERFORM"))) {
-                query(before, i, write.surroundings().variables()).ifPresent(locks::add);
+                query(before, i, write.writeScope().variables()).ifPresent(locks::add);
             }
         }
         return locks;

@@ -1,10 +1,10 @@
 package dev.fencing.proof.claim;
 
 import dev.fencing.proof.EpochBoundsInference;
+import dev.fencing.proof.EpochUse;
 import dev.fencing.proof.Scope;
 import dev.fencing.proof.Term;
 import dev.fencing.proof.TermParser;
-import dev.fencing.proof.fence.Verdict.TokenUse;
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.syntax.BooleanExpression;
 import dev.fencing.sql.syntax.BooleanExpression.Operator;
@@ -30,7 +30,7 @@ final class RowCondition {
     private final RowChange change;
     private final LockedRows locked;
     private final Function<Term, Optional<String>> columns;
-    private final Optional<List<TokenUse>> uses;
+    private final Optional<List<EpochUse>> uses;
     private final StatusTest status;
 
     /**
@@ -45,7 +45,7 @@ final class RowCondition {
             RowChange change,
             LockedRows locked,
             Function<Term, Optional<String>> columns,
-            Optional<List<TokenUse>> uses) {
+            Optional<List<EpochUse>> uses) {
         this.table = change.table();
         this.scope = scope;
         this.change = change;
@@ -97,7 +97,7 @@ final class RowCondition {
         if (uses.isEmpty() || orUnknown) {
             return admitted;
         }
-        Optional<List<TokenUse>> compared = new EpochBoundsInference(scope)
+        Optional<List<EpochUse>> compared = new EpochBoundsInference(scope)
                 .known(logic, truth).equal().values().stream().findFirst();
         compared.ifPresent(uses.get()::addAll);
         return compared.isPresent() ? admitted.and(RowState::ownEpoch) : admitted;

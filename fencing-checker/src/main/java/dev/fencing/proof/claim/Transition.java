@@ -1,9 +1,9 @@
 package dev.fencing.proof.claim;
 
 import dev.fencing.proof.EpochBoundsInference;
+import dev.fencing.proof.EpochUse;
 import dev.fencing.proof.OperandParser;
 import dev.fencing.proof.Scope;
-import dev.fencing.proof.fence.Verdict.TokenUse;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
@@ -35,7 +35,7 @@ final class Transition {
     private final EpochChange epoch;
     private final LockedRows locked;
     private final List<Tokens> condition;
-    private final List<TokenUse> uses = new ArrayList<>();
+    private final List<EpochUse> uses = new ArrayList<>();
     private final List<RowState> before;
     private final StatusValue status;
     private final boolean setsLease;
@@ -92,7 +92,7 @@ final class Transition {
                 new OperandParser(change.scope())
                         .read(assignment.value())
                         .token()
-                        .ifPresent(token -> uses.addAll(token.uses(TokenUse.Role.STORED)));
+                        .ifPresent(token -> uses.addAll(token.uses(EpochUse.Role.STORED)));
             }
         }
         if (!grants(raises)) {

@@ -2,12 +2,12 @@ package dev.fencing.proof.fence;
 
 import dev.fencing.proof.EpochBoundsInference;
 import dev.fencing.proof.EpochNames;
+import dev.fencing.proof.EpochUse;
 import dev.fencing.proof.OperandParser;
 import dev.fencing.proof.ProofRules;
 import dev.fencing.proof.Scope;
 import dev.fencing.proof.Term;
 import dev.fencing.proof.TermParser;
-import dev.fencing.proof.fence.Verdict.TokenUse;
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.syntax.BooleanExpression;
 import dev.fencing.sql.syntax.LockClause;
@@ -42,7 +42,7 @@ public final class ClaimCheck {
      * The statement checks its claim correctly, provided that the SQL parameters in {@code uses} are bound to the
      * claim's epoch.
      */
-    public record Checked(List<TokenUse> uses) implements Result {}
+    public record Checked(List<EpochUse> uses) implements Result {}
 
     /**
      * The statement reads a claim table, but a stale worker could still pass the check. {@code why} is the reason,
@@ -154,7 +154,7 @@ public final class ClaimCheck {
                 List.of(),
                 Map.of(),
                 tokens);
-        Optional<List<TokenUse>> uses = new EpochBoundsInference(scope)
+        Optional<List<EpochUse>> uses = new EpochBoundsInference(scope)
                 .where(select.where()).equal().values().stream().findFirst();
         if (uses.isEmpty()) {
             return new Flawed("does not require " + table.epochColumn() + " to equal the claim's epoch");
@@ -248,7 +248,7 @@ public final class ClaimCheck {
     }
 
     private static Result all(Stream<Result> results) {
-        List<TokenUse> uses = new ArrayList<>();
+        List<EpochUse> uses = new ArrayList<>();
         for (Result result : results.toList()) {
             if (!(result instanceof Checked checked)) {
                 return result;

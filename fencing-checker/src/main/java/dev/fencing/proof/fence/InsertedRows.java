@@ -2,6 +2,7 @@ package dev.fencing.proof.fence;
 
 import dev.fencing.proof.EpochBoundsInference;
 import dev.fencing.proof.EpochNames;
+import dev.fencing.proof.EpochUse;
 import dev.fencing.proof.Operand;
 import dev.fencing.proof.OperandParser;
 import dev.fencing.proof.ProofRules;
@@ -89,7 +90,7 @@ public record InsertedRows(
     private Verdict verdictOnEpoch(Select row, Tokens item) {
         Operand value = new OperandParser(scope).read(item);
         if (value.token().isPresent()) {
-            return new Verdict.Fenced(value.token().get().uses(Verdict.TokenUse.Role.STORED));
+            return new Verdict.Fenced(value.token().get().uses(EpochUse.Role.STORED));
         }
         Term term = withoutCast(value.term());
         if (fresh && rules.newRowsStartAtZero() && (StoredEpoch.isZero(term) || term instanceof Term.Default)) {

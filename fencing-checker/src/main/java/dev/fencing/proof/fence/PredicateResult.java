@@ -2,7 +2,7 @@ package dev.fencing.proof.fence;
 
 import dev.fencing.proof.EpochBounds;
 import dev.fencing.proof.EpochBounds.Bound;
-import dev.fencing.proof.fence.Verdict.TokenUse;
+import dev.fencing.proof.EpochUse;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.FencedTable.Comparison;
 import java.util.LinkedHashMap;
@@ -39,7 +39,7 @@ record PredicateResult(FencedTable table, EpochBounds facts, Map<String, Bound> 
      * Returns the SQL parameters that must hold the claim's epoch for the epoch predicate to work. If the condition has
      * several valid epoch predicates, one is enough, so only the first is used.
      */
-    List<TokenUse> uses() {
+    List<EpochUse> uses() {
         return facts.isNull() || proved.isEmpty()
                 ? List.of()
                 : proved.values().iterator().next().uses();

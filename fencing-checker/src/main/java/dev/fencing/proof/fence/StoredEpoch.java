@@ -2,12 +2,12 @@ package dev.fencing.proof.fence;
 
 import dev.fencing.proof.EpochBounds.Bound;
 import dev.fencing.proof.EpochRef;
+import dev.fencing.proof.EpochUse;
 import dev.fencing.proof.Operand;
 import dev.fencing.proof.OperandParser;
 import dev.fencing.proof.Scope;
 import dev.fencing.proof.Strength;
 import dev.fencing.proof.Term;
-import dev.fencing.proof.fence.Verdict.TokenUse;
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.table.FencedTable;
@@ -41,7 +41,7 @@ public final class StoredEpoch {
         if (epochs.isEmpty()) {
             // The update does not set the epoch. That can be correct with WHERE writer_epoch = :epoch, because the row
             // then already holds the claim's epoch.
-            Optional<List<TokenUse>> stamped =
+            Optional<List<EpochUse>> stamped =
                     fence.facts().equal().values().stream().findFirst();
             if (stamped.isPresent()
                     && fence.table().comparison() == FencedTable.Comparison.REENTRANT
@@ -52,7 +52,7 @@ public final class StoredEpoch {
             return notAdvanced("it compares " + scope.epoch() + " but does not set it");
         }
         // Check every assignment to the epoch column: if there are several, databases differ in which one takes effect.
-        Set<TokenUse> uses = new LinkedHashSet<>();
+        Set<EpochUse> uses = new LinkedHashSet<>();
         for (Assignment epoch : epochs) {
             Verdict verdict = stored(epoch, assignments);
             if (!(verdict instanceof Verdict.Fenced fenced)) {
@@ -89,7 +89,7 @@ public final class StoredEpoch {
     }
 
     private Verdict stored(EpochRef token, List<Assignment> all) {
-        List<TokenUse> stored = token.uses(TokenUse.Role.STORED);
+        List<EpochUse> stored = token.uses(EpochUse.Role.STORED);
         if (fence.facts().isNull()) {
             return new Verdict.Fenced(stored);
         }

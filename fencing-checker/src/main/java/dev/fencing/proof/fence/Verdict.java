@@ -1,6 +1,6 @@
 package dev.fencing.proof.fence;
 
-import dev.fencing.sql.Token;
+import dev.fencing.proof.EpochUse;
 import dev.fencing.sql.Tokens;
 import java.util.List;
 
@@ -13,7 +13,7 @@ public sealed interface Verdict {
      * @param uses each occurrence of the claim's epoch that the proof depends on, so that a caller can check what is
      *     bound to it
      */
-    record Fenced(List<TokenUse> uses) implements Verdict {
+    record Fenced(List<EpochUse> uses) implements Verdict {
         public Fenced {
             uses = List.copyOf(uses);
         }
@@ -29,26 +29,12 @@ public sealed interface Verdict {
     record NotFromClaim(Tokens value, String why) implements Verdict {}
 
     /**
-     * The write does not store the claim's epoch: an update has an epoch predicate but does not set the epoch column to
-     * it, or an insert omits that column.
+     * The write does not store the claim's epoch in the epoch column, although it is an insert or has the epoch
+     * predicate.
      */
-    record NotAdvanced(String why, List<TokenUse> uses) implements Verdict {
+    record NotAdvanced(String why, List<EpochUse> uses) implements Verdict {
         public NotAdvanced {
             uses = List.copyOf(uses);
-        }
-    }
-
-    /**
-     * An occurrence of a parameter or variable that must hold the claim's epoch.
-     *
-     * @param token its position in the write's SQL
-     */
-    record TokenUse(Token token, Role role) {
-
-        /** Whether the statement compares the parameter with the row's epoch or stores it in the row. */
-        public enum Role {
-            COMPARED,
-            STORED
         }
     }
 }

@@ -1,6 +1,6 @@
 package dev.fencing.proof.fence;
 
-import dev.fencing.proof.fence.Verdict.TokenUse;
+import dev.fencing.proof.EpochUse;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -12,7 +12,7 @@ final class Verdicts {
 
     static Verdict mostSevere(List<Verdict> verdicts) {
         Verdict mostSevere = new Verdict.Fenced(List.of());
-        Set<TokenUse> uses = new LinkedHashSet<>();
+        Set<EpochUse> uses = new LinkedHashSet<>();
         for (Verdict verdict : verdicts) {
             if (severity(verdict) > severity(mostSevere)) {
                 mostSevere = verdict;

@@ -1,12 +1,12 @@
 package dev.fencing.rule.check;
 
+import dev.fencing.proof.EpochUse;
 import dev.fencing.proof.ProofRules;
 import dev.fencing.proof.claim.ClaimProof;
 import dev.fencing.proof.claim.ClaimSetting;
 import dev.fencing.proof.claim.ClaimVerdict;
 import dev.fencing.proof.claim.RoutineLock;
 import dev.fencing.proof.claim.RoutineLocks;
-import dev.fencing.proof.fence.Verdict.TokenUse;
 import dev.fencing.rule.context.ClaimTableEvidence;
 import dev.fencing.rule.context.ConfiguredTables;
 import dev.fencing.rule.context.DeclaredTables;
@@ -120,7 +120,7 @@ final class ClaimRules {
     private List<RoutineLock> locks(ParsedScript.Step step, Write write, Dialect dialect) {
         Tokens statement = step.statement().tokens();
         boolean quoted = write.at().text() != statement.text();
-        if (write.surroundings().boundElsewhere() || (!quoted && write.at().start() == statement.start())) {
+        if (write.writeScope().boundElsewhere() || (!quoted && write.at().start() == statement.start())) {
             return List.of();
         }
         List<Object> key = List.of(step, write.at().text());
@@ -149,7 +149,7 @@ final class ClaimRules {
             return Optional.of(ClaimMessages.claimOutside(table, code.java().method()));
         }
         return bindings.other(sound.uses().stream()
-                        .filter(use -> use.role() == TokenUse.Role.COMPARED)
+                        .filter(use -> use.role() == EpochUse.Role.COMPARED)
                         .toList())
                 .map(value -> Messages.boundToOther(WriteKindNames.of(write), table.name(), value))
                 .or(() -> bindings.other(sound.uses()).map(value -> ClaimMessages.storesOther(table, value)))

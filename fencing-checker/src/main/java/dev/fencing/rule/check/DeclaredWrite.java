@@ -29,13 +29,13 @@ record DeclaredWrite(Step step, Write.ToTable write, WrittenTable target, Schema
 
     /** Whether the write is outside the body of any stored routine, trigger or {@code CREATE RULE}. */
     boolean isTopLevel() {
-        return write.surroundings().kind() == WriteScope.Kind.SCRIPT;
+        return write.writeScope().kind() == WriteScope.Kind.SCRIPT;
     }
 
     /** Whether the write is in the body of a trigger or of a PostgreSQL {@code CREATE RULE}. */
     boolean isIndirect() {
-        return write.surroundings().kind() == WriteScope.Kind.TRIGGER
-                || write.surroundings().kind() == WriteScope.Kind.RULE;
+        return write.writeScope().kind() == WriteScope.Kind.TRIGGER
+                || write.writeScope().kind() == WriteScope.Kind.RULE;
     }
 
     /** Whether the write is an UPDATE that assigns the epoch column and nothing else. */

@@ -1,8 +1,8 @@
 package dev.fencing.rule.check;
 
+import dev.fencing.proof.EpochUse;
 import dev.fencing.proof.fence.FenceProof;
 import dev.fencing.proof.fence.Verdict;
-import dev.fencing.proof.fence.Verdict.TokenUse;
 import dev.fencing.rule.context.EpochBindings;
 import dev.fencing.rule.context.InsertColumns;
 import dev.fencing.rule.context.SqlOrigin;
@@ -103,7 +103,7 @@ final class RowFenceRules {
             return diagnostic.map(any -> Messages.trigger(
                     write.kind(),
                     table,
-                    write.write().surroundings().firesOn(),
+                    write.write().writeScope().firesOn(),
                     reason,
                     write.dialect().sessionEpoch()));
         }
@@ -131,7 +131,7 @@ final class RowFenceRules {
         throw new AssertionError("unknown verdict: " + verdict);
     }
 
-    private Optional<Diagnostic> boundToOther(String kind, FencedTable table, List<TokenUse> uses) {
+    private Optional<Diagnostic> boundToOther(String kind, FencedTable table, List<EpochUse> uses) {
         return bindings.other(uses).map(value -> Messages.boundToOther(kind, table.name(), value));
     }
 

@@ -108,9 +108,7 @@ final class ScriptChecker {
      */
     private static boolean runsImmediately(Step step, Write write) {
         Tokens tokens = step.statement().tokens();
-        return write.surroundings().kind() == WriteScope.Kind.SCRIPT
-                && !tokens.is(0, "CREATE")
-                && !tokens.is(0, "ALTER");
+        return write.writeScope().kind() == WriteScope.Kind.SCRIPT && !tokens.is(0, "CREATE") && !tokens.is(0, "ALTER");
     }
 
     private void checkWrites(Step step, Predicate<Write> selected, Predicate<DeclaredTable> isProtected) {
@@ -142,7 +140,7 @@ final class ScriptChecker {
                 resetRules.add(result.pending(), result.reset().get());
             } else {
                 // Dynamic SQL can have several possible texts. Their writes at one source position count as one.
-                writeResults.add(result.pending(), write.surroundings().boundElsewhere());
+                writeResults.add(result.pending(), write.writeScope().boundElsewhere());
             }
         }
     }

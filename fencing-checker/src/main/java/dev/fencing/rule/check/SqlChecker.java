@@ -43,8 +43,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The engine behind {@code FenceChecker}. For each text it finds the protected tables, runs the rules and applies the
- * allowances. Immutable and thread-safe.
+ * The engine behind {@code FenceChecker}. For each script or SQL string, it finds the fenced tables and claim tables,
+ * runs the rules and applies the allowances. Immutable and thread-safe.
  */
 public final class SqlChecker {
 

@@ -97,7 +97,7 @@ final class StoredRoutines {
             return false;
         }
         boolean orphaned = definition.kind() == Definition.Kind.ROUTINE
-                && step.writes().stream().allMatch(write -> write.surroundings().kind() == WriteScope.Kind.TRIGGER)
+                && step.writes().stream().allMatch(write -> write.writeScope().kind() == WriteScope.Kind.TRIGGER)
                 && triggerFunctions.contains(definition.name().name())
                 && !schema.isTriggered(definition.name());
         return !orphaned;

@@ -157,7 +157,7 @@ final class WriteChecker {
     }
 
     private ProofRules proofRules(Step step, Write write) {
-        ProofRules rules = write.surroundings().kind() == WriteScope.Kind.SCRIPT ? origin.rules() : ProofRules.ROUTINE;
+        ProofRules rules = write.writeScope().kind() == WriteScope.Kind.SCRIPT ? origin.rules() : ProofRules.ROUTINE;
         return rules.withWritesTakingTurns(step.script().dialect().writesTakeTurns())
                 .withClaimTables(tables.claimTableNames());
     }

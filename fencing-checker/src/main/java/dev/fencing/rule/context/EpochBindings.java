@@ -1,6 +1,6 @@
 package dev.fencing.rule.context;
 
-import dev.fencing.proof.fence.Verdict.TokenUse;
+import dev.fencing.proof.EpochUse;
 import dev.fencing.rule.Bindings;
 import dev.fencing.rule.WriteContext;
 import dev.fencing.rule.parse.ParsedSql;
@@ -37,8 +37,8 @@ public final class EpochBindings {
     }
 
     /** Returns the source text of the first bound value that is known not to be the claim's epoch. */
-    public Optional<String> other(List<TokenUse> uses) {
-        for (TokenUse use : uses) {
+    public Optional<String> other(List<EpochUse> uses) {
+        for (EpochUse use : uses) {
             if (source(use) instanceof Bindings.Source.Other other) {
                 return Optional.of(other.what());
             }
@@ -50,13 +50,13 @@ public final class EpochBindings {
      * Whether all these parameters are bound to the claim's epoch, and the statement stores at least one of them in the
      * epoch column. The parameters may have different names.
      */
-    public boolean storesClaim(List<TokenUse> uses) {
+    public boolean storesClaim(List<EpochUse> uses) {
         boolean stored = false;
-        for (TokenUse use : uses) {
+        for (EpochUse use : uses) {
             if (!(source(use) instanceof Bindings.Source.Claim)) {
                 return false;
             }
-            stored |= use.role() == TokenUse.Role.STORED;
+            stored |= use.role() == EpochUse.Role.STORED;
         }
         return stored;
     }
@@ -66,7 +66,7 @@ public final class EpochBindings {
                 .flatMap(ordinal -> context.values().boundTo(parameter.value(), ordinal));
     }
 
-    private Bindings.Source source(TokenUse use) {
+    private Bindings.Source source(EpochUse use) {
         Integer ordinal = ordinals().get(use.token().start());
         return ordinal == null
                 ? new Bindings.Source.Unknown()

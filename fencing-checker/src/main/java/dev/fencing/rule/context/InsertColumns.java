@@ -55,7 +55,7 @@ public final class InsertColumns {
     private static Write.Insert withColumns(Write.Insert insert, List<String> columns, Write.Source source) {
         return new Write.Insert(
                 insert.at(),
-                insert.surroundings(),
+                insert.writeScope(),
                 insert.target(),
                 Optional.of(List.copyOf(columns)),
                 source,

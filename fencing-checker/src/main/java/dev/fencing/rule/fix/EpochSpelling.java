@@ -24,10 +24,10 @@ final class EpochSpelling {
     /** Returns the possible spellings, most likely first. */
     static List<String> in(Write.ToTable write, StatementLayout layout, String epochColumn, SqlOrigin origin) {
         Set<String> spellings = new LinkedHashSet<>(comparedOrAssigned(layout, epochColumn));
-        if (write.surroundings().kind() == WriteScope.Kind.SCRIPT) {
+        if (write.writeScope().kind() == WriteScope.Kind.SCRIPT) {
             spellings.add(inStyle(layout, origin.placeholder()));
         } else {
-            write.surroundings().variables().tokens().stream()
+            write.writeScope().variables().tokens().stream()
                     .filter(name -> name.contains("epoch") || name.contains("token"))
                     .sorted()
                     .forEach(spellings::add);

@@ -87,13 +87,13 @@ public record FixAdvisor(Step step, Write.ToTable write, SqlOrigin origin) {
 
     /** Returns the advice for a script or migration that cannot receive an epoch, and so needs an allowance. */
     private Optional<Advice> withoutClaim(TableName table) {
-        return write.surroundings().kind() == WriteScope.Kind.SCRIPT && !origin.canBindEpoch(step.hasParameters())
+        return write.writeScope().kind() == WriteScope.Kind.SCRIPT && !origin.canBindEpoch(step.hasParameters())
                 ? Optional.of(Messages.withoutClaim(origin, table, write))
                 : Optional.empty();
     }
 
     private Diagnostic inRoutine(Diagnostic diagnostic) {
-        return write.surroundings().kind() == WriteScope.Kind.ROUTINE
+        return write.writeScope().kind() == WriteScope.Kind.ROUTINE
                 ? diagnostic.withAdvice(
                         Messages.inRoutine(diagnostic.advice(), dialect().parameter("epoch")))
                 : diagnostic;

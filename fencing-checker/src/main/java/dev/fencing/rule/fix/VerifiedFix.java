@@ -38,7 +38,7 @@ record VerifiedFix(String statement, List<Edit> edits) {
      */
     static boolean mayBeShown(Write write) {
         return write.at().end() - write.at().start() <= MAX_LENGTH
-                && !write.surroundings().boundElsewhere();
+                && !write.writeScope().boundElsewhere();
     }
 
     /**
@@ -63,7 +63,7 @@ record VerifiedFix(String statement, List<Edit> edits) {
         Tokens whole = showEnclosing ? statement : write.at();
         for (List<Edit> candidate : candidates.subList(0, Math.min(MAX_CANDIDATES, candidates.size()))) {
             Tokens corrected = Lexer.tokens(applyEdits(whole, Edits.sorted(candidate)), dialect);
-            if (areCorrect(WriteFinder.writesIn(corrected, write.surroundings(), dialect), write, isCorrect)) {
+            if (areCorrect(WriteFinder.writesIn(corrected, write.writeScope(), dialect), write, isCorrect)) {
                 return Optional.of(new VerifiedFix(
                         format(corrected, indentation(whole)),
                         toSourceEdits(write.at().text(), candidate)));

@@ -40,8 +40,8 @@ final class ValueBounds {
     }
 
     /**
-     * Returns whether the token at {@code i} starts the next clause or statement. After an operator, CASE and a call
-     * such as {@code REPLACE(…)} start neither: they are part of the value.
+     * Returns whether the token at {@code i} starts a new clause or statement, and so ends an assigned value. A keyword
+     * that follows an operator does not if it opens a call or a CASE, as in {@code a || REPLACE(…)}.
      */
     private static boolean startsClause(TokenCursor code, int i) {
         boolean afterOperator = code.isKind(i - 1, TokenKind.SYMBOL) && !code.is(i - 1, ")");

@@ -173,7 +173,7 @@ final class BulkWriteParser {
                 words.length < 2 ? Optional.empty() : TableName.parse(words[words.length - 1].replace("'", "\""));
         table.ifPresent(name -> {
             Target target = new Target(new Target.Name.Known(name), Optional.empty(), tokens);
-            context.add(new Write.NeverFenced(tokens, context.surroundings(), target, ".import"));
+            context.add(new Write.NeverFenced(tokens, context.writeScope(), target, ".import"));
         });
     }
 
@@ -235,12 +235,12 @@ final class BulkWriteParser {
                 .filter(q -> code.is(q.from(), "SELECT"))
                 .map(q -> new Write.Insert(
                         whole,
-                        context.surroundings(),
+                        context.writeScope(),
                         target,
                         columns,
                         InsertSources.parse(context, q),
                         new Write.OnExisting.Fails()));
-        context.add(new Write.NeverFenced(whole, context.surroundings(), target, kind, copy));
+        context.add(new Write.NeverFenced(whole, context.writeScope(), target, kind, copy));
     }
 
     private static boolean isTemporary(TableNames.Found table) {
@@ -250,6 +250,6 @@ final class BulkWriteParser {
 
     static void addNeverFenced(ParseContext context, int verb, int end, TableNames.Found table, String kind) {
         context.add(new Write.NeverFenced(
-                context.code().part(verb, end), context.surroundings(), context.target(table, Optional.empty()), kind));
+                context.code().part(verb, end), context.writeScope(), context.target(table, Optional.empty()), kind));
     }
 }

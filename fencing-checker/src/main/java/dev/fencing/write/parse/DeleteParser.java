@@ -133,12 +133,12 @@ final class DeleteParser {
                 : Optional.of(code.part(where + 1, Keywords.endOfCondition(code, where + 1, end)));
         Tokens at = code.part(verb, end);
         if (condition.isPresent() && UpdateParser.isCursor(condition.get())) {
-            context.add(new Write.NeverFenced(at, context.surroundings(), written.target(), "WHERE CURRENT OF"));
+            context.add(new Write.NeverFenced(at, context.writeScope(), written.target(), "WHERE CURRENT OF"));
             return;
         }
         context.add(new Write.Delete(
                 at,
-                context.surroundings(),
+                context.writeScope(),
                 written.target(),
                 written.condition(condition),
                 context.withCtes(written.others(), written.target())));

@@ -84,7 +84,7 @@ final class DynamicSqlParser {
         int next = at + 2;
         if (code.is(next, "FROM")) {
             int end = endOfSql(next + 1);
-            WriteScope before = context.surroundings();
+            WriteScope before = context.writeScope();
             if (!context.procedural()) {
                 context.setScope(prepared(before, at + 1));
             }
@@ -96,7 +96,7 @@ final class DynamicSqlParser {
             next = code.closing(next) + 1;
         }
         if (code.is(next, "AS") && hasParameter(next)) {
-            context.setScope(prepared(context.surroundings(), at + 1));
+            context.setScope(prepared(context.writeScope(), at + 1));
         }
     }
 
@@ -226,7 +226,7 @@ final class DynamicSqlParser {
                     ? Optional.of(code.tokens().nameOf(code.get(argument.from())))
                     : declared.stream().skip(i - 2).findFirst();
             Range value = SqlRunner.value(argument, code);
-            boolean isEpoch = context.surroundings().variables().holdToken(code.part(value));
+            boolean isEpoch = context.writeScope().variables().holdToken(code.part(value));
             name.ifPresent((isEpoch ? epochs : others)::add);
         }
         run(at, SqlRunner.value(arguments.get(0), code), end, text -> new Variables(epochs, others, Set.of()));
@@ -278,7 +278,7 @@ final class DynamicSqlParser {
     }
 
     private Function<Tokens, Variables> variables(BoundValues values) {
-        Variables outer = context.surroundings().variables();
+        Variables outer = context.writeScope().variables();
         return text -> outer.and(values.in(text));
     }
 
@@ -290,14 +290,14 @@ final class DynamicSqlParser {
         StringExpressions.Texts sql = strings.of(context, expression);
         Tokens statement = code.part(at, Math.min(code.size(), Math.max(end, at + 1)));
         if (!sql.unread().report(context, statement, !sql.complete()) && !sql.complete()) {
-            context.add(new Write.UnknownText(statement, context.surroundings()));
+            context.add(new Write.UnknownText(statement, context.writeScope()));
         }
         List<ParseContext> passes = new ArrayList<>();
         for (SqlText text : sql.known()) {
             context.batch().mayReadMore(text.length());
-            context.nested(text, context.surroundings().inExecutedText(), context.batch())
+            context.nested(text, context.writeScope().inExecutedText(), context.batch())
                     .ifPresent(inner -> {
-                        inner.setScope(inner.surroundings()
+                        inner.setScope(inner.writeScope()
                                 .with(variables.apply(inner.code().tokens())));
                         StatementDispatcher.parse(inner);
                         passes.add(inner);

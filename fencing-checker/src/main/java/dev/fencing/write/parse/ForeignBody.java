@@ -20,7 +20,7 @@ final class ForeignBody {
             TokenKind kind = body.get(i).kind();
             if (kind == TokenKind.STRING || kind == TokenKind.QUOTED_NAME) {
                 SqlText content = StringContents.of(body.text(), body.get(i), context.dialect());
-                context.nested(content, context.surroundings(), Batch.alone(content))
+                context.nested(content, context.writeScope(), Batch.alone(content))
                         .ifPresent(StatementDispatcher::parse);
             }
         }

@@ -67,6 +67,6 @@ final class GexecParser {
 
     private void run(Tokens expression) {
         TokenCursor cursor = TokenCursor.of(expression, context.dialect());
-        new DynamicSqlParser(context.over(cursor, context.surroundings())).parseWholeExpression();
+        new DynamicSqlParser(context.over(cursor, context.writeScope())).parseWholeExpression();
     }
 }

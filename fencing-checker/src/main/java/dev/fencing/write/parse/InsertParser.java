@@ -110,7 +110,7 @@ final class InsertParser {
             String kind = code.is(verb, "INSERT")
                     ? "INSERT OR REPLACE"
                     : code.get(verb).value().toUpperCase(Locale.ROOT);
-            context.add(new Write.NeverFenced(whole, context.surroundings(), target, kind));
+            context.add(new Write.NeverFenced(whole, context.writeScope(), target, kind));
             return true;
         }
         int sourceEnd = code.find(i, end, "ON", "RETURNING", "RETURN", "LOG", "OPTION");
@@ -129,7 +129,7 @@ final class InsertParser {
         }
         List<Write.OnExisting> clauses = UpsertClauseParser.parse(context, new Range(i, end), sourceEnd, ignores);
         for (Write.OnExisting clause : clauses) {
-            context.add(new Write.Insert(whole, context.surroundings(), target, inserted, source, clause));
+            context.add(new Write.Insert(whole, context.writeScope(), target, inserted, source, clause));
         }
         Outputs.parse(context, verb, output, i);
         return true;
@@ -201,7 +201,7 @@ final class InsertParser {
                     .toList());
             context.add(new Write.Insert(
                     code.part(verb, end),
-                    context.surroundings(),
+                    context.writeScope(),
                     table.target(),
                     columns,
                     InsertSources.parse(context, new Range(source, end)),

@@ -50,7 +50,7 @@ final class LoopRows {
         if (variables.size() == 1) {
             bound.addAll(columns);
         }
-        context.setScope(context.surroundings()
+        context.setScope(context.writeScope()
                 .looping(new TableReference(Optional.empty(), Optional.of(variables.get(0)), Optional.empty(), bound)));
     }
 }

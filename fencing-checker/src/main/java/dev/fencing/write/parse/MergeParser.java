@@ -62,7 +62,7 @@ final class MergeParser {
             Tokens whole = code.part(verb, end);
             context.add(new Write.Merge(
                     whole,
-                    context.surroundings(),
+                    context.writeScope(),
                     table.target(),
                     source.references().get(0),
                     condition,
@@ -79,7 +79,7 @@ final class MergeParser {
             return false;
         }
         context.add(new Write.NeverFenced(
-                code.part(verb, end), context.surroundings(), context.target(table, Optional.empty()), "MERGE … KEY"));
+                code.part(verb, end), context.writeScope(), context.target(table, Optional.empty()), "MERGE … KEY"));
         return true;
     }
 

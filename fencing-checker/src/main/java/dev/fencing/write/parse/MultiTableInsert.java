@@ -65,7 +65,7 @@ final class MultiTableInsert {
                 : InsertSources.parse(context, query);
         context.add(new Write.Insert(
                 code.part(into, query.to()),
-                context.surroundings(),
+                context.writeScope(),
                 context.target(table, Optional.empty()),
                 columns,
                 source,

@@ -33,7 +33,7 @@ final class Outputs {
         Tokens items = code.part(output + 1, into);
         context.add(new Write.Insert(
                 code.part(verb, to),
-                context.surroundings(),
+                context.writeScope(),
                 context.target(table.get(), Optional.empty()),
                 columns,
                 new Write.Source.Query(items, code.split(output + 1, into), List.of()),

@@ -35,7 +35,7 @@ final class ParseContext {
     private final int level;
     private final Batch batch;
     private final Map<String, CommonTable> ctes = new HashMap<>();
-    private WriteScope surroundings;
+    private WriteScope writeScope;
     private boolean procedural;
 
     private final List<NestedSql> executed;
@@ -47,12 +47,12 @@ final class ParseContext {
     private Optional<Limit> exceeded = Optional.empty();
 
     /** Starts a pass over a top-level statement. */
-    ParseContext(TokenCursor code, WriteScope surroundings, Batch batch) {
+    ParseContext(TokenCursor code, WriteScope writeScope, Batch batch) {
         this.code = code;
         this.ends = new StatementEnds(code);
         this.holes = code.tokens().has(TokenKind.HOLE);
         this.lastUnclosed = lastUnclosed(code);
-        this.surroundings = surroundings;
+        this.writeScope = writeScope;
         this.level = 0;
         this.batch = batch;
         this.writes = new ArrayList<>();
@@ -65,7 +65,7 @@ final class ParseContext {
         this.ends = new StatementEnds(code);
         this.holes = code.tokens().has(TokenKind.HOLE);
         this.lastUnclosed = lastUnclosed(code);
-        this.surroundings = outer.surroundings;
+        this.writeScope = outer.writeScope;
         this.level = level;
         this.batch = batch;
         this.writes = outer.writes;
@@ -102,7 +102,10 @@ final class ParseContext {
         return Optional.of(inner);
     }
 
-    /** Records that this code executes the code of a finished nested pass, so that its schema changes count. */
+    /**
+     * Records SQL that this statement runs from a string, such as the body of a {@code DO} block, which {@code inner}
+     * has parsed. Any DDL in that SQL is later applied to the schema.
+     */
     void executes(Token origin, ParseContext inner) {
         executed.add(new NestedSql(origin, inner.code.tokens(), inner.executed));
     }
@@ -138,19 +141,19 @@ final class ParseContext {
         return level;
     }
 
-    WriteScope surroundings() {
-        return surroundings;
+    WriteScope writeScope() {
+        return writeScope;
     }
 
     /** Enters the body of a routine or block. */
     void enter(WriteScope inner) {
-        surroundings = inner;
+        writeScope = inner;
         procedural = true;
     }
 
     /** Changes the scope without entering procedural code. */
     void setScope(WriteScope other) {
-        surroundings = other;
+        writeScope = other;
     }
 
     /** Returns the common table expressions in scope, by name. */
@@ -166,7 +169,7 @@ final class ParseContext {
     /** Reports a write whose tables are not all known; its WITH clause may name them. */
     void unread(Tokens write, Limit limit) {
         add(new Write.Unread(
-                write, surroundings, limit, List.of(List.of(enclosing(write).orElse(write))), false));
+                write, writeScope, limit, List.of(List.of(enclosing(write).orElse(write))), false));
     }
 
     private Optional<Tokens> enclosing(Tokens write) {
@@ -175,7 +178,7 @@ final class ParseContext {
 
     /** Adds a write whose statement cannot be parsed. */
     void unreadable(int verb, int end, TableNames.Found table, String why) {
-        add(new Write.Unreadable(code.part(verb, end), surroundings, target(table, Optional.empty()), why));
+        add(new Write.Unreadable(code.part(verb, end), writeScope, target(table, Optional.empty()), why));
     }
 
     Target target(TableNames.Found table, Optional<String> alias) {

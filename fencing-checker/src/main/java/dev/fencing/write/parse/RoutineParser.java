@@ -250,7 +250,7 @@ final class RoutineParser {
             next++;
         }
         Variables own = Variables.in(code.part(at + 2, next), parameters(at + 2));
-        context.enter(context.surroundings().with(outer.and(own)));
+        context.enter(context.writeScope().with(outer.and(own)));
     }
 
     private Optional<Result> trigger(int at, int kind) {
@@ -318,8 +318,8 @@ final class RoutineParser {
         }
         boolean block = code.is(at, "BEGIN") ? code.indexOf(at, code.size(), "END") > 0 : isDeclared(at + 1);
         if (block) {
-            outer = context.surroundings().variables().and(Variables.in(code.tokens(), Set.of()));
-            context.enter(context.surroundings().with(outer));
+            outer = context.writeScope().variables().and(Variables.in(code.tokens(), Set.of()));
+            context.enter(context.writeScope().with(outer));
         }
     }
 

@@ -49,7 +49,7 @@ final class ShellLine {
     }
 
     private static void quoted(ParseContext context, SqlText content) {
-        context.nested(content, context.surroundings().inExecutedText(), Batch.alone(content))
+        context.nested(content, context.writeScope().inExecutedText(), Batch.alone(content))
                 .ifPresent(inner -> {
                     Tokens tokens = inner.code().tokens();
                     // Quoted text that is not SQL may be another shell command.
@@ -70,7 +70,7 @@ final class ShellLine {
         Optional<TableNames.Found> table = TableNames.at(code, 1).filter(name -> code.is(name.end(), "IN"));
         table.ifPresent(name -> context.add(new Write.NeverFenced(
                 line,
-                context.surroundings(),
+                context.writeScope(),
                 new Target(name.name(), Optional.empty(), code.part(name.start(), name.end())),
                 "bcp in")));
     }

@@ -135,7 +135,7 @@ final class StatementDispatcher {
             return code.size();
         }
         if (isVariable()) {
-            context.add(new Write.UnknownText(code.tokens(), context.surroundings()));
+            context.add(new Write.UnknownText(code.tokens(), context.writeScope()));
         }
         return 0;
     }

@@ -248,7 +248,7 @@ final class StringExpressions {
     void literal(ParseContext context, Range argument, SqlText.Builder into, int offset) {
         boolean token = argument.to() - argument.from() == 1
                 && code.isKind(argument.from(), TokenKind.WORD)
-                && context.surroundings().variables().tokens().contains(name(argument.from()));
+                && context.writeScope().variables().tokens().contains(name(argument.from()));
         if (token) {
             into.appendAt(code.get(argument.from()).value(), offset);
         } else {
@@ -315,7 +315,7 @@ final class StringExpressions {
         return range.to() - range.from() == 1
                 && code.isKind(range.from(), TokenKind.PARAMETER)
                 && code.firstCharacter(range.from()) == ':'
-                && context.surroundings().variables().holdToken(code.part(range));
+                && context.writeScope().variables().holdToken(code.part(range));
     }
 
     /**
@@ -350,7 +350,7 @@ final class StringExpressions {
 
     /** Whether the variable is a reassigned parameter, which may still hold the caller's unknown value. */
     private boolean isOverwritten(ParseContext context, Range range) {
-        return context.surroundings().variables().overwritten().contains(name(range.from()));
+        return context.writeScope().variables().overwritten().contains(name(range.from()));
     }
 
     private String name(int i) {

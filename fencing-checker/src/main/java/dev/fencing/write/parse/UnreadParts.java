@@ -27,7 +27,7 @@ final class UnreadParts {
      */
     boolean report(ParseContext context, Tokens statement, boolean executed) {
         first.ifPresent(limit ->
-                context.add(new Write.Unread(statement, context.surroundings(), limit, List.copyOf(parts), executed)));
+                context.add(new Write.Unread(statement, context.writeScope(), limit, List.copyOf(parts), executed)));
         return first.isPresent();
     }
 }

@@ -49,7 +49,10 @@ final class Unterminated {
         }
     }
 
-    /** Handles an unterminated table name, whose verb precedes the unterminated token. */
+    /**
+     * Looks for a write whose table name lacks its closing quote, as in {@code UPDATE "inventory SET …}. The token at
+     * {@code last} is that name.
+     */
     private static void searchBeforeName(ParseContext context, int last) {
         TokenCursor code = context.code();
         int name = code.get(last).start();
@@ -80,7 +83,7 @@ final class Unterminated {
         Token verb = new Token(TokenKind.WORD, verbs.start(), verbs.end(), verbs.group());
         Tokens at = new Tokens(tokens.text(), List.of(verb));
         Target target = new Target(new Target.Name.Known(table), Optional.empty(), at);
-        context.add(new Write.Unreadable(
-                at, context.surroundings(), target, "unterminated string, quoted name or comment"));
+        context.add(
+                new Write.Unreadable(at, context.writeScope(), target, "unterminated string, quoted name or comment"));
     }
 }

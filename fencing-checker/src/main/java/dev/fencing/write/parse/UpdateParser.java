@@ -77,17 +77,17 @@ final class UpdateParser {
     private void addWrite(WriteTarget written, List<Assignment> assignments, Optional<Tokens> where, boolean replaces) {
         Tokens at = code.part(verb, end);
         if (replaces) {
-            context.add(new Write.NeverFenced(at, context.surroundings(), written.target(), "UPDATE OR REPLACE"));
+            context.add(new Write.NeverFenced(at, context.writeScope(), written.target(), "UPDATE OR REPLACE"));
             return;
         }
         if (where.isPresent() && isCursor(where.get())) {
-            context.add(new Write.NeverFenced(at, context.surroundings(), written.target(), "WHERE CURRENT OF"));
+            context.add(new Write.NeverFenced(at, context.writeScope(), written.target(), "WHERE CURRENT OF"));
             return;
         }
         List<Assignment> own = written.assignments(assignments);
         context.add(new Write.Update(
                 at,
-                context.surroundings(),
+                context.writeScope(),
                 written.target(),
                 own,
                 written.condition(where),
@@ -173,7 +173,7 @@ final class UpdateParser {
         }
         context.add(new Write.Update(
                 code.part(verb, end),
-                context.surroundings(),
+                context.writeScope(),
                 context.target(table, alias),
                 List.of(),
                 Condition.none(),

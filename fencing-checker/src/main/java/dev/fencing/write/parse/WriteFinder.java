@@ -20,9 +20,9 @@ public final class WriteFinder {
     private WriteFinder() {}
 
     /** Returns the writes of a single statement in the given scope. */
-    public static List<Write> writesIn(Tokens statement, WriteScope surroundings, Dialect dialect) {
+    public static List<Write> writesIn(Tokens statement, WriteScope writeScope, Dialect dialect) {
         ParseContext context =
-                new ParseContext(TokenCursor.of(statement, dialect), surroundings, Batch.alone(statement.text()));
+                new ParseContext(TokenCursor.of(statement, dialect), writeScope, Batch.alone(statement.text()));
         StatementDispatcher.parse(context);
         return context.result().writes();
     }
