@@ -18,7 +18,7 @@ final class RetryableFailure {
     private static final Set<String> SQL_STATES = Set.of("40001", "40P01", "55P03", "HYT00", "90131");
     private static final Set<Integer> VENDOR_CODES = Set.of(1020, 1205, 1213, 3960, 50200, 90131);
 
-    private static final String ADVICE = "the database gave up the transaction; run it again under the same claim";
+    private static final String ADVICE = "the database aborted the transaction; run it again under the same claim";
 
     private RetryableFailure() {}
 

@@ -144,7 +144,7 @@ class IsolationTest {
                     .cause()
                     .cause()
                     .isInstanceOf(SQLTransactionRollbackException.class)
-                    .hasMessageStartingWith("the database gave up the transaction; run it again under the same claim");
+                    .hasMessageStartingWith("the database aborted the transaction; run it again under the same claim");
             return true;
         }
     }

@@ -45,6 +45,7 @@ import org.springframework.transaction.PlatformTransactionManager;
  * <p>The arbiter and keeper are matched by name, so that leases never end up in an application's own job table.
  */
 @AutoConfiguration
+@ConditionalOnClass(name = RuntimeCondition.SPRING_JDBC)
 @Conditional(RuntimeCondition.class)
 @EnableConfigurationProperties(FencingProperties.class)
 @Lazy(false)

@@ -8,6 +8,7 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
@@ -20,6 +21,7 @@ import org.springframework.transaction.PlatformTransactionManager;
  * The application has not asked for the runtime, so a setup that is not supported is left alone.
  */
 @AutoConfiguration(after = FencingAutoConfiguration.class)
+@ConditionalOnClass(name = RuntimeCondition.SPRING_JDBC)
 @Conditional(RuntimeCondition.NonJobWriters.class)
 final class NonJobWriterAutoConfiguration {
 

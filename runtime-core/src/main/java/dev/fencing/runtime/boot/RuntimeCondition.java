@@ -12,7 +12,6 @@ import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.ConfigurationCondition;
 import org.springframework.core.type.AnnotatedTypeMetadata;
-import org.springframework.util.ClassUtils;
 
 /** Matches if {@code fencing.runtime.enabled} is true, or if it is not set and a bean has a {@code @FencedJob}. */
 final class RuntimeCondition extends SpringBootCondition implements ConfigurationCondition {
@@ -37,9 +36,7 @@ final class RuntimeCondition extends SpringBootCondition implements Configuratio
 
     private static ConditionOutcome anyBean(
             ConditionContext context, String annotation, Predicate<Class<?>> hasAnnotation) {
-        if (!ClassUtils.isPresent(SPRING_JDBC, context.getClassLoader())) {
-            return ConditionOutcome.noMatch("spring-jdbc is missing");
-        }
+
         ConfigurableListableBeanFactory beans = Objects.requireNonNull(context.getBeanFactory());
         return Stream.of(beans.getBeanDefinitionNames())
                 .filter(name -> typeOf(beans, name).anyMatch(hasAnnotation))
