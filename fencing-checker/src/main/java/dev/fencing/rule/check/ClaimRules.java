@@ -67,7 +67,8 @@ final class ClaimRules {
         FixAdvisor advisor = declared.advisor(origin);
         Predicate<Write.ToTable> isSound = corrected ->
                 ClaimProof.judge(corrected, target, declared.proofRules(), ClaimSetting.NONE.with(setting.locks()))
-                        instanceof ClaimVerdict.Sound;
+                                instanceof ClaimVerdict.Sound fixed
+                        && !(fixed.acknowledges() && omitsKey(corrected, table));
         Diagnostic diagnostic;
         if (verdict instanceof ClaimVerdict.UnfencedClaim claim) {
             diagnostic = advisor.forClaimTable(ClaimMessages.claim(table, write, claim.why()), target, true, isSound);
