@@ -106,9 +106,8 @@ public record EpochBounds(
         return new EpochBounds(bounds, Optional.of(anyValue), false, false, Set.of(), Map.of(), Optional.empty());
     }
 
-    static EpochBounds equalTo(String token, List<EpochUse> uses) {
-        return new EpochBounds(
-                Map.of(), Optional.empty(), false, true, Set.of(), Map.of(token, uses), Optional.empty());
+    static EpochBounds equalTo(String key, List<EpochUse> uses) {
+        return new EpochBounds(Map.of(), Optional.empty(), false, true, Set.of(), Map.of(key, uses), Optional.empty());
     }
 
     /** Returns a copy with the reason to report if these facts do not prove that the write is fenced. */
@@ -132,7 +131,7 @@ public record EpochBounds(
      */
     EpochBounds inSequence(String step) {
         Map<String, Bound> stepped = new LinkedHashMap<>(bounds);
-        stepped.replaceAll((token, bound) -> bound.with(Set.of(step)));
+        stepped.replaceAll((key, bound) -> bound.with(Set.of(step)));
         return new EpochBounds(
                 stepped, anyValue.map(bound -> bound.with(Set.of(step))), isNull, isNotNull, sequence, equal, why);
     }
@@ -145,8 +144,8 @@ public record EpochBounds(
         Set<String> smaller = new LinkedHashSet<>(sequence);
         smaller.addAll(other.sequence);
         Map<String, Bound> merged = new LinkedHashMap<>(bounds);
-        other.bounds.forEach((token, bound) -> merged.merge(token, bound, Bound::and));
-        merged.replaceAll((token, bound) -> bound.with(smaller));
+        other.bounds.forEach((key, bound) -> merged.merge(key, bound, Bound::and));
+        merged.replaceAll((key, bound) -> bound.with(smaller));
         Map<String, List<EpochUse>> same = new LinkedHashMap<>(equal);
         other.equal.forEach(same::putIfAbsent);
         return new EpochBounds(
@@ -167,11 +166,11 @@ public record EpochBounds(
         Set<String> smaller = new LinkedHashSet<>(sequence);
         smaller.retainAll(other.sequence);
         Map<String, List<EpochUse>> same = new LinkedHashMap<>();
-        equal.forEach((token, uses) -> {
-            if (other.equal.containsKey(token)) {
+        equal.forEach((key, uses) -> {
+            if (other.equal.containsKey(key)) {
                 same.put(
-                        token,
-                        Stream.concat(uses.stream(), other.equal.getOrDefault(token, List.of()).stream())
+                        key,
+                        Stream.concat(uses.stream(), other.equal.getOrDefault(key, List.of()).stream())
                                 .toList());
             }
         });
@@ -187,10 +186,10 @@ public record EpochBounds(
 
     private Map<String, Bound> commonBounds(EpochBounds other) {
         Map<String, Bound> common = new LinkedHashMap<>();
-        bounds.forEach((token, bound) -> {
-            Bound second = other.bounds.get(token);
+        bounds.forEach((key, bound) -> {
+            Bound second = other.bounds.get(key);
             if (second != null) {
-                common.put(token, bound.or(second));
+                common.put(key, bound.or(second));
             }
         });
         return common;

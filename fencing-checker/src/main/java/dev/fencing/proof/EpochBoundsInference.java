@@ -47,7 +47,10 @@ public final class EpochBoundsInference {
     public EpochBounds where(Tokens condition) {
         return condition.isEmpty()
                 ? EpochBounds.nothing()
-                : known(BooleanExpression.of(condition, scope.tokens().rules().pipesMayBeOr()), true);
+                : known(
+                        BooleanExpression.of(
+                                condition, scope.epochNames().rules().pipesMayBeOr()),
+                        true);
     }
 
     /**
@@ -57,7 +60,7 @@ public final class EpochBoundsInference {
      */
     public EpochBounds whereNot(Tokens condition) {
         BooleanExpression expression =
-                BooleanExpression.of(condition, scope.tokens().rules().pipesMayBeOr());
+                BooleanExpression.of(condition, scope.epochNames().rules().pipesMayBeOr());
         return expression instanceof BooleanExpression.Comparison
                 ? known(expression, false).orUnknown()
                 : EpochBounds.nothing();
@@ -65,7 +68,7 @@ public final class EpochBoundsInference {
 
     /** Returns the facts that hold if the row's epoch is less than the value. */
     public EpochBounds older(Tokens value) {
-        return bound(Strength.OLDER, values.read(value));
+        return bound(Strength.OLDER, values.parse(value));
     }
 
     /** Returns the facts that hold if the condition has the given truth value. */
@@ -117,7 +120,7 @@ public final class EpochBoundsInference {
         Tokens row = condition.part(0, cursor.next(0));
         Tokens list = condition.part(cursor.next(0) + 1, condition.size());
         List<Operand> members =
-                values.read(row).term() instanceof Term.Row term ? values.members(row, term) : List.of();
+                values.parse(row).term() instanceof Term.Row term ? values.members(row, term) : List.of();
         for (int i = 0; i < members.size(); i++) {
             if (scope.isEpoch(members.get(i).term())) {
                 Operand member = members.get(i);
@@ -150,8 +153,8 @@ public final class EpochBoundsInference {
         }
         Operator operator =
                 truth ? comparison.operator() : comparison.operator().negated();
-        Operand left = values.read(comparison.left());
-        Operand right = values.read(comparison.right());
+        Operand left = values.parse(comparison.left());
+        Operand right = values.parse(comparison.right());
         if (left.term() instanceof Term.Row one && right.term() instanceof Term.Row other) {
             return rows(one, operator, other, comparison);
         }
@@ -186,20 +189,20 @@ public final class EpochBoundsInference {
     }
 
     private EpochBounds equal(EpochBounds facts, Operand other) {
-        return facts.isNotNull() && other.token().isPresent()
+        return facts.isNotNull() && other.epoch().isPresent()
                 ? EpochBounds.equalTo(
-                        other.token().get().key(), other.token().get().uses(EpochUse.Role.COMPARED))
+                        other.epoch().get().key(), other.epoch().get().uses(EpochUse.Role.COMPARED))
                 : EpochBounds.nothing();
     }
 
     private EpochBounds bound(Strength strength, Operand value) {
-        if (value.token().isEmpty()) {
+        if (value.epoch().isEmpty()) {
             Culprit culprit = new Culprit(value.tokens(), value.kind());
             return EpochBounds.bound(Map.of(), new Bound(strength, Set.of(), List.of(), Optional.of(culprit)));
         }
-        EpochRef token = value.token().get();
-        Bound bound = new Bound(strength, Set.of(), token.uses(EpochUse.Role.COMPARED), Optional.empty());
-        return EpochBounds.bound(Map.of(token.key(), bound), bound);
+        EpochRef ref = value.epoch().get();
+        Bound bound = new Bound(strength, Set.of(), ref.uses(EpochUse.Role.COMPARED), Optional.empty());
+        return EpochBounds.bound(Map.of(ref.key(), bound), bound);
     }
 
     /**
@@ -253,18 +256,18 @@ public final class EpochBoundsInference {
     }
 
     private EpochBounds nullTested(BooleanExpression.NullTest test, boolean truth) {
-        if (!scope.isEpoch(values.read(test.operand()).term())) {
+        if (!scope.isEpoch(values.parse(test.operand()).term())) {
             return EpochBounds.nothing();
         }
         return test.negated() == truth ? EpochBounds.epochIsNotNull() : EpochBounds.epochIsNull();
     }
 
     private EpochBounds between(BooleanExpression.Between between) {
-        Operand operand = values.read(between.operand());
+        Operand operand = values.parse(between.operand());
         if (isEpoch(operand.term())) {
-            return bound(Strength.AT_MOST, values.read(between.high()));
+            return bound(Strength.AT_MOST, values.parse(between.high()));
         }
-        Operand low = values.read(between.low());
+        Operand low = values.parse(between.low());
         return isEpoch(low.term()) ? bound(Strength.AT_MOST, operand) : EpochBounds.nothing();
     }
 

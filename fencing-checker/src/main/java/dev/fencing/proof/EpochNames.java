@@ -36,12 +36,12 @@ public record EpochNames(WriteScope writeScope, ProofRules rules, String epoch) 
      *
      * @param value the term's tokens
      */
-    public Optional<EpochRef> token(Term term, Tokens value) {
+    public Optional<EpochRef> epochIn(Term term, Tokens value) {
         if (term instanceof Term.Parameter parameter) {
             return parameter(parameter.token(), value);
         }
         if (term instanceof Term.Cast cast) {
-            return keepsEpoch(cast.type()) ? token(cast.value(), value) : Optional.empty();
+            return keepsEpoch(cast.type()) ? epochIn(cast.value(), value) : Optional.empty();
         }
         if (term instanceof Term.Column column) {
             return isRoutineParameter(column)
@@ -51,15 +51,15 @@ public record EpochNames(WriteScope writeScope, ProofRules rules, String epoch) 
         }
         if (term instanceof Term.Call call && call.name().equals("to_number")) {
             // Oracle's TO_NUMBER(:epoch) keeps the value. With a second, format argument it may drop digits.
-            return call.arguments().size() == 1 ? token(call.arguments().get(0), value) : Optional.empty();
+            return call.arguments().size() == 1 ? epochIn(call.arguments().get(0), value) : Optional.empty();
         }
         if (term instanceof Term.Call call && call.name().equals("nullif")) {
             // NULLIF(:epoch, x) is safe: it returns either :epoch or NULL, and a comparison with NULL matches no row.
-            return call.arguments().size() == 2 ? token(call.arguments().get(0), value) : Optional.empty();
+            return call.arguments().size() == 2 ? epochIn(call.arguments().get(0), value) : Optional.empty();
         }
         if (term instanceof Term.Call call && call.name().equals("unnest")) {
             // unnest(:epochs) expands an array parameter in a batch write, giving each row the epoch of its own claim.
-            return call.arguments().size() == 1 ? token(call.arguments().get(0), value) : Optional.empty();
+            return call.arguments().size() == 1 ? epochIn(call.arguments().get(0), value) : Optional.empty();
         }
         if (term instanceof Term.Call call && call.name().equals("current_setting")) {
             return call.argument(0).equals(Optional.of(new Term.Text(SETTING)))
@@ -70,8 +70,8 @@ public record EpochNames(WriteScope writeScope, ProofRules rules, String epoch) 
     }
 
     /** Whether an unqualified name is a variable of the enclosing routine that may hold the claim's epoch. */
-    public boolean names(String name) {
-        return writeScope.variables().tokens().contains(name);
+    public boolean isEpochVariable(String name) {
+        return writeScope.variables().epochs().contains(name);
     }
 
     /**
@@ -79,13 +79,13 @@ public record EpochNames(WriteScope writeScope, ProofRules rules, String epoch) 
      * {@code p_claim.epoch}.
      */
     Optional<Term.Part> partOfParameter(Term term) {
-        if (term instanceof Term.Call call && names(call.name())) {
+        if (term instanceof Term.Call call && isEpochVariable(call.name())) {
             return Optional.of(new Term.Part(
                     new Term.Column(List.of(), call.name()), call.arguments().toString()));
         }
         if (term instanceof Term.Column column
                 && column.qualifiers().size() == 1
-                && names(column.qualifiers().get(0) + "." + column.name())) {
+                && isEpochVariable(column.qualifiers().get(0) + "." + column.name())) {
             // The name, such as v_claim.epoch, is a field of a record variable that holds the result of a claim
             // statement.
             return Optional.of(new Term.Part(
@@ -93,7 +93,7 @@ public record EpochNames(WriteScope writeScope, ProofRules rules, String epoch) 
         }
         return term instanceof Term.Column column
                         && column.qualifiers().size() == 1
-                        && names(column.qualifiers().get(0))
+                        && isEpochVariable(column.qualifiers().get(0))
                 ? Optional.of(new Term.Part(
                         new Term.Column(List.of(), column.qualifiers().get(0)), column.name()))
                 : Optional.empty();
@@ -108,7 +108,7 @@ public record EpochNames(WriteScope writeScope, ProofRules rules, String epoch) 
 
     /** Whether the name is a routine parameter, either unqualified or qualified by the routine's name. */
     private boolean isRoutineParameter(Term.Column column) {
-        if (!names(column.name())) {
+        if (!isEpochVariable(column.name())) {
             return false;
         }
         // If a routine parameter has the same name as the epoch column, the bare name may mean the column. It counts as
@@ -131,12 +131,12 @@ public record EpochNames(WriteScope writeScope, ProofRules rules, String epoch) 
             if (writeScope.variables().others().contains(name)) {
                 return Optional.empty();
             }
-            String key = rules.placeholdersAreOneToken() ? "?" : name;
+            String key = rules.placeholdersAreOneEpoch() ? "?" : name;
             return Optional.of(new EpochRef(key, List.of(token)));
         }
         if (value.text().chars().charAt(token.start()) == '@') {
             String variable = value.nameOf(token);
-            return isToken(variable)
+            return mayHoldEpoch(variable)
                     ? Optional.of(new EpochRef("variable " + variable, List.of(token)))
                     : Optional.empty();
         }
@@ -155,8 +155,8 @@ public record EpochNames(WriteScope writeScope, ProofRules rules, String epoch) 
      * Whether a SQL variable such as {@code @epoch} may hold the claim's epoch. In a script, any variable that the
      * script does not assign is an input and so qualifies. In a stored routine, only the routine's own variables can.
      */
-    private boolean isToken(String variable) {
-        return names(variable)
+    private boolean mayHoldEpoch(String variable) {
+        return isEpochVariable(variable)
                 || (writeScope.kind() == WriteScope.Kind.SCRIPT
                         && !writeScope.variables().others().contains(variable));
     }

@@ -8,16 +8,16 @@ import java.util.Optional;
  *
  * @param tokens the operand as written in the SQL
  * @param term the parsed operand
- * @param token present if the operand may be the claim's epoch
+ * @param epoch present if the operand may be the claim's epoch
  */
-public record Operand(Tokens tokens, Term term, Optional<EpochRef> token) {
+public record Operand(Tokens tokens, Term term, Optional<EpochRef> epoch) {
 
     /**
      * Returns a key for checking that a write stores the same sequence number that it compares, as in {@code SET seq =
      * :step WHERE seq < :step}. Empty unless this operand is a parameter or a number.
      */
     public Optional<String> sequenceKey() {
-        return token.map(EpochRef::key)
+        return epoch.map(EpochRef::key)
                 .or(() -> term instanceof Term.Numeral number
                         ? Optional.of("number " + number.text())
                         : Optional.empty());

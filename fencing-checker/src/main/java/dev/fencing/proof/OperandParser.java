@@ -29,8 +29,8 @@ public final class OperandParser {
         this.scope = scope;
     }
 
-    public Operand read(Tokens tokens) {
-        return read(tokens, 0);
+    public Operand parse(Tokens tokens) {
+        return parse(tokens, 0);
     }
 
     /** Splits a row value such as {@code (epoch, seq)} into one operand for each member. */
@@ -40,7 +40,7 @@ public final class OperandParser {
         TokenCursor cursor = TokenCursor.of(inner);
         List<Operand> members = new ArrayList<>();
         if (inner.is(open, "(") && cursor.isBalanced()) {
-            cursor.split(open + 1, inner.size() - 1).forEach(member -> members.add(read(member)));
+            cursor.split(open + 1, inner.size() - 1).forEach(member -> members.add(parse(member)));
         }
         return members.size() == row.terms().size() ? members : List.of();
     }
@@ -67,7 +67,7 @@ public final class OperandParser {
         }
         List<Tokens> values = rows.stream().map(row -> row.get(column)).toList();
         return derivedEpoch(Optional.of(values), "listed at " + list.start(), 0)
-                .map(token -> new Operand(list, new Term.Other(), Optional.of(token)));
+                .map(ref -> new Operand(list, new Term.Other(), Optional.of(ref)));
     }
 
     private static List<List<Tokens>> listedRows(TokenCursor list) {
@@ -75,29 +75,29 @@ public final class OperandParser {
         return values.end() == list.size() - 1 ? values.rows() : List.of();
     }
 
-    private Operand read(Tokens tokens, int distance) {
+    private Operand parse(Tokens tokens, int distance) {
         Tokens inner = TermParser.withoutParentheses(tokens);
-        Term term = TermParser.read(inner);
-        return new Operand(inner, term, token(term, inner, distance));
+        Term term = TermParser.parse(inner);
+        return new Operand(inner, term, epochIn(term, inner, distance));
     }
 
-    private Optional<EpochRef> token(Term term, Tokens tokens, int distance) {
-        Optional<EpochRef> token = scope.tokens().token(term, tokens);
-        if (token.isPresent() || distance == MAX_DISTANCE) {
-            return token;
+    private Optional<EpochRef> epochIn(Term term, Tokens tokens, int distance) {
+        Optional<EpochRef> ref = scope.epochNames().epochIn(term, tokens);
+        if (ref.isPresent() || distance == MAX_DISTANCE) {
+            return ref;
         }
         if (term instanceof Term.Part part) {
             // A part of a JSON or array parameter, such as :claim ->> 'epoch', may be the epoch just as a parameter
             // may.
-            return token(withoutCasts(part.whole()), tokens, distance)
+            return epochIn(withoutCasts(part.whole()), tokens, distance)
                     .map(whole -> new EpochRef(whole.key() + " " + part.which(), whole.tokens()));
         }
-        Optional<Term.Part> part = scope.tokens().partOfParameter(term).filter(p -> !scope.isRow(term));
+        Optional<Term.Part> part = scope.epochNames().partOfParameter(term).filter(p -> !scope.isRow(term));
         if (part.isPresent()) {
-            return token(part.get(), tokens, distance);
+            return epochIn(part.get(), tokens, distance);
         }
         if (term instanceof Term.Cast cast) {
-            return EpochNames.keepsEpoch(cast.type()) ? token(cast.value(), tokens, distance) : Optional.empty();
+            return EpochNames.keepsEpoch(cast.type()) ? epochIn(cast.value(), tokens, distance) : Optional.empty();
         }
         if (term instanceof Term.Incoming incoming) {
             return derivedEpoch(
@@ -129,7 +129,7 @@ public final class OperandParser {
         Optional<TableSource> source = select.flatMap(one -> one.from().onlySource())
                 .filter(only -> only.columns().isEmpty()
                         && only.table().flatMap(ObjectName::simple).isPresent());
-        if (source.isEmpty() || !(TermParser.read(select.get().values().get(0)) instanceof Term.Column column)) {
+        if (source.isEmpty() || !(TermParser.parse(select.get().values().get(0)) instanceof Term.Column column)) {
             return Optional.empty();
         }
         String row = source.get().table().orElseThrow().name();
@@ -148,18 +148,18 @@ public final class OperandParser {
         if (rows.isEmpty() || rows.get().isEmpty()) {
             return Optional.empty();
         }
-        List<EpochRef> tokens = new ArrayList<>();
+        List<EpochRef> refs = new ArrayList<>();
         for (Tokens row : rows.get()) {
-            Optional<EpochRef> token = read(row, distance + 1).token();
-            if (token.isEmpty()) {
+            Optional<EpochRef> ref = parse(row, distance + 1).epoch();
+            if (ref.isEmpty()) {
                 return Optional.empty();
             }
-            tokens.add(token.get());
+            refs.add(ref.get());
         }
-        String key = tokens.get(0).key();
-        boolean one = tokens.stream().allMatch(token -> token.key().equals(key));
+        String key = refs.get(0).key();
+        boolean one = refs.stream().allMatch(ref -> ref.key().equals(key));
         return Optional.of(new EpochRef(
                 one ? key : "row " + name,
-                tokens.stream().flatMap(token -> token.tokens().stream()).toList()));
+                refs.stream().flatMap(ref -> ref.tokens().stream()).toList()));
     }
 }

@@ -7,7 +7,7 @@ import java.util.Set;
  *
  * @param newRowsStartAtZero whether an {@code INSERT … VALUES} may omit the epoch or set it to 0; true in scripts and
  *     migrations outside routines, never in Java
- * @param placeholdersAreOneToken whether all {@code ?} count as the same epoch because their bindings are unknown;
+ * @param placeholdersAreOneEpoch whether all {@code ?} count as the same epoch because their bindings are unknown;
  *     known bindings are checked instead
  * @param pipesMayBeOr whether {@code ||} may mean OR, as in MySQL, instead of concatenation
  * @param writesTakeTurns whether the database serialises writes, as SQLite does, so that a subquery's result still
@@ -16,7 +16,7 @@ import java.util.Set;
  */
 public record ProofRules(
         boolean newRowsStartAtZero,
-        boolean placeholdersAreOneToken,
+        boolean placeholdersAreOneEpoch,
         boolean pipesMayBeOr,
         boolean writesTakeTurns,
         Set<String> claimTables) {
@@ -26,17 +26,17 @@ public record ProofRules(
     public static final ProofRules CODE = new ProofRules(false, true);
 
     /** Creates the rules for SQL whose database is unknown: {@code ||} may mean OR, and writes may run concurrently. */
-    public ProofRules(boolean newRowsStartAtZero, boolean placeholdersAreOneToken) {
-        this(newRowsStartAtZero, placeholdersAreOneToken, true, false, Set.of());
+    public ProofRules(boolean newRowsStartAtZero, boolean placeholdersAreOneEpoch) {
+        this(newRowsStartAtZero, placeholdersAreOneEpoch, true, false, Set.of());
     }
 
     /** Returns a copy that says whether the database runs only one write at a time, as SQLite does. */
     public ProofRules withWritesTakingTurns(boolean writesTakeTurns) {
-        return new ProofRules(newRowsStartAtZero, placeholdersAreOneToken, pipesMayBeOr, writesTakeTurns, claimTables);
+        return new ProofRules(newRowsStartAtZero, placeholdersAreOneEpoch, pipesMayBeOr, writesTakeTurns, claimTables);
     }
 
     /** Returns a copy with the given claim tables. */
     public ProofRules withClaimTables(Set<String> names) {
-        return new ProofRules(newRowsStartAtZero, placeholdersAreOneToken, pipesMayBeOr, writesTakeTurns, names);
+        return new ProofRules(newRowsStartAtZero, placeholdersAreOneEpoch, pipesMayBeOr, writesTakeTurns, names);
     }
 }

@@ -21,7 +21,7 @@ import java.util.Optional;
  * @param sequence the name of the column that orders the writes of one claim, if the table has one
  * @param others the other tables that the statement reads
  * @param derived the derived tables by name, each mapping a column to its value in every row
- * @param tokens recognises the claim's epoch
+ * @param epochNames recognises the claim's epoch
  */
 public record Scope(
         String target,
@@ -30,7 +30,7 @@ public record Scope(
         Optional<String> sequence,
         List<TableReference> others,
         Map<String, Map<String, List<Tokens>>> derived,
-        EpochNames tokens) {
+        EpochNames epochNames) {
 
     /**
      * The table name under which a scope keeps the row that a MySQL upsert tried to insert, which
@@ -69,12 +69,12 @@ public record Scope(
     public Scope with(String name, Map<String, List<Tokens>> columns) {
         Map<String, Map<String, List<Tokens>>> all = new HashMap<>(derived);
         all.put(name, columns);
-        return new Scope(target, schema, epoch, sequence, others, all, tokens);
+        return new Scope(target, schema, epoch, sequence, others, all, epochNames);
     }
 
     /** Whether the term is the epoch column of the written row. */
     public boolean isEpoch(Term term) {
-        return isColumn(term, epoch) && !(tokens.names(epoch) && isUnqualified(term));
+        return isColumn(term, epoch) && !(epochNames.isEpochVariable(epoch) && isUnqualified(term));
     }
 
     /** Whether the term is the written row's sequence number, the column that orders the writes of one claim. */

@@ -39,8 +39,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Names, parameters and literals are parsed here. Calls, casts, sums and row values go to the JSqlParser library,
  * which only this class uses. JSqlParser's running time grows exponentially with nesting, so it receives only short,
- * shallow text without subqueries, prepared by {@link Placeholder}. JSqlParser also silently ignores some words, such
- * as {@code PRIOR}, so its result is used only if printing it reproduces the input.
+ * shallow text without subqueries, prepared by {@link SimplifiedExpression}. JSqlParser also silently ignores some
+ * words, such as {@code PRIOR}, so its result is used only if printing it reproduces the input.
  */
 public final class TermParser {
 
@@ -60,13 +60,13 @@ public final class TermParser {
     private TermParser() {}
 
     /** Parses a value. Returns {@link Term.Other} if it is unsupported or malformed. */
-    public static Term read(Tokens value) {
+    public static Term parse(Tokens value) {
         Tokens inner = withoutVariable(withoutParentheses(value));
         Term simple = simple(inner);
         if (simple != null) {
             return simple;
         }
-        Placeholder text = Placeholder.render(inner);
+        SimplifiedExpression text = SimplifiedExpression.render(inner);
         if (text == null) {
             return new Term.Other();
         }
@@ -183,7 +183,7 @@ public final class TermParser {
         return normalised.toString();
     }
 
-    private static Term term(@Nullable Expression expression, Placeholder text) {
+    private static Term term(@Nullable Expression expression, SimplifiedExpression text) {
         if (expression instanceof JdbcNamedParameter parameter) {
             return text.term(parameter.getName());
         }
@@ -262,7 +262,7 @@ public final class TermParser {
         return (quoted ? name.substring(1, name.length() - 1).replace("\"\"", "\"") : name).toLowerCase(Locale.ROOT);
     }
 
-    private static Term cast(@Nullable Expression value, @Nullable ColDataType type, Placeholder text) {
+    private static Term cast(@Nullable Expression value, @Nullable ColDataType type, SimplifiedExpression text) {
         if (type == null) {
             return new Term.Other();
         }
@@ -270,7 +270,7 @@ public final class TermParser {
         return new Term.Cast(term(value, text), name.replaceAll(" ?\\[ ?\\]", "[]"));
     }
 
-    private static Term call(Function function, Placeholder text) {
+    private static Term call(Function function, SimplifiedExpression text) {
         ExpressionList<?> parameters = function.getParameters();
         String plain = function.getName() + "(" + (parameters == null ? "" : parameters) + ")";
         String attribute = function.getAttribute() == null ? "" : "." + function.getAttribute();
@@ -282,7 +282,7 @@ public final class TermParser {
         return attribute.isEmpty() ? result : new Term.Part(result, attribute);
     }
 
-    private static Term result(Function function, @Nullable ExpressionList<?> parameters, Placeholder text) {
+    private static Term result(Function function, @Nullable ExpressionList<?> parameters, SimplifiedExpression text) {
         List<Term> arguments = parameters == null ? List.of() : terms(parameters, text);
         String name = function.getName().toLowerCase(Locale.ROOT);
         if (name.equals("row")) {
@@ -297,7 +297,7 @@ public final class TermParser {
                 : new Term.Call(name.substring(name.lastIndexOf('.') + 1), arguments);
     }
 
-    private static List<Term> terms(ExpressionList<?> list, Placeholder text) {
+    private static List<Term> terms(ExpressionList<?> list, SimplifiedExpression text) {
         List<Term> terms = new ArrayList<>();
         for (Expression expression : list) {
             terms.add(term(expression, text));

@@ -36,6 +36,6 @@ class ProofFuzzTest {
 
     private static void judge(Write.ToTable write) {
         DECLARED.fenced().forEach(table -> FenceProof.prove(write, table, ProofRules.SCRIPT, DECLARED));
-        DECLARED.claims().forEach(table -> ClaimProof.judge(write, table, ProofRules.SCRIPT));
+        DECLARED.claims().forEach(table -> ClaimProof.check(write, table, ProofRules.SCRIPT));
     }
 }

@@ -47,12 +47,12 @@ public final class ClaimProof {
      *
      * @param table the claim table that the statement writes
      */
-    public static ClaimVerdict judge(Write.ToTable write, ClaimTable table, ProofRules rules) {
-        return judge(write, table, rules, ClaimSetting.NONE);
+    public static ClaimVerdict check(Write.ToTable write, ClaimTable table, ProofRules rules) {
+        return check(write, table, rules, ClaimSetting.NONE);
     }
 
     /** Checks one write, using what {@code setting} says about the code around it, such as its parameter values. */
-    public static ClaimVerdict judge(Write.ToTable write, ClaimTable table, ProofRules rules, ClaimSetting setting) {
+    public static ClaimVerdict check(Write.ToTable write, ClaimTable table, ProofRules rules, ClaimSetting setting) {
         return new ClaimProof(write, table, rules, setting).verdict();
     }
 
@@ -110,7 +110,7 @@ public final class ClaimProof {
     }
 
     private ClaimVerdict changed(Scope scope, List<Assignment> assignments, List<Tokens> where, boolean inOrder) {
-        return worst(new ConditionalUpdate(table, scope, setting, inOrder)
+        return mostSevere(new ConditionalUpdate(table, scope, setting, inOrder)
                 .transitions(RowChange.inlined(assignments, table, setting), where).stream()
                         .map(this::verdictOn)
                         .toList());
@@ -151,7 +151,7 @@ public final class ClaimProof {
                 verdicts.add(changed(scope, List.of(), parts(deletes.condition(), on), false));
             }
         }
-        ClaimVerdict verdict = worst(verdicts);
+        ClaimVerdict verdict = mostSevere(verdicts);
         Tokens none = write.at().part(0, 0);
         for (Write.Branch branch : merge.branches()) {
             if (branch instanceof Write.Branch.Inserts inserts) {
@@ -179,7 +179,7 @@ public final class ClaimProof {
         boolean takesOver = existing instanceof ClaimVerdict.Sound sound && sound.claims();
         NewRow check = new NewRow(write, table, scope, columns, takesOver, setting);
         rows.forEach(row -> check.leaseEvidence(row).ifPresent(evidence::add));
-        return worst(Stream.concat(Stream.of(existing), rows.stream().map(check::verdict))
+        return mostSevere(Stream.concat(Stream.of(existing), rows.stream().map(check::verdict))
                 .toList());
     }
 
@@ -207,7 +207,7 @@ public final class ClaimProof {
         return parts;
     }
 
-    private static ClaimVerdict worst(List<ClaimVerdict> verdicts) {
+    private static ClaimVerdict mostSevere(List<ClaimVerdict> verdicts) {
         boolean constant = false;
         List<Grant> grants = new ArrayList<>();
         boolean acknowledges = false;

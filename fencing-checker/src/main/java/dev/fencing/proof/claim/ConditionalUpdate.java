@@ -25,7 +25,7 @@ import java.util.Set;
 record ConditionalUpdate(ClaimTable table, Scope scope, ClaimSetting setting, boolean inOrder) {
 
     /** How many distinct IF or CASE conditions an update is split on. A value that depends on any others is unknown. */
-    private static final int MOST_CONDITIONS = 4;
+    private static final int MAX_CONDITIONS = 4;
 
     /**
      * Functions and operators whose result may differ each time they are evaluated. Two identical conditions that use
@@ -40,11 +40,11 @@ record ConditionalUpdate(ClaimTable table, Scope scope, ClaimSetting setting, bo
     List<Transition> transitions(List<Assignment> assignments, List<Tokens> where) {
         Map<List<String>, Tokens> distinct = new LinkedHashMap<>();
         assignments.stream()
-                .flatMap(each -> choices(each.value()).stream())
-                .flatMap(choice -> choice.condition().stream())
+                .flatMap(each -> branches(each.value()).stream())
+                .flatMap(branch -> branch.condition().stream())
                 .filter(test -> Collections.disjoint(Equality.key(test), VOLATILE))
                 .forEach(test -> distinct.putIfAbsent(Equality.key(test), test));
-        List<Tokens> tests = distinct.values().stream().limit(MOST_CONDITIONS).toList();
+        List<Tokens> tests = distinct.values().stream().limit(MAX_CONDITIONS).toList();
         Transition whole = new Transition(new RowChange(table, scope, assignments), where, List.of(), setting);
         if (tests.isEmpty() || whole.verdict() instanceof ClaimVerdict.Sound) {
             return List.of(whole);
@@ -83,18 +83,18 @@ record ConditionalUpdate(ClaimTable table, Scope scope, ClaimSetting setting, bo
     }
 
     private static Tokens choose(Tokens value, Map<List<String>, Boolean> truths) {
-        for (CaseExpression.Branch choice : choices(value)) {
-            Optional<Boolean> truth = choice.condition().isEmpty()
+        for (CaseExpression.Branch branch : branches(value)) {
+            Optional<Boolean> truth = branch.condition().isEmpty()
                     ? Optional.of(true)
-                    : choice.condition().map(test -> truths.get(Equality.key(test)));
+                    : branch.condition().map(test -> truths.get(Equality.key(test)));
             if (truth.orElse(true)) {
-                return truth.isPresent() ? choice.value() : value;
+                return truth.isPresent() ? branch.value() : value;
             }
         }
         return value;
     }
 
-    private static List<CaseExpression.Branch> choices(Tokens value) {
+    private static List<CaseExpression.Branch> branches(Tokens value) {
         return CaseExpression.exhaustiveBranches(TermParser.withoutParentheses(value))
                 .orElse(List.of());
     }

@@ -38,24 +38,24 @@ record EpochChange(Scope scope, EpochBounds facts, ClaimSetting setting, Predica
         if (assignment.value().isEmpty()) {
             return assignment
                             .added()
-                            .map(TermParser::read)
+                            .map(TermParser::parse)
                             .filter(EpochChange::isPositive)
                             .isPresent()
                     ? Effect.RAISES
                     : Effect.MAY_LOWER;
         }
-        Operand value = new OperandParser(scope).read(assignment.value());
-        boolean provedGreater = value.token()
-                .map(token -> facts.bounds().get(token.key()))
+        Operand value = new OperandParser(scope).parse(assignment.value());
+        boolean provedGreater = value.epoch()
+                .map(ref -> facts.bounds().get(ref.key()))
                 .filter(bound -> bound.strength() == Strength.OLDER
-                        && isSameBinding(value.token().orElseThrow(), bound.uses()))
+                        && isSameBinding(value.epoch().orElseThrow(), bound.uses()))
                 .isPresent();
         if (provedGreater || isGreater(value.term(), value.tokens())) {
             return Effect.RAISES;
         }
         boolean same = scope.isEpoch(value.term())
-                || value.token()
-                        .filter(token -> facts.equal().containsKey(token.key()))
+                || value.epoch()
+                        .filter(ref -> facts.equal().containsKey(ref.key()))
                         .isPresent();
         return same ? Effect.KEEPS : Effect.MAY_LOWER;
     }
@@ -69,8 +69,8 @@ record EpochChange(Scope scope, EpochBounds facts, ClaimSetting setting, Predica
                     && call.arguments().stream().anyMatch(each -> isGreater(each, at));
         }
         if (term instanceof Term.Sum sum) {
-            return (isPositive(sum.right()) && isCurrent(sum.left(), at))
-                    || (isPositive(sum.left()) && isCurrent(sum.right(), at));
+            return (isPositive(sum.right()) && isAtLeastOldEpoch(sum.left(), at))
+                    || (isPositive(sum.left()) && isAtLeastOldEpoch(sum.right(), at));
         }
         return term instanceof Term.NextValue
                 || setting.boundTo(term)
@@ -93,7 +93,7 @@ record EpochChange(Scope scope, EpochBounds facts, ClaimSetting setting, Predica
      * Whether a Java value, ignoring any constant added to it, is the row's epoch before the write. For example, both
      * {@code seen} and {@code seen + 1} qualify if the write has {@code WHERE epoch = :seen}.
      */
-    boolean isBefore(BoundValue value, Predicate<BoundValue> isLocked) {
+    boolean isBasedOnOldEpoch(BoundValue value, Predicate<BoundValue> isLocked) {
         return isCompared(value.identity()) || isLocked.test(value);
     }
 
@@ -101,10 +101,10 @@ record EpochChange(Scope scope, EpochBounds facts, ClaimSetting setting, Predica
      * Whether a Java value equals the new epoch that the assignment stores, as {@code seen + 1} does for {@code SET
      * epoch = epoch + 1 WHERE epoch = :seen}. The assignment must be known to raise the epoch.
      */
-    boolean isAfter(BoundValue value, Assignment assignment, Predicate<BoundValue> isLocked) {
+    boolean isNewEpoch(BoundValue value, Assignment assignment, Predicate<BoundValue> isLocked) {
         Term term = assignment.value().isEmpty()
-                ? TermParser.read(assignment.added().orElseThrow())
-                : TermParser.read(assignment.value());
+                ? TermParser.parse(assignment.added().orElseThrow())
+                : TermParser.parse(assignment.value());
         if (term instanceof Term.Call call && call.name().equals("last_insert_id")) {
             term = call.argument(0).orElse(term);
         }
@@ -114,39 +114,40 @@ record EpochChange(Scope scope, EpochBounds facts, ClaimSetting setting, Predica
             return true;
         }
         List<Term> parts = term instanceof Term.Sum sum ? List.of(sum.left(), sum.right()) : List.of(term);
-        boolean sameStep = stored.map(each -> each.increment() == value.increment() && isBefore(each, isLocked))
+        boolean sameStep = stored.map(
+                        each -> each.increment() == value.increment() && isBasedOnOldEpoch(each, isLocked))
                 .orElseGet(() -> parts.contains(new Term.Numeral(String.valueOf(value.increment())))
-                        && parts.stream().allMatch(part -> isPositive(part) || isStored(part, isLocked)));
-        return value.incremented() && sameStep && isBefore(value, isLocked);
+                        && parts.stream().allMatch(part -> isPositive(part) || isOldEpoch(part, isLocked)));
+        return value.incremented() && sameStep && isBasedOnOldEpoch(value, isLocked);
     }
 
     /**
      * Whether the term equals the row's epoch before the write: it is the epoch column, or a parameter that is known to
      * hold the same value.
      */
-    private boolean isStored(Term term, Predicate<BoundValue> isLocked) {
+    private boolean isOldEpoch(Term term, Predicate<BoundValue> isLocked) {
         return scope.isEpoch(term)
                 || setting.boundTo(term)
-                        .filter(each -> !each.incremented() && isBefore(each, isLocked))
+                        .filter(each -> !each.incremented() && isBasedOnOldEpoch(each, isLocked))
                         .isPresent();
     }
 
     /** Whether the term is at least the row's epoch before the write, as {@code COALESCE(epoch, 0)} is. */
-    private boolean isCurrent(Term term, Tokens at) {
+    private boolean isAtLeastOldEpoch(Term term, Tokens at) {
         if (term instanceof Term.Call call
                 && List.of("coalesce", "ifnull", "nvl", "isnull").contains(call.name())) {
             return call.arguments().size() == 2
-                    && isCurrent(call.arguments().get(0), at)
+                    && isAtLeastOldEpoch(call.arguments().get(0), at)
                     && StoredEpoch.isZero(call.arguments().get(1));
         }
         if (term instanceof Term.Call call && call.name().equals("greatest")) {
-            return call.arguments().stream().anyMatch(each -> isCurrent(each, at));
+            return call.arguments().stream().anyMatch(each -> isAtLeastOldEpoch(each, at));
         }
         return scope.isEpoch(term)
-                || scope.tokens()
-                        .token(term, at)
-                        .flatMap(token -> Optional.ofNullable(facts.bounds().get(token.key()))
-                                .filter(bound -> isSameBinding(token, bound.uses())))
+                || scope.epochNames()
+                        .epochIn(term, at)
+                        .flatMap(ref -> Optional.ofNullable(facts.bounds().get(ref.key()))
+                                .filter(bound -> isSameBinding(ref, bound.uses())))
                         .isPresent()
                 || isLockedEpoch.test(term);
     }

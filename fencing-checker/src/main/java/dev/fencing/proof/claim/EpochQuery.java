@@ -87,8 +87,8 @@ public record EpochQuery(Kind kind, Set<String> labels, Map<String, Token> equal
         for (Tokens part : BooleanExpression.conjuncts(condition)) {
             if (BooleanExpression.of(part, true) instanceof BooleanExpression.Comparison each
                     && each.operator() == BooleanExpression.Operator.EQUAL
-                    && TermParser.read(each.left()) instanceof Term.Column column
-                    && TermParser.read(each.right()) instanceof Term.Parameter value) {
+                    && TermParser.parse(each.left()) instanceof Term.Column column
+                    && TermParser.parse(each.right()) instanceof Term.Parameter value) {
                 found.put(column.name(), value.token());
             }
         }

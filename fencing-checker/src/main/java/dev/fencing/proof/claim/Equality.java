@@ -21,21 +21,21 @@ record Equality(String column, Tokens value) {
     static List<Equality> in(List<Tokens> condition, Scope scope) {
         return condition.stream()
                 .flatMap(part ->
-                        in(BooleanExpression.of(part, scope.tokens().rules().pipesMayBeOr()), scope))
+                        in(BooleanExpression.of(part, scope.epochNames().rules().pipesMayBeOr()), scope))
                 .toList();
     }
 
-    private static Stream<Equality> in(BooleanExpression logic, Scope scope) {
-        if (logic instanceof BooleanExpression.And and) {
+    private static Stream<Equality> in(BooleanExpression expression, Scope scope) {
+        if (expression instanceof BooleanExpression.And and) {
             return and.parts().stream().flatMap(part -> in(part, scope));
         }
-        return logic instanceof BooleanExpression.Comparison each && each.operator() == Operator.EQUAL
+        return expression instanceof BooleanExpression.Comparison each && each.operator() == Operator.EQUAL
                 ? Stream.concat(of(each.left(), each.right(), scope), of(each.right(), each.left(), scope))
                 : Stream.empty();
     }
 
     private static Stream<Equality> of(Tokens column, Tokens value, Scope scope) {
-        return column(TermParser.read(column), scope).map(name -> new Equality(name, value)).stream();
+        return column(TermParser.parse(column), scope).map(name -> new Equality(name, value)).stream();
     }
 
     /** Returns the column name if the term is a column of the scope's target table, and empty for any other term. */
@@ -66,13 +66,13 @@ record Equality(String column, Tokens value) {
     static boolean consistsOf(List<Tokens> condition, Scope scope, Predicate<Equality> test) {
         return condition.stream()
                 .allMatch(part -> consistsOf(
-                        BooleanExpression.of(part, scope.tokens().rules().pipesMayBeOr()), scope, test));
+                        BooleanExpression.of(part, scope.epochNames().rules().pipesMayBeOr()), scope, test));
     }
 
-    private static boolean consistsOf(BooleanExpression logic, Scope scope, Predicate<Equality> test) {
-        return logic instanceof BooleanExpression.And and
+    private static boolean consistsOf(BooleanExpression expression, Scope scope, Predicate<Equality> test) {
+        return expression instanceof BooleanExpression.And and
                 ? and.parts().stream().allMatch(part -> consistsOf(part, scope, test))
-                : in(logic, scope).anyMatch(test);
+                : in(expression, scope).anyMatch(test);
     }
 
     /**

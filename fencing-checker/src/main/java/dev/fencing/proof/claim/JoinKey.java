@@ -70,7 +70,7 @@ final class JoinKey {
         return inWrite.stream()
                 .filter(each -> each.column().equals(column))
                 .filter(each -> StatusValue.literal(each.value()).isPresent()
-                        || new OperandParser(scope).read(each.value()).token().isPresent())
+                        || new OperandParser(scope).parse(each.value()).epoch().isPresent())
                 .anyMatch(each -> inQuery.stream().anyMatch(each::isSameAs));
     }
 }

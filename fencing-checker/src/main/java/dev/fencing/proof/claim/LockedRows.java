@@ -160,7 +160,7 @@ final class LockedRows {
      */
     boolean findsLockedRow(List<Tokens> condition) {
         Optional<Origin> row = required.stream()
-                .filter(each -> setting.boundTo(TermParser.read(each.value())).isPresent())
+                .filter(each -> setting.boundTo(TermParser.parse(each.value())).isPresent())
                 .flatMap(each -> key(each.column(), each.value()).stream())
                 .findFirst();
         return row.isPresent()
@@ -188,7 +188,7 @@ final class LockedRows {
     private boolean isSameRow(RoutineLock lock) {
         List<Origin> joined = required.stream()
                 .flatMap(
-                        each -> variable(lock, TermParser.read(each.value()))
+                        each -> variable(lock, TermParser.parse(each.value()))
                                 .filter(origin -> origin.column().equals(each.column()))
                                 .stream())
                 .toList();
@@ -210,7 +210,7 @@ final class LockedRows {
         }
         List<Equality> keys = Equality.in(List.of(lock.select().where()), scopeOf(source.get())).stream()
                 .filter(each -> key.mayInclude(each.column())
-                        && new OperandParser(scope).read(each.value()).token().isPresent())
+                        && new OperandParser(scope).parse(each.value()).epoch().isPresent())
                 .toList();
         return keys.stream().allMatch(each -> required.stream().anyMatch(each::isSameAs))
                 && key.identifies(keys.stream().map(Equality::column).toList(), List.of(), List.of());
@@ -231,7 +231,7 @@ final class LockedRows {
         String name = equality.value().start() + equality.column();
         Optional<Origin> known = joins.get(name);
         if (known == null) {
-            Term term = TermParser.read(equality.value());
+            Term term = TermParser.parse(equality.value());
             known = setting.boundTo(term).filter(BoundValue::incremented).isEmpty()
                     ? origin(term).filter(origin -> origin.column().equals(equality.column()))
                     : Optional.empty();
@@ -325,7 +325,7 @@ final class LockedRows {
         for (Select select : branches) {
             if (index >= 0
                     && index < select.values().size()
-                    && TermParser.read(select.values().get(index)) instanceof Term.Column item) {
+                    && TermParser.parse(select.values().get(index)) instanceof Term.Column item) {
                 column(select, item).ifPresent(origins::add);
             }
         }
@@ -352,7 +352,7 @@ final class LockedRows {
             return result(query.get(), column);
         }
         boolean locked = source.isLockedBy(select)
-                || (uses.isPresent() && scope.tokens().rules().writesTakeTurns());
+                || (uses.isPresent() && scope.epochNames().rules().writesTakeTurns());
         return locked && table.name().matches(name)
                 ? Optional.of(new Origin(
                         column,
@@ -379,6 +379,6 @@ final class LockedRows {
                 Optional.empty(),
                 List.of(),
                 scope.derived(),
-                scope.tokens());
+                scope.epochNames());
     }
 }

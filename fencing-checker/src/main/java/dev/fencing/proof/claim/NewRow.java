@@ -83,7 +83,7 @@ record NewRow(
                     List.of(),
                     EpochChange.isPositive(epoch));
         }
-        boolean copied = scope.tokens().rules().newRowsStartAtZero()
+        boolean copied = scope.epochNames().rules().newRowsStartAtZero()
                 && !row.from().isEmpty()
                 && epoch instanceof Term.Column column
                 && column.name().equals(table.epochColumn());
@@ -115,13 +115,13 @@ record NewRow(
     }
 
     private Term value(Tokens item) {
-        Term term = TermParser.read(StatusValue.withoutCast(setting.inlined(item, table)));
+        Term term = TermParser.parse(StatusValue.withoutCast(setting.inlined(item, table)));
         if (term instanceof Term.Call call && call.name().equals("last_insert_id")) {
             return call.argument(0).orElse(term);
         }
         return StatusValue.derived(term, scope)
                 .filter(values -> values.size() == 1)
-                .map(values -> TermParser.read(values.get(0)))
+                .map(values -> TermParser.parse(values.get(0)))
                 .filter(Term.Numeral.class::isInstance)
                 .orElse(term);
     }

@@ -49,11 +49,11 @@ final class RelativeTimeParser {
         this.isLease = isLease;
     }
 
-    static RelativeTime read(Tokens value, Scope scope, Predicate<Tokens> isLease) {
-        return new RelativeTimeParser(scope, isLease).read(value);
+    static RelativeTime parse(Tokens value, Scope scope, Predicate<Tokens> isLease) {
+        return new RelativeTimeParser(scope, isLease).parse(value);
     }
 
-    private RelativeTime read(Tokens expression) {
+    private RelativeTime parse(Tokens expression) {
         Tokens value = TermParser.withoutParentheses(expression);
         TokenCursor cursor = TokenCursor.of(value);
         int size = value.size();
@@ -67,27 +67,27 @@ final class RelativeTimeParser {
         if (operator > 0) {
             Tokens left = value.part(0, operator);
             Tokens right = value.part(operator + 1, size);
-            RelativeTime first = read(left);
+            RelativeTime first = parse(left);
             return first.base() == RelativeTime.Base.UNKNOWN && value.is(operator, "+")
-                    ? read(right).shifted(left, false)
+                    ? parse(right).shifted(left, false)
                     : first.shifted(right, value.is(operator, "-"));
         }
         // Look through conversions of the unit, type or time zone, such as t * 1000 or t AT TIME ZONE 'UTC'.
         if (size > 2 && (value.is(size - 2, "*") || value.is(size - 2, "/")) && isNumber(value, size - 1)) {
-            return read(value.part(0, size - 2));
+            return parse(value.part(0, size - 2));
         }
         if (isNumber(value, 0) && value.is(1, "*")) {
-            return read(value.part(2, size));
+            return parse(value.part(2, size));
         }
         int conversion = cursor.find(0, size, "::", "AT", "AS");
         if (conversion > 0 && conversion < size) {
-            return read(value.part(0, conversion)).shifted(value.is(conversion + 1, "DATE"), false);
+            return parse(value.part(0, conversion)).shifted(value.is(conversion + 1, "DATE"), false);
         }
         if (value.is(0, "EPOCH") && value.is(1, "FROM")) {
-            return read(value.part(2, size));
+            return parse(value.part(2, size));
         }
         if ((value.is(1, "SELECT") || value.is(1, "FN")) && cursor.groupEnd(0) == size - 1) {
-            return read(value.part(2, value.is(size - 2, "DUAL") && size > 5 ? size - 3 : size - 1));
+            return parse(value.part(2, value.is(size - 2, "DUAL") && size > 5 ? size - 3 : size - 1));
         }
         int open = value.is(1, ".") ? 3 : 1;
         if (value.is(open, "(")
@@ -104,23 +104,23 @@ final class RelativeTimeParser {
             return RelativeTime.of(RelativeTime.Base.LEASE);
         }
         if (value.size() > 1) {
-            return StatusValue.derived(TermParser.read(value), scope)
+            return StatusValue.derived(TermParser.parse(value), scope)
                     .filter(rows -> rows.size() == 1)
-                    .map(rows -> read(rows.get(0)))
+                    .map(rows -> parse(rows.get(0)))
                     .orElse(RelativeTime.UNKNOWN);
         }
         Token token = value.get(0);
         String name = value.nameOf(token);
-        Variables variables = scope.tokens().writeScope().variables();
+        Variables variables = scope.epochNames().writeScope().variables();
         if (token.kind() == TokenKind.STRING) {
             return name.equals("now") ? RelativeTime.of(RelativeTime.Base.DATABASE_CLOCK) : RelativeTime.UNKNOWN;
         }
         if (variables.value(name).isPresent()) {
-            return read(variables.value(name).orElseThrow());
+            return parse(variables.value(name).orElseThrow());
         }
         if (token.kind() == TokenKind.PARAMETER
                 || token.kind() == TokenKind.HOLE
-                || scope.tokens().names(name)) {
+                || scope.epochNames().isEpochVariable(name)) {
             return RelativeTime.of(RelativeTime.Base.CALLER);
         }
         return token.kind() == TokenKind.WORD && CLOCKS.contains(name)
@@ -138,35 +138,35 @@ final class RelativeTimeParser {
         Tokens first = arguments.get(0);
         Tokens last = arguments.get(arguments.size() - 1);
         return switch (name) {
-            case "trunc", "date", "floor" -> read(first).shifted(true, false);
-            case "date_trunc" -> read(last).shifted(true, false);
-            case "coalesce", "ifnull", "nvl", "isnull" -> read(first).orDefault();
+            case "trunc", "date", "floor" -> parse(first).shifted(true, false);
+            case "date_trunc" -> parse(last).shifted(true, false);
+            case "coalesce", "ifnull", "nvl", "isnull" -> parse(first).orDefault();
             case "datetime", "julianday", "unixepoch" -> modified(arguments, 0, false);
             case "date_add", "adddate", "addtime" -> modified(arguments, 0, false);
             case "date_sub", "date_subtract", "subdate", "subtime" -> modified(arguments, 0, true);
             case "strftime" -> modified(arguments, 1, false);
             case "dateadd", "timestampadd" ->
-                arguments.size() == 3 ? read(last).shifted(arguments.get(1), false) : RelativeTime.UNKNOWN;
+                arguments.size() == 3 ? parse(last).shifted(arguments.get(1), false) : RelativeTime.UNKNOWN;
             case "datediff", "datediff_big", "timestampdiff" ->
                 arguments.size() == 3 && arguments.get(1).asWritten().contains("'1970")
-                        ? read(last)
+                        ? parse(last)
                         : RelativeTime.UNKNOWN;
-            case "timezone", "date_part", "convert" -> read(last);
-            case "convert_tz", "round", "from_tz" -> read(first);
+            case "timezone", "date_part", "convert" -> parse(last);
+            case "convert_tz", "round", "from_tz" -> parse(first);
             // Assume that any other function of one argument only converts a time, as CAST, EXTRACT and SYS_EXTRACT_UTC
             // do. AGE is the exception: a later time has a smaller age.
-            default -> arguments.size() == 1 && !name.equals("age") ? read(first) : RelativeTime.UNKNOWN;
+            default -> arguments.size() == 1 && !name.equals("age") ? parse(first) : RelativeTime.UNKNOWN;
         };
     }
 
     private RelativeTime modified(List<Tokens> arguments, int time, boolean subtracted) {
-        RelativeTime moment = time < arguments.size() ? read(arguments.get(time)) : RelativeTime.UNKNOWN;
+        RelativeTime result = time < arguments.size() ? parse(arguments.get(time)) : RelativeTime.UNKNOWN;
         for (int i = time + 1; i < arguments.size(); i++) {
             Tokens modifier = arguments.get(i);
             // Skip one-word modifiers, as in SQLite's datetime('now', 'utc'): they are not durations.
-            moment = modifier.asWritten().matches("'[a-z]+'") ? moment : moment.shifted(modifier, subtracted);
+            result = modifier.asWritten().matches("'[a-z]+'") ? result : result.shifted(modifier, subtracted);
         }
-        return moment;
+        return result;
     }
 
     private static boolean isNumber(Tokens tokens, int i) {

@@ -85,7 +85,7 @@ public final class RoutineLock {
      *
      * @param strict whether the query fails if it finds no row, as {@code SELECT … INTO STRICT} does
      */
-    void readTests(Tokens between, boolean strict) {
+    void parseTests(Tokens between, boolean strict) {
         found = strict;
         int i = 0;
         while (i < between.size()) {
@@ -125,7 +125,7 @@ public final class RoutineLock {
                 : test instanceof BooleanExpression.NullTest isNull && isNull.negated()
                         ? Stream.of(isNull.operand())
                         : Stream.empty();
-        return operands.anyMatch(operand -> column(TermParser.read(operand)).isPresent());
+        return operands.anyMatch(operand -> column(TermParser.parse(operand)).isPresent());
     }
 
     private static boolean exits(Tokens code, int at) {

@@ -119,7 +119,7 @@ public final class RoutineLocks {
                 .filter(branches -> branches.size() == 1)
                 .map(branches -> {
                     RoutineLock lock = new RoutineLock(query, branches.get(0), names);
-                    lock.readTests(before.part(end + 1, before.size()), find(written, 0, "STRICT") < written.size());
+                    lock.parseTests(before.part(end + 1, before.size()), find(written, 0, "STRICT") < written.size());
                     return lock;
                 });
     }

@@ -21,7 +21,7 @@ record RowChange(ClaimTable table, Scope scope, List<Assignment> assignments) {
      * Matches the usual names of the column that names the worker holding a job, such as {@code worker_id} or
      * {@code locked_by}. Used only if the claim table does not declare that column.
      */
-    private static final Pattern HOLDER = Pattern.compile(
+    private static final Pattern HOLDER_NAME = Pattern.compile(
             "((lease|lock|claim|current|assigned)_?)?(worker|owner|holder|keeper|leader|claimant|who)(_?(id|name))?"
                     + "|(locked|claimed|leased|held|owned|picked|taken|reserved|acquired)_?by|assigned_?to");
 
@@ -35,8 +35,8 @@ record RowChange(ClaimTable table, Scope scope, List<Assignment> assignments) {
     /** Whether the assignment sets a column to itself, as in {@code SET status = status}. */
     static boolean keeps(Assignment assignment, Scope scope) {
         Tokens value = assignment.value();
-        return (value.size() == 1 ? !scope.tokens().names(assignment.column()) : value.is(1, "."))
-                && scope.isColumn(TermParser.read(value), assignment.column());
+        return (value.size() == 1 ? !scope.epochNames().isEpochVariable(assignment.column()) : value.is(1, "."))
+                && scope.isColumn(TermParser.parse(value), assignment.column());
     }
 
     Stream<Assignment> to(String column) {
@@ -59,17 +59,17 @@ record RowChange(ClaimTable table, Scope scope, List<Assignment> assignments) {
         boolean releases = assignments.stream().anyMatch(each -> isHolder(each) && isCleared(each.value()));
         return to(table.leaseColumn())
                 .anyMatch(each ->
-                        !isCleared(each.value()) && !(releases && moment(each).isNowOrEarlier()));
+                        !isCleared(each.value()) && !(releases && timeOf(each).isNowOrEarlier()));
     }
 
     boolean setsFutureLease() {
-        return to(table.leaseColumn()).anyMatch(each -> moment(each).mayBeLater());
+        return to(table.leaseColumn()).anyMatch(each -> timeOf(each).mayBeLater());
     }
 
     boolean setsLeaseToPresent(ClaimSetting setting) {
         return to(table.leaseColumn())
                 .anyMatch(
-                        each -> (moment(each).isNowOrEarlier() && !moment(each).hasDuration())
+                        each -> (timeOf(each).isNowOrEarlier() && !timeOf(each).hasDuration())
                                 || setting.isPresentTime(each.value()));
     }
 
@@ -117,8 +117,8 @@ record RowChange(ClaimTable table, Scope scope, List<Assignment> assignments) {
                                 && (isHolder(each)
                                         || (setsLease()
                                                 && new OperandParser(scope)
-                                                        .read(each.value())
-                                                        .token()
+                                                        .parse(each.value())
+                                                        .epoch()
                                                         .isPresent())));
     }
 
@@ -126,14 +126,14 @@ record RowChange(ClaimTable table, Scope scope, List<Assignment> assignments) {
         return to(column).anyMatch(each -> Equality.key(each.value()).equals(Equality.key(value)));
     }
 
-    private RelativeTime moment(Assignment assignment) {
-        return RelativeTimeParser.read(assignment.value(), scope, value -> false);
+    private RelativeTime timeOf(Assignment assignment) {
+        return RelativeTimeParser.parse(assignment.value(), scope, value -> false);
     }
 
     private boolean isHolder(Assignment assignment) {
         return table.holderColumn()
                 .map(assignment.column()::equals)
-                .orElseGet(() -> HOLDER.matcher(assignment.column()).matches());
+                .orElseGet(() -> HOLDER_NAME.matcher(assignment.column()).matches());
     }
 
     private static boolean isCleared(Tokens expression) {

@@ -73,47 +73,47 @@ final class RowCondition {
     }
 
     private BooleanExpression parse(Tokens condition) {
-        return BooleanExpression.of(condition, scope.tokens().rules().pipesMayBeOr());
+        return BooleanExpression.of(condition, scope.epochNames().rules().pipesMayBeOr());
     }
 
-    private Predicate<RowState> admitted(BooleanExpression logic, boolean truth, boolean orUnknown) {
+    private Predicate<RowState> admitted(BooleanExpression expression, boolean truth, boolean orUnknown) {
         Function<List<BooleanExpression>, List<Predicate<RowState>>> each = parts ->
                 parts.stream().map(part -> admitted(part, truth, orUnknown)).toList();
-        if (logic instanceof BooleanExpression.And and) {
+        if (expression instanceof BooleanExpression.And and) {
             return truth ? all(each.apply(and.parts())) : and.certain() ? any(each.apply(and.parts())) : ANY;
         }
-        if (logic instanceof BooleanExpression.Or or) {
+        if (expression instanceof BooleanExpression.Or or) {
             return truth ? any(each.apply(or.parts())) : or.certain() ? all(each.apply(or.parts())) : ANY;
         }
-        if (logic instanceof BooleanExpression.Not not) {
+        if (expression instanceof BooleanExpression.Not not) {
             return admitted(not.part(), !truth, orUnknown);
         }
-        if (logic instanceof BooleanExpression.Is is) {
+        if (expression instanceof BooleanExpression.Is is) {
             return is.negated() == truth
                     ? admitted(is.part(), !is.truth(), true)
                     : admitted(is.part(), is.truth(), false);
         }
-        Predicate<RowState> admitted = atom(logic, truth, orUnknown);
+        Predicate<RowState> admitted = atom(expression, truth, orUnknown);
         if (uses.isEmpty() || orUnknown) {
             return admitted;
         }
         Optional<List<EpochUse>> compared = new EpochBoundsInference(scope)
-                .known(logic, truth).equal().values().stream().findFirst();
+                .known(expression, truth).equal().values().stream().findFirst();
         compared.ifPresent(uses.get()::addAll);
         return compared.isPresent() ? admitted.and(RowState::ownEpoch) : admitted;
     }
 
-    private Predicate<RowState> atom(BooleanExpression logic, boolean truth, boolean orUnknown) {
-        if (logic instanceof BooleanExpression.Comparison comparison) {
+    private Predicate<RowState> atom(BooleanExpression expression, boolean truth, boolean orUnknown) {
+        if (expression instanceof BooleanExpression.Comparison comparison) {
             Operator operator =
                     truth ? comparison.operator() : comparison.operator().negated();
             return compared(comparison.left(), operator, comparison.right(), orUnknown)
                     .and(compared(comparison.right(), operator.mirrored(), comparison.left(), orUnknown));
         }
-        if (logic instanceof BooleanExpression.Distinction distinction) {
+        if (expression instanceof BooleanExpression.Distinction distinction) {
             return atom(distinction.asComparison(distinction.equal() == truth), true, false);
         }
-        if (logic instanceof BooleanExpression.Between between) {
+        if (expression instanceof BooleanExpression.Between between) {
             Predicate<RowState> low = atom(
                     new BooleanExpression.Comparison(between.operand(), Operator.GREATER_OR_EQUAL, between.low()),
                     between.negated() != truth,
@@ -124,10 +124,11 @@ final class RowCondition {
                     orUnknown);
             return between.negated() != truth ? low.and(high) : low.or(high);
         }
-        if (logic instanceof BooleanExpression.NullTest test) {
+        if (expression instanceof BooleanExpression.NullTest test) {
             return test.negated() == truth ? ANY : isNull(test.operand());
         }
-        return logic instanceof BooleanExpression.Opaque opaque && opaque.why().isEmpty()
+        return expression instanceof BooleanExpression.Opaque opaque
+                        && opaque.why().isEmpty()
                 ? other(opaque.tokens(), truth, orUnknown)
                 : ANY;
     }
@@ -153,7 +154,7 @@ final class RowCondition {
         boolean overdue = operator == Operator.GREATER
                 && !RelativeTime.UNKNOWN.shifted(right, false).mayBeEarlier();
         return overdue
-                ? TimeBetween.read(left)
+                ? TimeBetween.parse(left)
                         .map(time -> expired(time.from(), time.to(), !RelativeTime.isZero(right), orUnknown))
                         .orElse(ANY)
                 : ANY;
@@ -167,11 +168,11 @@ final class RowCondition {
      *     :timeout}
      */
     private Predicate<RowState> expired(Tokens earlier, Tokens later, boolean apart, boolean orUnknown) {
-        RelativeTime lease = RelativeTimeParser.read(earlier, scope, this::isLease);
+        RelativeTime lease = RelativeTimeParser.parse(earlier, scope, this::isLease);
         if (!lease.isLeaseOrLater()) {
             return ANY;
         }
-        RelativeTime time = RelativeTimeParser.read(later, scope, this::isLease);
+        RelativeTime time = RelativeTimeParser.parse(later, scope, this::isLease);
         boolean timeout = apart || lease.hasDuration() || (time.hasDuration() && !time.mayBeLater());
         // A comparison with a time that the application passes counts as an expiry test, except in SET lease = :until
         // WHERE lease < :until, which only keeps the lease from getting shorter.
@@ -237,7 +238,7 @@ final class RowCondition {
         if (single.isPresent()) {
             return locked.equalTo(single.get(), query, scope);
         }
-        if (key.is(0, "(") && TermParser.read(key) instanceof Term.Row row) {
+        if (key.is(0, "(") && TermParser.parse(key) instanceof Term.Row row) {
             return locked.in(
                     row.terms().stream()
                             .map(term -> columns.apply(term).orElse(""))
@@ -255,7 +256,7 @@ final class RowCondition {
     private boolean isStatus(Tokens expression) {
         Tokens value = StatusValue.withoutCast(expression);
         boolean defaulted = Stream.of("COALESCE", "IFNULL", "NVL", "ISNULL").anyMatch(name -> value.is(0, name));
-        Optional<String> column = defaulted && TermParser.read(value) instanceof Term.Call call
+        Optional<String> column = defaulted && TermParser.parse(value) instanceof Term.Call call
                 ? call.argument(0).flatMap(columns)
                 : column(value);
         return table.hasStatus() && column.equals(Optional.of(table.statusColumn()));
@@ -267,6 +268,6 @@ final class RowCondition {
 
     private Optional<String> column(Tokens expression) {
         Tokens value = TermParser.withoutParentheses(expression);
-        return value.size() == 1 || value.is(1, ".") ? columns.apply(TermParser.read(value)) : Optional.empty();
+        return value.size() == 1 || value.is(1, ".") ? columns.apply(TermParser.parse(value)) : Optional.empty();
     }
 }

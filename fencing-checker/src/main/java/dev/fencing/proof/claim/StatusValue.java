@@ -24,7 +24,7 @@ enum StatusValue {
     UNKNOWN,
     CLAIMED;
 
-    private static final int DEEPEST = 8;
+    private static final int MAX_DEPTH = 8;
 
     static StatusValue of(Tokens value, ClaimTable table, Scope scope) {
         return of(value, table, scope, 0);
@@ -36,7 +36,7 @@ enum StatusValue {
         if (literal.isPresent()) {
             return isClaimed(literal.get(), table) ? CLAIMED : FREE;
         }
-        Term term = TermParser.read(value);
+        Term term = TermParser.parse(value);
         if (term instanceof Term.Null || term instanceof Term.Default) {
             return FREE;
         }
@@ -47,8 +47,8 @@ enum StatusValue {
                 .or(() -> CaseExpression.exhaustiveBranches(value)
                         .map(all ->
                                 all.stream().map(CaseExpression.Branch::value).toList()))
-                .filter(choices -> depth < DEEPEST)
-                .flatMap(choices -> choices.stream()
+                .filter(branches -> depth < MAX_DEPTH)
+                .flatMap(branches -> branches.stream()
                         .map(each -> of(each, table, scope, depth + 1))
                         .max(Comparator.naturalOrder()))
                 .orElse(UNKNOWN);
@@ -64,7 +64,7 @@ enum StatusValue {
         if (value.size() == 1 && (value.is(0, "TRUE") || value.is(0, "FALSE"))) {
             return Optional.of(normalize(value.get(0).value()));
         }
-        Term term = TermParser.read(value);
+        Term term = TermParser.parse(value);
         while (term instanceof Term.Cast cast) {
             term = cast.value();
         }

@@ -13,7 +13,7 @@ record TimeBetween(Tokens from, Tokens to) {
      * Parses {@code to - from}, {@code TIMESTAMPDIFF(SECOND, from, to)}, {@code DATEDIFF} or {@code AGE}. Returns empty
      * for any other expression.
      */
-    static Optional<TimeBetween> read(Tokens value) {
+    static Optional<TimeBetween> parse(Tokens value) {
         Tokens time = inSeconds(TermParser.withoutParentheses(value));
         TokenCursor cursor = TokenCursor.of(time);
         if (!cursor.isBalanced()) {

@@ -55,9 +55,10 @@ final class Transition {
         List<Equality> required = Equality.in(condition, scope);
         this.condition = condition;
         this.locked = new LockedRows(change, setting, Optional.of(uses), required);
-        RowCondition reader = locked.conditionsIn(scope);
+        RowCondition conditions = locked.conditionsIn(scope);
         Predicate<RowState> admitted = RowCondition.all(Stream.concat(
-                        condition.stream().map(reader::where), excluded.stream().map(reader::whereNot))
+                        condition.stream().map(conditions::where),
+                        excluded.stream().map(conditions::whereNot))
                 .toList());
         this.before = RowState.all(table).stream()
                 .filter(admitted.and(locked.inRoutine()))
@@ -90,9 +91,9 @@ final class Transition {
                 // The write keeps the epoch, as in SET epoch = ? WHERE epoch = ?, but only if both parameters get the
                 // same value. Record the parameter in the SET clause, so that the value bound to it is checked too.
                 new OperandParser(change.scope())
-                        .read(assignment.value())
-                        .token()
-                        .ifPresent(token -> uses.addAll(token.uses(EpochUse.Role.STORED)));
+                        .parse(assignment.value())
+                        .epoch()
+                        .ifPresent(ref -> uses.addAll(ref.uses(EpochUse.Role.STORED)));
             }
         }
         if (!grants(raises)) {
@@ -145,8 +146,8 @@ final class Transition {
         List<Assignment> epochs = change.to(table.epochColumn()).toList();
         return new Grant(
                 locked.findsLockedRow(condition),
-                value -> epochs.size() == 1 && epoch.isAfter(value, epochs.get(0), locked::isEpoch),
-                value -> !value.incremented() && epoch.isBefore(value, locked::isEpoch),
+                value -> epochs.size() == 1 && epoch.isNewEpoch(value, epochs.get(0), locked::isEpoch),
+                value -> !value.incremented() && epoch.isBasedOnOldEpoch(value, locked::isEpoch),
                 stored);
     }
 

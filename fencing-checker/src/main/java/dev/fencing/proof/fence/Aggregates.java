@@ -29,7 +29,7 @@ final class Aggregates {
         }
         return !select.from().isEmpty()
                 && !select.from().tokens().is(0, "DUAL")
-                && select.values().stream().noneMatch(item -> TermParser.read(item) instanceof Term.Column)
+                && select.values().stream().noneMatch(item -> TermParser.parse(item) instanceof Term.Column)
                 && select.values().stream().anyMatch(Aggregates::callsOnColumn);
     }
 

@@ -144,8 +144,8 @@ public final class ClaimCheck {
             return new Absent();
         }
         ClaimTable table = claims.get();
-        EpochNames tokens = Scope.of(write, table.epochColumn(), Optional.empty(), List.of(), rules)
-                .tokens();
+        EpochNames epochNames = Scope.of(write, table.epochColumn(), Optional.empty(), List.of(), rules)
+                .epochNames();
         Scope scope = new Scope(
                 from.get().exposedName().orElseThrow(),
                 Optional.empty(),
@@ -153,7 +153,7 @@ public final class ClaimCheck {
                 Optional.empty(),
                 List.of(),
                 Map.of(),
-                tokens);
+                epochNames);
         Optional<List<EpochUse>> uses = new EpochBoundsInference(scope)
                 .where(select.where()).equal().values().stream().findFirst();
         if (uses.isEmpty()) {
@@ -211,8 +211,8 @@ public final class ClaimCheck {
         return BooleanExpression.conjuncts(condition).stream().flatMap(part -> {
             if (BooleanExpression.of(part, true) instanceof BooleanExpression.Comparison each
                     && each.operator() == BooleanExpression.Operator.EQUAL) {
-                Term left = TermParser.read(each.left());
-                Term right = TermParser.read(each.right());
+                Term left = TermParser.parse(each.left());
+                Term right = TermParser.parse(each.right());
                 return Stream.of(List.of(left, right), List.of(right, left));
             }
             return Stream.empty();
@@ -233,8 +233,8 @@ public final class ClaimCheck {
             return false;
         }
         List<Term.Column> columns = Stream.of(comparison.left(), comparison.right())
-                .map(new OperandParser(scope)::read)
-                .filter(value -> value.token().isEmpty() && value.term() instanceof Term.Column)
+                .map(new OperandParser(scope)::parse)
+                .filter(value -> value.epoch().isEmpty() && value.term() instanceof Term.Column)
                 .map(value -> (Term.Column) value.term())
                 .toList();
         return columns.size() == 1

@@ -40,9 +40,9 @@ final class DuplicateKeyProof {
      * total)}.
      *
      * @param facts what is known about a row's epoch when the value is stored
-     * @param reach the rows in which the value is stored
+     * @param rows the rows in which the value is stored
      */
-    private record Change(Tokens value, EpochBounds facts, Reach reach) {}
+    private record Change(Tokens value, EpochBounds facts, AffectedRows rows) {}
 
     Verdict verdict(List<Assignment> assignments) {
         List<Change> changes = new ArrayList<>();
@@ -52,7 +52,10 @@ final class DuplicateKeyProof {
                 return missing("the table of the assigned column " + assignment.column() + " cannot be determined");
             }
             List<Change> own = changes(
-                    assignment.value(), assignment.column(), new Path(EpochBounds.nothing(), Reach.everywhere()), 0);
+                    assignment.value(),
+                    assignment.column(),
+                    new Path(EpochBounds.nothing(), AffectedRows.everywhere()),
+                    0);
             if (!own.isEmpty() && !epoch.isEmpty()) {
                 return missing("it assigns " + assignment.column() + " after " + table.epochColumn()
                         + ", and MySQL assigns from left to right: the comparison already sees the new epoch");
@@ -69,31 +72,32 @@ final class DuplicateKeyProof {
     }
 
     private Verdict verdict(List<Change> changes, List<Change> epoch) {
-        List<PredicateResult> fences = changes.stream()
+        List<PredicateResult> predicates = changes.stream()
                 .map(change -> PredicateResult.of(change.facts(), table))
                 .toList();
-        List<Verdict> unfenced = fences.stream()
-                .filter(fence -> !fence.holds())
+        List<Verdict> unfenced = predicates.stream()
+                .filter(predicate -> !predicate.holds())
                 .map(PredicateResult::missing)
                 .toList();
         if (!unfenced.isEmpty()) {
             return Verdicts.mostSevere(unfenced);
         }
         Map<String, EpochBounds.Bound> common =
-                new LinkedHashMap<>(fences.get(0).proved());
-        fences.forEach(fence -> common.keySet().retainAll(fence.proved().keySet()));
+                new LinkedHashMap<>(predicates.get(0).proved());
+        predicates.forEach(
+                predicate -> common.keySet().retainAll(predicate.proved().keySet()));
         if (common.isEmpty()) {
             return missing("its assignments compare " + table.epochColumn() + " with different tokens");
         }
         if (!epoch.isEmpty() && !changes.stream().allMatch(change -> isCovered(change, epoch))) {
             return new Verdict.NotAdvanced(
                     "it changes rows in which it does not store the new " + table.epochColumn(),
-                    fences.get(0).uses());
+                    predicates.get(0).uses());
         }
         List<Verdict> stored = new ArrayList<>();
         for (Change change : epoch) {
-            PredicateResult fence = new PredicateResult(table, change.facts(), common);
-            stored.add(new StoredEpoch(scope, fence)
+            PredicateResult predicate = new PredicateResult(table, change.facts(), common);
+            stored.add(new StoredEpoch(scope, predicate)
                     .verdict(List.of(new Assignment(Optional.empty(), table.epochColumn(), change.value()))));
         }
         return stored.isEmpty()
@@ -102,14 +106,14 @@ final class DuplicateKeyProof {
     }
 
     private static boolean isCovered(Change change, List<Change> epoch) {
-        return epoch.stream().anyMatch(e -> e.reach().covers(change.reach(), change.facts()));
+        return epoch.stream().anyMatch(e -> e.rows().covers(change.rows(), change.facts()));
     }
 
     /**
      * What the enclosing IF or CASE conditions say about a branch: what they prove about the row's epoch, and which
      * rows take the branch.
      */
-    private record Path(EpochBounds facts, Reach reach) {}
+    private record Path(EpochBounds facts, AffectedRows rows) {}
 
     /**
      * Returns the new values that an assignment to {@code column} may store, one for each IF or CASE branch. Branches
@@ -120,29 +124,29 @@ final class DuplicateKeyProof {
         if (keeps(inner, column)) {
             return List.of();
         }
-        Optional<List<CaseExpression.Branch>> choices =
+        Optional<List<CaseExpression.Branch>> branches =
                 depth < MAX_DEPTH ? CaseExpression.exhaustiveBranches(inner) : Optional.empty();
-        if (choices.isEmpty()) {
-            return List.of(greatest(inner, column).orElse(new Change(inner, known.facts(), known.reach())));
+        if (branches.isEmpty()) {
+            return List.of(greatest(inner, column).orElse(new Change(inner, known.facts(), known.rows())));
         }
         List<Change> changes = new ArrayList<>();
         Path otherwise = known;
-        for (CaseExpression.Branch choice : choices.get()) {
+        for (CaseExpression.Branch branch : branches.get()) {
             Path here = otherwise;
-            Path chosen = choice.condition().map(c -> where(here, c)).orElse(here);
-            changes.addAll(changes(choice.value(), column, chosen, depth + 1));
-            otherwise = choice.condition().map(c -> whereNot(here, c)).orElse(here);
+            Path chosen = branch.condition().map(c -> where(here, c)).orElse(here);
+            changes.addAll(changes(branch.value(), column, chosen, depth + 1));
+            otherwise = branch.condition().map(c -> whereNot(here, c)).orElse(here);
         }
         return changes;
     }
 
     private Path where(Path known, Tokens condition) {
-        return new Path(known.facts().and(facts.where(condition)), known.reach().where(condition));
+        return new Path(known.facts().and(facts.where(condition)), known.rows().where(condition));
     }
 
     private Path whereNot(Path known, Tokens condition) {
         return new Path(
-                known.facts().and(facts.whereNot(condition)), known.reach().whereNot(condition));
+                known.facts().and(facts.whereNot(condition)), known.rows().whereNot(condition));
     }
 
     /** Recognises {@code GREATEST(epoch, :epoch)}, which stores the claim's epoch only in rows with an older one. */
@@ -163,7 +167,7 @@ final class DuplicateKeyProof {
             return Optional.empty();
         }
         Tokens other = parts.get(1 - old);
-        return Optional.of(new Change(other, facts.older(other), Reach.ofNewer(other)));
+        return Optional.of(new Change(other, facts.older(other), AffectedRows.ofNewer(other)));
     }
 
     /**
@@ -175,7 +179,7 @@ final class DuplicateKeyProof {
         if (inner.is(0, "LAST_INSERT_ID") && inner.is(1, "(")) {
             inner = inner.part(2, inner.size() - 1);
         }
-        return scope.isColumn(TermParser.read(inner), column);
+        return scope.isColumn(TermParser.parse(inner), column);
     }
 
     private Verdict missing(String why) {

@@ -50,15 +50,15 @@ public final class FenceProof {
      * proves about the row's epoch.
      */
     static Verdict update(Scope scope, EpochBounds facts, List<Assignment> assignments, FencedTable table) {
-        PredicateResult fence = PredicateResult.of(facts, table);
-        return fence.holds() ? new StoredEpoch(scope, fence).verdict(assignments) : fence.missing();
+        PredicateResult predicate = PredicateResult.of(facts, table);
+        return predicate.holds() ? new StoredEpoch(scope, predicate).verdict(assignments) : predicate.missing();
     }
 
     /**
      * Checks that a delete has an epoch predicate. {@code facts} is what its condition proves about the row's epoch.
      */
     static Verdict delete(EpochBounds facts, FencedTable table) {
-        PredicateResult fence = PredicateResult.of(facts, table);
-        return fence.holds() ? new Verdict.Fenced(fence.uses()) : fence.missing();
+        PredicateResult predicate = PredicateResult.of(facts, table);
+        return predicate.holds() ? new Verdict.Fenced(predicate.uses()) : predicate.missing();
     }
 }

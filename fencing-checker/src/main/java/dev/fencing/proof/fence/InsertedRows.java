@@ -88,9 +88,9 @@ public record InsertedRows(
     }
 
     private Verdict verdictOnEpoch(Select row, Tokens item) {
-        Operand value = new OperandParser(scope).read(item);
-        if (value.token().isPresent()) {
-            return new Verdict.Fenced(value.token().get().uses(EpochUse.Role.STORED));
+        Operand value = new OperandParser(scope).parse(item);
+        if (value.epoch().isPresent()) {
+            return new Verdict.Fenced(value.epoch().get().uses(EpochUse.Role.STORED));
         }
         Term term = withoutCast(value.term());
         if (fresh && rules.newRowsStartAtZero() && (StoredEpoch.isZero(term) || term instanceof Term.Default)) {
@@ -133,7 +133,7 @@ public record InsertedRows(
                 Optional.empty(),
                 List.of(),
                 scope.derived(),
-                scope.tokens());
+                scope.epochNames());
         return new EpochBoundsInference(sourceScope)
                 .where(row.where()).equal().values().stream().findFirst().map(Verdict.Fenced::new);
     }

@@ -122,7 +122,7 @@ public final class KeptEpoch {
     }
 
     private static boolean isZero(Tokens value) {
-        Term term = TermParser.read(value);
+        Term term = TermParser.parse(value);
         return StoredEpoch.isZero(term) || term instanceof Term.Default;
     }
 }

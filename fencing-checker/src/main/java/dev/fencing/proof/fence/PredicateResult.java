@@ -22,9 +22,9 @@ record PredicateResult(FencedTable table, EpochBounds facts, Map<String, Bound> 
 
     static PredicateResult of(EpochBounds facts, FencedTable table) {
         Map<String, Bound> proved = new LinkedHashMap<>();
-        facts.bounds().forEach((token, bound) -> {
+        facts.bounds().forEach((key, bound) -> {
             if (isSufficient(bound, table)) {
-                proved.put(token, bound);
+                proved.put(key, bound);
             }
         });
         return new PredicateResult(table, facts, proved);

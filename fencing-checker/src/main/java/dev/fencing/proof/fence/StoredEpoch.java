@@ -23,12 +23,12 @@ import java.util.stream.Stream;
 public final class StoredEpoch {
 
     private final Scope scope;
-    private final PredicateResult fence;
+    private final PredicateResult predicate;
     private final OperandParser values;
 
-    StoredEpoch(Scope scope, PredicateResult fence) {
+    StoredEpoch(Scope scope, PredicateResult predicate) {
         this.scope = scope;
-        this.fence = fence;
+        this.predicate = predicate;
         this.values = new OperandParser(scope);
     }
 
@@ -41,13 +41,13 @@ public final class StoredEpoch {
         if (epochs.isEmpty()) {
             // The update does not set the epoch. That can be correct with WHERE writer_epoch = :epoch, because the row
             // then already holds the claim's epoch.
-            Optional<List<EpochUse>> stamped =
-                    fence.facts().equal().values().stream().findFirst();
-            if (stamped.isPresent()
-                    && fence.table().comparison() == FencedTable.Comparison.REENTRANT
-                    && fence.facts().sequence().isEmpty()
+            Optional<List<EpochUse>> equalUses =
+                    predicate.facts().equal().values().stream().findFirst();
+            if (equalUses.isPresent()
+                    && predicate.table().comparison() == FencedTable.Comparison.REENTRANT
+                    && predicate.facts().sequence().isEmpty()
                     && KeptEpoch.areKnown(assignments)) {
-                return new Verdict.Fenced(stamped.get());
+                return new Verdict.Fenced(equalUses.get());
             }
             return notAdvanced("it compares " + scope.epoch() + " but does not set it");
         }
@@ -72,15 +72,15 @@ public final class StoredEpoch {
         if (assignment.value().isEmpty()) {
             return notAdvanced("the value that it stores in " + scope.epoch() + " cannot be determined");
         }
-        Operand value = values.read(assignment.value());
-        Optional<EpochRef> token = value.token().or(() -> greatest(value));
-        if (token.isPresent()) {
-            return stored(token.get(), all);
+        Operand value = values.parse(assignment.value());
+        Optional<EpochRef> ref = value.epoch().or(() -> greatest(value));
+        if (ref.isPresent()) {
+            return stored(ref.get(), all);
         }
         if (value.term() instanceof Term.Default || scope.isEpoch(value.term())) {
             return notAdvanced("it leaves " + scope.epoch() + " unchanged");
         }
-        if (fence.facts().isNull() && isZero(value.term())) {
+        if (predicate.facts().isNull() && isZero(value.term())) {
             return new Verdict.Fenced(List.of());
         }
         return new Verdict.NotFromClaim(
@@ -88,16 +88,16 @@ public final class StoredEpoch {
                 "it sets " + scope.epoch() + " to " + value.tokens().asWritten() + ", which is " + value.kind());
     }
 
-    private Verdict stored(EpochRef token, List<Assignment> all) {
-        List<EpochUse> stored = token.uses(EpochUse.Role.STORED);
-        if (fence.facts().isNull()) {
+    private Verdict stored(EpochRef ref, List<Assignment> all) {
+        List<EpochUse> stored = ref.uses(EpochUse.Role.STORED);
+        if (predicate.facts().isNull()) {
             return new Verdict.Fenced(stored);
         }
-        Bound bound = fence.proved().get(token.key());
+        Bound bound = predicate.proved().get(ref.key());
         if (bound == null) {
             return new Verdict.NotAdvanced(
                     "it compares " + scope.epoch() + " with one value and sets it to another",
-                    Stream.concat(fence.uses().stream(), stored.stream()).toList());
+                    Stream.concat(predicate.uses().stream(), stored.stream()).toList());
         }
         if (bound.strength() == Strength.IN_SEQUENCE && !storesSequence(bound.sequence(), all)) {
             return notAdvanced(
@@ -115,7 +115,7 @@ public final class StoredEpoch {
         if (!(value.term() instanceof Term.Call call)
                 || !call.name().equals("greatest")
                 || call.arguments().size() != 2
-                || !fence.facts().isNotNull()) {
+                || !predicate.facts().isNotNull()) {
             return Optional.empty();
         }
         List<Operand> arguments = arguments(value);
@@ -124,7 +124,7 @@ public final class StoredEpoch {
         }
         int epoch = scope.isEpoch(arguments.get(0).term()) ? 0 : 1;
         return scope.isEpoch(arguments.get(epoch).term())
-                ? arguments.get(1 - epoch).token()
+                ? arguments.get(1 - epoch).epoch()
                 : Optional.empty();
     }
 
@@ -132,7 +132,7 @@ public final class StoredEpoch {
         TokenCursor cursor = TokenCursor.of(call.tokens());
         int open = cursor.find(0, call.tokens().size(), "(");
         return cursor.split(open + 1, call.tokens().size() - 1).stream()
-                .map(values::read)
+                .map(values::parse)
                 .toList();
     }
 
@@ -143,7 +143,7 @@ public final class StoredEpoch {
                 .toList();
         return !sequences.isEmpty()
                 && sequences.stream()
-                        .allMatch(a -> values.read(a.value())
+                        .allMatch(a -> values.parse(a.value())
                                 .sequenceKey()
                                 .map(compared::contains)
                                 .orElse(false));
@@ -155,7 +155,7 @@ public final class StoredEpoch {
     }
 
     private Verdict notAdvanced(String why) {
-        return new Verdict.NotAdvanced(why, fence.uses());
+        return new Verdict.NotAdvanced(why, predicate.uses());
     }
 
     public static boolean isZero(Term term) {

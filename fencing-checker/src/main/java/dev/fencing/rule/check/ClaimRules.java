@@ -60,13 +60,13 @@ final class ClaimRules {
         ClaimTable table =
                 declaration.withLease(leaseKind(write, declaration, exposed, declared.proofRules(), setting));
         ClaimTable target = exposed.withLease(table.leaseKind());
-        ClaimVerdict verdict = ClaimProof.judge(write, target, declared.proofRules(), setting);
+        ClaimVerdict verdict = ClaimProof.check(write, target, declared.proofRules(), setting);
         if (verdict instanceof ClaimVerdict.Sound sound) {
             return WriteOutcome.of(check(write, table, sound));
         }
         FixAdvisor advisor = declared.advisor(origin);
         Predicate<Write.ToTable> isSound = corrected ->
-                ClaimProof.judge(corrected, target, declared.proofRules(), ClaimSetting.NONE.with(setting.locks()))
+                ClaimProof.check(corrected, target, declared.proofRules(), ClaimSetting.NONE.with(setting.locks()))
                                 instanceof ClaimVerdict.Sound fixed
                         && !(fixed.acknowledges() && omitsKey(corrected, table));
         Diagnostic diagnostic;
@@ -110,8 +110,8 @@ final class ClaimRules {
             return table.leaseKind();
         }
         evidence.addEvidence(table.name(), ClaimProof.leaseEvidence(write, seen, rules, setting));
-        boolean indifferent = ClaimProof.judge(write, seen, rules, setting) instanceof ClaimVerdict.Sound expiry
-                && ClaimProof.judge(write, seen.withLease(ClaimTable.LeaseKind.HEARTBEAT), rules, setting)
+        boolean indifferent = ClaimProof.check(write, seen, rules, setting) instanceof ClaimVerdict.Sound expiry
+                && ClaimProof.check(write, seen.withLease(ClaimTable.LeaseKind.HEARTBEAT), rules, setting)
                         instanceof ClaimVerdict.Sound heartbeat
                 && expiry.claims() == heartbeat.claims()
                 && !deletes(write);

@@ -52,7 +52,7 @@ public record ClaimStatements(Declarations declarations) {
             if (write instanceof Write.ToTable toTable && toTable.target().name() instanceof Target.Name.Known known) {
                 declarations
                         .claim(known.table())
-                        .map(table -> ClaimProof.judge(toTable, table, ProofRules.CODE, setting))
+                        .map(table -> ClaimProof.check(toTable, table, ProofRules.CODE, setting))
                         .flatMap(verdict ->
                                 verdict instanceof ClaimVerdict.Sound sound ? sound.grant() : Optional.empty())
                         .ifPresent(grant -> claims.add(new Claim(grant, values(grant.stored(), setting))));

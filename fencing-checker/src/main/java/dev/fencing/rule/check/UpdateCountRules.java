@@ -65,7 +65,7 @@ public final class UpdateCountRules {
         }
         Optional<ClaimTable> claims = declarations.claim(table);
         return claims.isPresent()
-                && ClaimProof.judge(write, claims.get(), ProofRules.CODE, setting) instanceof ClaimVerdict.Sound sound
+                && ClaimProof.check(write, claims.get(), ProofRules.CODE, setting) instanceof ClaimVerdict.Sound sound
                 && sound.acknowledges();
     }
 }

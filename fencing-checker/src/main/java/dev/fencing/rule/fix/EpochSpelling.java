@@ -27,7 +27,7 @@ final class EpochSpelling {
         if (write.writeScope().kind() == WriteScope.Kind.SCRIPT) {
             spellings.add(inStyle(layout, origin.placeholder()));
         } else {
-            write.writeScope().variables().tokens().stream()
+            write.writeScope().variables().epochs().stream()
                     .filter(name -> name.contains("epoch") || name.contains("token"))
                     .sorted()
                     .forEach(spellings::add);

@@ -71,21 +71,21 @@ final class VariableParser {
 
     /** Classifies the variables by whether they hold the caller's epoch. */
     Variables variables() {
-        Set<String> tokens = new HashSet<>(parameters);
-        tokens.removeAll(assigned.keySet());
+        Set<String> epochs = new HashSet<>(parameters);
+        epochs.removeAll(assigned.keySet());
         Set<String> others = new HashSet<>(declared);
         others.addAll(assigned.keySet());
         for (String name : assigned.keySet()) {
             if (holdsEpoch(name) && !parameters.contains(name)) {
-                tokens.add(name);
+                epochs.add(name);
             }
         }
-        others.removeAll(tokens);
+        others.removeAll(epochs);
         Set<String> overwritten = new HashSet<>(parameters);
         overwritten.retainAll(assigned.keySet());
         Map<String, String> counters = new HashMap<>(ReturnedEpochVariables.in(code));
         counters.keySet().removeIf(name -> parameters.contains(name) || assigned.getOrDefault(name, 1) > 1);
-        return new Variables(tokens, others, overwritten, Map.of(), only(others), counters);
+        return new Variables(epochs, others, overwritten, Map.of(), only(others), counters);
     }
 
     /** Maps each of the named variables that is assigned exactly once to the assigned expression. */
@@ -285,7 +285,9 @@ final class VariableParser {
                 assigned.merge(name(variable), 1, Integer::sum);
                 Optional<Tokens> value = row.value(target);
                 if (value.isPresent()
-                        && Variables.tokenIn(value.get()).filter(this::isEpoch).isPresent()) {
+                        && Variables.singleToken(value.get())
+                                .filter(this::isEpoch)
+                                .isPresent()) {
                     fromEpoch.add(name(variable));
                 }
                 // If the query finds no row, a MySQL user variable keeps its old value.
@@ -337,7 +339,7 @@ final class VariableParser {
     }
 
     private boolean isEpoch(int from, int to) {
-        return Variables.tokenIn(code.part(from, to)).filter(this::isEpoch).isPresent();
+        return Variables.singleToken(code.part(from, to)).filter(this::isEpoch).isPresent();
     }
 
     private boolean isEpoch(Token only) {

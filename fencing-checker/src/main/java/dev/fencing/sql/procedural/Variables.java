@@ -14,7 +14,7 @@ import java.util.Set;
  * Classifies the variables and parameters of procedural SQL by whether they may hold the caller's epoch. A name
  * qualifies if it holds the unchanged value of a parameter. Names are spelled as {@link Tokens#nameOf} returns them.
  *
- * @param tokens the names that may hold the epoch (the fencing token): parameters that the code never assigns, and
+ * @param epochs the names that may hold the epoch (the fencing token): parameters that the code never assigns, and
  *     variables that it assigns once, from a parameter or placeholder
  * @param others variables and parameters that hold something else
  * @param overwritten the parameters that the code assigns; they may hold the caller's value or the assigned one
@@ -24,7 +24,7 @@ import java.util.Set;
  *     epoch INTO v}, the name of the column's table
  */
 public record Variables(
-        Set<String> tokens,
+        Set<String> epochs,
         Set<String> others,
         Set<String> overwritten,
         Map<String, String> bound,
@@ -34,7 +34,7 @@ public record Variables(
     public static final Variables NONE = new Variables(Set.of(), Set.of(), Set.of());
 
     public Variables {
-        tokens = Set.copyOf(tokens);
+        epochs = Set.copyOf(epochs);
         others = Set.copyOf(others);
         overwritten = Set.copyOf(overwritten);
         bound = Map.copyOf(bound);
@@ -43,8 +43,8 @@ public record Variables(
     }
 
     /** Creates an instance with empty {@code bound}, {@code values} and {@code counters} maps. */
-    public Variables(Set<String> tokens, Set<String> others, Set<String> overwritten) {
-        this(tokens, others, overwritten, Map.of(), Map.of(), Map.of());
+    public Variables(Set<String> epochs, Set<String> others, Set<String> overwritten) {
+        this(epochs, others, overwritten, Map.of(), Map.of(), Map.of());
     }
 
     /**
@@ -90,24 +90,24 @@ public record Variables(
     /** Returns these variables combined with those of a nested scope. If both have a name, the nested scope wins. */
     public Variables and(Variables inner) {
         Set<String> allOthers = new HashSet<>(others);
-        allOthers.removeAll(inner.tokens);
+        allOthers.removeAll(inner.epochs);
         allOthers.addAll(inner.others);
-        Set<String> allTokens = new HashSet<>(tokens);
-        allTokens.addAll(inner.tokens);
-        allTokens.removeAll(allOthers);
+        Set<String> allEpochs = new HashSet<>(epochs);
+        allEpochs.addAll(inner.epochs);
+        allEpochs.removeAll(allOthers);
         Set<String> allOverwritten = new HashSet<>(overwritten);
         allOverwritten.addAll(inner.overwritten);
         Map<String, String> allBound = new HashMap<>(bound);
         allBound.putAll(inner.bound);
         Map<String, Tokens> allValues = new HashMap<>(values);
-        allValues.keySet().removeAll(inner.tokens);
+        allValues.keySet().removeAll(inner.epochs);
         allValues.keySet().removeAll(inner.others);
         allValues.putAll(inner.values);
         Map<String, String> allCounters = new HashMap<>(counters);
-        allCounters.keySet().removeAll(inner.tokens);
+        allCounters.keySet().removeAll(inner.epochs);
         allCounters.keySet().removeAll(inner.others);
         allCounters.putAll(inner.counters);
-        return new Variables(allTokens, allOthers, allOverwritten, allBound, allValues, allCounters);
+        return new Variables(allEpochs, allOthers, allOverwritten, allBound, allValues, allCounters);
     }
 
     /**
@@ -124,11 +124,11 @@ public record Variables(
         if (claimed.isEmpty()) {
             return this;
         }
-        Set<String> allTokens = new HashSet<>(tokens);
-        allTokens.addAll(claimed);
+        Set<String> allEpochs = new HashSet<>(epochs);
+        allEpochs.addAll(claimed);
         Set<String> allOthers = new HashSet<>(others);
         allOthers.removeAll(claimed);
-        return new Variables(allTokens, allOthers, overwritten, bound, values, counters);
+        return new Variables(allEpochs, allOthers, overwritten, bound, values, counters);
     }
 
     /** Returns the expression that the variable holds, if it is known. */
@@ -140,21 +140,21 @@ public record Variables(
      * Returns whether the expression may be the caller's epoch: a parameter, a placeholder, or a variable that holds
      * the value of either. A cast is ignored.
      */
-    public boolean holdToken(Tokens expression) {
-        return token(expression).isPresent();
+    public boolean mayBeEpoch(Tokens expression) {
+        return epochName(expression).isPresent();
     }
 
     /**
      * If the expression is a single parameter, placeholder or variable that may hold the caller's epoch, returns its
      * name. Parentheses and casts are ignored.
      */
-    public Optional<String> token(Tokens expression) {
-        return tokenIn(expression)
+    public Optional<String> epochName(Tokens expression) {
+        return singleToken(expression)
                 .filter(only -> {
                     String name = expression.nameOf(only);
                     return only.kind() == TokenKind.STRING
                             || (only.kind() == TokenKind.PARAMETER && !others.contains(name))
-                            || (only.isName() && tokens.contains(name));
+                            || (only.isName() && epochs.contains(name));
                 })
                 .map(expression::nameOf);
     }
@@ -163,7 +163,7 @@ public record Variables(
      * Returns the single token that remains after removing parentheses and casts from an expression. For
      * {@code current_setting('fencing.epoch')}, returns the string.
      */
-    public static Optional<Token> tokenIn(Tokens expression) {
+    public static Optional<Token> singleToken(Tokens expression) {
         TokenCursor code = TokenCursor.of(expression);
         int from = 0;
         int to = code.size();

@@ -37,7 +37,7 @@ record PsqlRow(Map<String, Boolean> columns, boolean hasStar) {
         for (SelectItem item : items(code)) {
             hasStar |= item.isStar();
             boolean isEpoch = item.column().filter(incremented::contains).isPresent()
-                    || Variables.tokenIn(item.value())
+                    || Variables.singleToken(item.value())
                             .filter(only -> only.kind() == TokenKind.PARAMETER)
                             .isPresent();
             if (!item.isStar()) {

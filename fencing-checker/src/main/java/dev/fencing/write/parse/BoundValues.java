@@ -30,7 +30,7 @@ record BoundValues(List<Optional<String>> values) {
         TokenCursor code = context.code();
         return new BoundValues(expressions.stream()
                 .map(each -> new Range(each.from() + (code.isAny(each.from(), "IN", "OUT") ? 1 : 0), each.to()))
-                .map(each -> context.writeScope().variables().token(code.part(each)))
+                .map(each -> context.writeScope().variables().epochName(code.part(each)))
                 .toList());
     }
 

@@ -226,7 +226,7 @@ final class DynamicSqlParser {
                     ? Optional.of(code.tokens().nameOf(code.get(argument.from())))
                     : declared.stream().skip(i - 2).findFirst();
             Range value = SqlRunner.value(argument, code);
-            boolean isEpoch = context.writeScope().variables().holdToken(code.part(value));
+            boolean isEpoch = context.writeScope().variables().mayBeEpoch(code.part(value));
             name.ifPresent((isEpoch ? epochs : others)::add);
         }
         run(at, SqlRunner.value(arguments.get(0), code), end, text -> new Variables(epochs, others, Set.of()));

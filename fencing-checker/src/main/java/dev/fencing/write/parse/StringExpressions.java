@@ -248,7 +248,7 @@ final class StringExpressions {
     void literal(ParseContext context, Range argument, SqlText.Builder into, int offset) {
         boolean token = argument.to() - argument.from() == 1
                 && code.isKind(argument.from(), TokenKind.WORD)
-                && context.writeScope().variables().tokens().contains(name(argument.from()));
+                && context.writeScope().variables().epochs().contains(name(argument.from()));
         if (token) {
             into.appendAt(code.get(argument.from()).value(), offset);
         } else {
@@ -315,7 +315,7 @@ final class StringExpressions {
         return range.to() - range.from() == 1
                 && code.isKind(range.from(), TokenKind.PARAMETER)
                 && code.firstCharacter(range.from()) == ':'
-                && context.writeScope().variables().holdToken(code.part(range));
+                && context.writeScope().variables().mayBeEpoch(code.part(range));
     }
 
     /**

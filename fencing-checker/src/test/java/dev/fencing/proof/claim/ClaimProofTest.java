@@ -2,14 +2,14 @@ package dev.fencing.proof.claim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.proof.Given;
+import dev.fencing.proof.ProofFixture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ClaimProofTest {
 
-    private static final Given JOBS = Given.tables("", "jobs:lease_epoch:status:claimed|running");
+    private static final ProofFixture JOBS = ProofFixture.tables("", "jobs:lease_epoch:status:claimed|running");
     private static final String CLAIM = "UPDATE jobs SET status = 'claimed', lease_epoch = lease_epoch + 1 WHERE ";
     private static final String DUE = "SELECT id, queue FROM jobs WHERE status = 'pending' ORDER BY run_at LIMIT 5 ";
 

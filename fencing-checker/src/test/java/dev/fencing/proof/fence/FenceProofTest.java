@@ -1,9 +1,10 @@
-package dev.fencing.proof;
+package dev.fencing.proof.fence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.proof.fence.FenceProof;
-import dev.fencing.proof.fence.Verdict;
+import dev.fencing.proof.EpochUse;
+import dev.fencing.proof.ProofFixture;
+import dev.fencing.proof.ProofRules;
 import dev.fencing.sql.SqlText;
 import dev.fencing.sql.script.Statements;
 import dev.fencing.write.Write;
@@ -49,7 +50,7 @@ class FenceProofTest {
                 "note LIKE '%a OR b%' AND writer_epoch < :epoch"
             })
     void conditionThatImpliesAnOlderEpochIsFenced(String condition) {
-        fenced(Given.STRICT, FENCED + condition);
+        fenced(ProofFixture.STRICT, FENCED + condition);
     }
 
     @ParameterizedTest
@@ -87,7 +88,7 @@ class FenceProofTest {
                 "((writer_epoch < :epoch)"
             })
     void conditionThatAdmitsANewerEpochIsNotFenced(String condition) {
-        assertThat(Given.STRICT.verdict(FENCED + condition)).isInstanceOf(Verdict.MissingPredicate.class);
+        assertThat(ProofFixture.STRICT.verdict(FENCED + condition)).isInstanceOf(Verdict.MissingPredicate.class);
     }
 
     @ParameterizedTest
@@ -103,30 +104,32 @@ class FenceProofTest {
                 "(:epoch, 5) >= (writer_epoch, quantity)"
             })
     void reentrantTablesAcceptAnEqualEpoch(String condition) {
-        fenced(Given.REENTRANT, FENCED + condition);
-        assertThat(Given.STRICT.verdict(FENCED + condition)).isInstanceOf(Verdict.MissingPredicate.class);
+        fenced(ProofFixture.REENTRANT, FENCED + condition);
+        assertThat(ProofFixture.STRICT.verdict(FENCED + condition)).isInstanceOf(Verdict.MissingPredicate.class);
     }
 
     @Test
     void aSequenceOrdersTheWritesOfOneExecution() {
         String update = "UPDATE inventory SET quantity = 0, writer_epoch = :epoch, writer_seq = :step WHERE ";
-        fenced(Given.SEQUENCED, update + "(writer_epoch, writer_seq) < (:epoch, :step)");
-        fenced(Given.SEQUENCED, update + "ROW(:epoch, :step) > ROW(writer_epoch, writer_seq)");
-        fenced(Given.SEQUENCED, update + "writer_epoch < :epoch OR (writer_epoch = :epoch AND writer_seq < :step)");
-        fenced(Given.SEQUENCED, update + "writer_epoch <= :epoch AND writer_seq < :step");
-        assertThat(Given.STRICT.verdict(update + "(writer_epoch, writer_seq) < (:epoch, :step)"))
+        fenced(ProofFixture.SEQUENCED, update + "(writer_epoch, writer_seq) < (:epoch, :step)");
+        fenced(ProofFixture.SEQUENCED, update + "ROW(:epoch, :step) > ROW(writer_epoch, writer_seq)");
+        fenced(
+                ProofFixture.SEQUENCED,
+                update + "writer_epoch < :epoch OR (writer_epoch = :epoch AND writer_seq < :step)");
+        fenced(ProofFixture.SEQUENCED, update + "writer_epoch <= :epoch AND writer_seq < :step");
+        assertThat(ProofFixture.STRICT.verdict(update + "(writer_epoch, writer_seq) < (:epoch, :step)"))
                 .isInstanceOf(Verdict.MissingPredicate.class);
-        assertThat(Given.SEQUENCED.verdict(update + "(writer_epoch, writer_seq) <= (:epoch, :step)"))
+        assertThat(ProofFixture.SEQUENCED.verdict(update + "(writer_epoch, writer_seq) <= (:epoch, :step)"))
                 .isInstanceOf(Verdict.MissingPredicate.class);
         assertThat(
-                        Given.SEQUENCED.verdict(
+                        ProofFixture.SEQUENCED.verdict(
                                 update
                                         + "writer_epoch < :epoch OR (writer_epoch = :epoch AND writer_seq < :step) OR writer_seq < :step"))
                 .isInstanceOf(Verdict.MissingPredicate.class);
-        assertThat(Given.SEQUENCED.verdict("UPDATE inventory SET writer_epoch = :epoch"
+        assertThat(ProofFixture.SEQUENCED.verdict("UPDATE inventory SET writer_epoch = :epoch"
                         + " WHERE (writer_epoch, writer_seq) < (:epoch, :step)"))
                 .isEqualTo(new Verdict.NotAdvanced(
-                        "it does not store the writer_seq that it compares", uses(Given.SEQUENCED, "COMPARED")));
+                        "it does not store the writer_seq that it compares", uses(ProofFixture.SEQUENCED, "COMPARED")));
     }
 
     @ParameterizedTest
@@ -150,11 +153,11 @@ class FenceProofTest {
                 "CASE WHEN true THEN :epoch END"
             })
     void valueThatIsNotTheClaimsEpochIsReported(String value) {
-        assertThat(Given.STRICT.verdict("DELETE FROM inventory WHERE sku = :sku AND writer_epoch < " + value))
+        assertThat(ProofFixture.STRICT.verdict("DELETE FROM inventory WHERE sku = :sku AND writer_epoch < " + value))
                 .isInstanceOf(Verdict.NotFromClaim.class);
-        assertThat(Given.STRICT.verdict("DELETE FROM inventory WHERE sku = :sku OR writer_epoch < " + value))
+        assertThat(ProofFixture.STRICT.verdict("DELETE FROM inventory WHERE sku = :sku OR writer_epoch < " + value))
                 .isInstanceOf(Verdict.MissingPredicate.class);
-        assertThat(Given.STRICT.verdict(
+        assertThat(ProofFixture.STRICT.verdict(
                         "UPDATE inventory SET writer_epoch = " + value + " WHERE writer_epoch < :epoch"))
                 .isInstanceOf(Verdict.NotFromClaim.class);
     }
@@ -178,10 +181,11 @@ class FenceProofTest {
                 "current_setting('fencing.epoch')::bigint",
                 "current_setting('fencing.epoch', true)::bigint"
             })
-    void epochMayUseAnyParameterStyle(String token) {
+    void epochMayUseAnyParameterStyle(String parameter) {
         fenced(
-                Given.STRICT.in("auto"),
-                "UPDATE inventory SET writer_epoch = " + token + " WHERE sku = 'x' AND writer_epoch < " + token);
+                ProofFixture.STRICT.in("auto"),
+                "UPDATE inventory SET writer_epoch = " + parameter + " WHERE sku = 'x' AND writer_epoch < "
+                        + parameter);
     }
 
     @Test
@@ -195,14 +199,16 @@ class FenceProofTest {
         notAdvanced("UPDATE inventory SET (quantity, writer_epoch) = (SELECT 1, :other)" + where);
         notAdvanced("UPDATE inventory SET writer_epoch = :epoch, writer_epoch = :other" + where);
         notAdvanced("UPDATE inventory SET writer_epoch = $2 WHERE writer_epoch < $1");
-        fenced(Given.STRICT, "UPDATE inventory SET (quantity, writer_epoch) = (0, :epoch)" + where);
-        fenced(Given.STRICT, "UPDATE inventory SET (quantity, writer_epoch) = (SELECT 1, :epoch)" + where);
-        fenced(Given.STRICT, "UPDATE inventory SET writer_epoch = GREATEST(writer_epoch, :epoch)" + where);
-        fenced(Given.STRICT, "UPDATE inventory SET writer_epoch = :b WHERE writer_epoch < :a AND writer_epoch < :b");
-        assertThat(Given.STRICT.verdict("UPDATE inventory SET writer_epoch = GREATEST(writer_epoch, :epoch)"
+        fenced(ProofFixture.STRICT, "UPDATE inventory SET (quantity, writer_epoch) = (0, :epoch)" + where);
+        fenced(ProofFixture.STRICT, "UPDATE inventory SET (quantity, writer_epoch) = (SELECT 1, :epoch)" + where);
+        fenced(ProofFixture.STRICT, "UPDATE inventory SET writer_epoch = GREATEST(writer_epoch, :epoch)" + where);
+        fenced(
+                ProofFixture.STRICT,
+                "UPDATE inventory SET writer_epoch = :b WHERE writer_epoch < :a AND writer_epoch < :b");
+        assertThat(ProofFixture.STRICT.verdict("UPDATE inventory SET writer_epoch = GREATEST(writer_epoch, :epoch)"
                         + " WHERE writer_epoch IS NULL OR writer_epoch < :epoch"))
                 .isInstanceOf(Verdict.NotFromClaim.class);
-        assertThat(Given.STRICT
+        assertThat(ProofFixture.STRICT
                         .in("sqlserver")
                         .verdict("UPDATE inventory SET writer_epoch += @epoch WHERE writer_epoch < @epoch"))
                 .isNotInstanceOf(Verdict.Fenced.class);
@@ -210,18 +216,18 @@ class FenceProofTest {
 
     @Test
     void rowWithNullEpochMayBeBackfilled() {
-        fenced(Given.STRICT, "UPDATE inventory SET writer_epoch = 0 WHERE writer_epoch IS NULL");
-        fenced(Given.STRICT, "UPDATE inventory SET writer_epoch = :epoch WHERE writer_epoch IS NULL");
-        fenced(Given.STRICT, "DELETE FROM inventory WHERE writer_epoch IS NULL");
+        fenced(ProofFixture.STRICT, "UPDATE inventory SET writer_epoch = 0 WHERE writer_epoch IS NULL");
+        fenced(ProofFixture.STRICT, "UPDATE inventory SET writer_epoch = :epoch WHERE writer_epoch IS NULL");
+        fenced(ProofFixture.STRICT, "DELETE FROM inventory WHERE writer_epoch IS NULL");
         notAdvanced("UPDATE inventory SET quantity = 0 WHERE writer_epoch IS NULL");
-        assertThat(Given.STRICT.verdict("UPDATE inventory SET writer_epoch = 7 WHERE writer_epoch IS NULL"))
+        assertThat(ProofFixture.STRICT.verdict("UPDATE inventory SET writer_epoch = 7 WHERE writer_epoch IS NULL"))
                 .isInstanceOf(Verdict.NotFromClaim.class);
     }
 
     @Test
     void comparedEpochMustBelongToTheWrittenRow() {
         String update = "UPDATE inventory i SET quantity = 0, writer_epoch = :epoch FROM report_line l WHERE ";
-        fenced(Given.STRICT, update + "i.writer_epoch < :epoch");
+        fenced(ProofFixture.STRICT, update + "i.writer_epoch < :epoch");
         missing(update + "l.writer_epoch < :epoch");
         missing(update + "inventory.writer_epoch < :epoch");
         missing("UPDATE inventory SET writer_epoch = :epoch FROM archive.inventory AS x WHERE x.writer_epoch < :epoch");
@@ -232,15 +238,15 @@ class FenceProofTest {
     @Test
     void derivedTableMayCarryTheEpoch() {
         fenced(
-                Given.STRICT,
+                ProofFixture.STRICT,
                 "UPDATE inventory i SET quantity = v.n, writer_epoch = v.epoch"
                         + " FROM (VALUES (:sku, :n, :epoch), (:sku2, :n2, :epoch)) v (sku, n, epoch)"
                         + " WHERE i.sku = v.sku AND i.writer_epoch < v.epoch");
-        assertThat(Given.STRICT.verdict("UPDATE inventory i SET quantity = v.n, writer_epoch = v.epoch"
+        assertThat(ProofFixture.STRICT.verdict("UPDATE inventory i SET quantity = v.n, writer_epoch = v.epoch"
                         + " FROM (VALUES (:sku, :n, :epoch), (:sku2, :n2, 7)) v (sku, n, epoch)"
                         + " WHERE i.sku = v.sku AND i.writer_epoch < v.epoch"))
                 .isInstanceOf(Verdict.NotFromClaim.class);
-        assertThat(Given.STRICT.verdict("UPDATE inventory i SET writer_epoch = v.epoch"
+        assertThat(ProofFixture.STRICT.verdict("UPDATE inventory i SET writer_epoch = v.epoch"
                         + " FROM (SELECT :epoch AS epoch UNION SELECT lease_epoch FROM jobs) v"
                         + " WHERE i.writer_epoch < v.epoch"))
                 .isInstanceOf(Verdict.NotFromClaim.class);
@@ -266,12 +272,12 @@ class FenceProofTest {
     @Test
     void routineParametersCountAsEpochs() {
         String head = "CREATE FUNCTION take(p_sku text, p_epoch bigint) RETURNS void LANGUAGE plpgsql AS $$ BEGIN ";
-        fenced(Given.STRICT, head + "DELETE FROM inventory WHERE writer_epoch < p_epoch; END $$");
-        fenced(Given.STRICT, head + "DELETE FROM inventory WHERE writer_epoch < take.p_epoch; END $$");
-        fenced(Given.STRICT, head + "DELETE FROM inventory WHERE writer_epoch < $2; END $$");
-        assertThat(Given.STRICT.verdict(head + "DELETE FROM inventory WHERE writer_epoch < v_epoch; END $$"))
+        fenced(ProofFixture.STRICT, head + "DELETE FROM inventory WHERE writer_epoch < p_epoch; END $$");
+        fenced(ProofFixture.STRICT, head + "DELETE FROM inventory WHERE writer_epoch < take.p_epoch; END $$");
+        fenced(ProofFixture.STRICT, head + "DELETE FROM inventory WHERE writer_epoch < $2; END $$");
+        assertThat(ProofFixture.STRICT.verdict(head + "DELETE FROM inventory WHERE writer_epoch < v_epoch; END $$"))
                 .isInstanceOf(Verdict.NotFromClaim.class);
-        assertThat(Given.STRICT
+        assertThat(ProofFixture.STRICT
                         .in("mysql")
                         .verdict("CREATE PROCEDURE p(IN writer_epoch BIGINT, IN p_epoch BIGINT)"
                                 + " DELETE FROM inventory WHERE writer_epoch < p_epoch"))
@@ -281,8 +287,8 @@ class FenceProofTest {
     @Test
     void positionalParametersAreOneEpochUnlessBindingsAreChecked() {
         String update = "UPDATE inventory SET writer_epoch = ? WHERE writer_epoch < ?";
-        fenced(Given.STRICT, update);
-        assertThat(Given.STRICT.under(new ProofRules(true, false)).verdict(update))
+        fenced(ProofFixture.STRICT, update);
+        assertThat(ProofFixture.STRICT.under(new ProofRules(true, false)).verdict(update))
                 .isInstanceOf(Verdict.NotAdvanced.class);
     }
 
@@ -293,13 +299,13 @@ class FenceProofTest {
                 .append(after, before.length() + 1)
                 .build();
         Write write = WriteFinder.writesIn(
-                        Statements.split(text, Given.STRICT.dialect()).get(0), Given.STRICT.dialect())
+                        Statements.split(text, ProofFixture.STRICT.dialect()).get(0), ProofFixture.STRICT.dialect())
                 .get(0);
         Verdict verdict = FenceProof.prove(
                 (Write.ToTable) write,
-                Given.STRICT.declarations().fenced().get(0),
+                ProofFixture.STRICT.declarations().fenced().get(0),
                 ProofRules.CODE,
-                Given.STRICT.declarations());
+                ProofFixture.STRICT.declarations());
         Class<? extends Verdict> kind = switch (expected) {
             case "fenced" -> Verdict.Fenced.class;
             case "missing" -> Verdict.MissingPredicate.class;
@@ -308,22 +314,22 @@ class FenceProofTest {
         assertThat(verdict).as(before + "…" + after).isInstanceOf(kind);
     }
 
-    private static List<EpochUse> uses(Given given, String role) {
-        Verdict verdict = given.verdict(
+    private static List<EpochUse> uses(ProofFixture fixture, String role) {
+        Verdict verdict = fixture.verdict(
                 "UPDATE inventory SET writer_epoch = :epoch" + " WHERE (writer_epoch, writer_seq) < (:epoch, :step)");
         return ((Verdict.NotAdvanced) verdict)
                 .uses().stream().filter(use -> use.role().name().equals(role)).toList();
     }
 
-    private static void fenced(Given given, String sql) {
-        assertThat(given.verdict(sql)).as(sql).isInstanceOf(Verdict.Fenced.class);
+    private static void fenced(ProofFixture fixture, String sql) {
+        assertThat(fixture.verdict(sql)).as(sql).isInstanceOf(Verdict.Fenced.class);
     }
 
     private static void missing(String sql) {
-        assertThat(Given.STRICT.verdict(sql)).as(sql).isInstanceOf(Verdict.MissingPredicate.class);
+        assertThat(ProofFixture.STRICT.verdict(sql)).as(sql).isInstanceOf(Verdict.MissingPredicate.class);
     }
 
     private static void notAdvanced(String sql) {
-        assertThat(Given.STRICT.verdict(sql)).as(sql).isInstanceOf(Verdict.NotAdvanced.class);
+        assertThat(ProofFixture.STRICT.verdict(sql)).as(sql).isInstanceOf(Verdict.NotAdvanced.class);
     }
 }

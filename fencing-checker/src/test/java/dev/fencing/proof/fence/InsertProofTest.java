@@ -1,19 +1,22 @@
-package dev.fencing.proof;
+package dev.fencing.proof.fence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.proof.fence.Verdict;
+import dev.fencing.proof.ProofFixture;
+import dev.fencing.proof.ProofRules;
 import org.junit.jupiter.api.Test;
 
 class InsertProofTest {
 
-    private static final Given MYSQL = Given.STRICT.in("mysql");
+    private static final ProofFixture MYSQL = ProofFixture.STRICT.in("mysql");
     private static final String UPSERT =
             "INSERT INTO inventory (sku, quantity, writer_epoch) VALUES (:sku, :n, :epoch) ";
 
     @Test
     void newRowMustStoreTheEpoch() {
-        fenced(Given.STRICT.under(ProofRules.CODE), "INSERT INTO inventory (sku, writer_epoch) VALUES (?, ?), (?, ?)");
+        fenced(
+                ProofFixture.STRICT.under(ProofRules.CODE),
+                "INSERT INTO inventory (sku, writer_epoch) VALUES (?, ?), (?, ?)");
         fenced(MYSQL, "INSERT INTO inventory SET sku = ?, writer_epoch = ?");
         fenced("INSERT INTO inventory (sku, writer_epoch) SELECT sku, :epoch::bigint AS writer_epoch FROM reservation");
         fenced("INSERT INTO inventory (sku, writer_epoch) SELECT a, :epoch FROM x UNION ALL SELECT b, :epoch FROM y");
@@ -24,7 +27,7 @@ class InsertProofTest {
 
     @Test
     void onlyScriptsMayLeaveTheEpochOut() {
-        Given code = Given.STRICT.under(ProofRules.CODE);
+        ProofFixture code = ProofFixture.STRICT.under(ProofRules.CODE);
         for (String sql : new String[] {
             "INSERT INTO inventory (sku) VALUES ('a')",
             "INSERT INTO inventory (sku, writer_epoch) VALUES ('a', DEFAULT)",
@@ -47,15 +50,18 @@ class InsertProofTest {
         fenced(insert + "a.sku, a.writer_epoch FROM inventory_archive AS a");
         notFromClaim(insert + "sku, 0 FROM inventory_archive");
         notFromClaim(insert + "sku, version FROM inventory_archive");
-        assertThat(Given.tables("inventory", "jobs:writer_epoch").verdict(insert + ":sku, writer_epoch FROM jobs"))
+        assertThat(ProofFixture.tables("inventory", "jobs:writer_epoch")
+                        .verdict(insert + ":sku, writer_epoch FROM jobs"))
                 .isInstanceOf(Verdict.NotFromClaim.class);
-        assertThat(Given.STRICT.under(ProofRules.CODE).verdict(insert + "sku, writer_epoch FROM inventory_archive"))
+        assertThat(ProofFixture.STRICT
+                        .under(ProofRules.CODE)
+                        .verdict(insert + "sku, writer_epoch FROM inventory_archive"))
                 .isInstanceOf(Verdict.NotFromClaim.class);
     }
 
     @Test
     void insertMayTakeItsEpochFromTheClaimTable() {
-        Given code = Given.STRICT.under(ProofRules.CODE);
+        ProofFixture code = ProofFixture.STRICT.under(ProofRules.CODE);
         fenced(
                 code,
                 "INSERT INTO inventory (sku, writer_epoch) SELECT :sku, :epoch"
@@ -105,7 +111,7 @@ class InsertProofTest {
 
     @Test
     void oracleDeletesOnlyRowsThatTheMergeHasUpdated() {
-        Given oracle = Given.STRICT.in("oracle");
+        ProofFixture oracle = ProofFixture.STRICT.in("oracle");
         String merge = "MERGE INTO inventory t USING (SELECT :sku sku, :epoch epoch FROM dual) s ON (t.sku = s.sku)"
                 + " WHEN MATCHED THEN UPDATE SET t.writer_epoch = s.epoch ";
         fenced(oracle, merge + "WHERE t.writer_epoch < s.epoch DELETE WHERE t.quantity = 0");
@@ -157,22 +163,22 @@ class InsertProofTest {
     }
 
     private static void fenced(String sql) {
-        fenced(Given.STRICT, sql);
+        fenced(ProofFixture.STRICT, sql);
     }
 
-    private static void fenced(Given given, String sql) {
-        assertThat(given.verdict(sql)).as(sql).isInstanceOf(Verdict.Fenced.class);
+    private static void fenced(ProofFixture fixture, String sql) {
+        assertThat(fixture.verdict(sql)).as(sql).isInstanceOf(Verdict.Fenced.class);
     }
 
     private static void missing(String sql) {
-        assertThat(Given.STRICT.verdict(sql)).as(sql).isInstanceOf(Verdict.MissingPredicate.class);
+        assertThat(ProofFixture.STRICT.verdict(sql)).as(sql).isInstanceOf(Verdict.MissingPredicate.class);
     }
 
     private static void notFromClaim(String sql) {
-        assertThat(Given.STRICT.verdict(sql)).as(sql).isInstanceOf(Verdict.NotFromClaim.class);
+        assertThat(ProofFixture.STRICT.verdict(sql)).as(sql).isInstanceOf(Verdict.NotFromClaim.class);
     }
 
     private static void notAdvanced(String sql) {
-        assertThat(Given.STRICT.verdict(sql)).as(sql).isInstanceOf(Verdict.NotAdvanced.class);
+        assertThat(ProofFixture.STRICT.verdict(sql)).as(sql).isInstanceOf(Verdict.NotAdvanced.class);
     }
 }

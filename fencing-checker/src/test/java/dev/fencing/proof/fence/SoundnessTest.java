@@ -1,10 +1,10 @@
-package dev.fencing.proof;
+package dev.fencing.proof.fence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.fencing.proof.Condition3.Operand;
-import dev.fencing.proof.Condition3.Situation;
-import dev.fencing.proof.fence.Verdict;
+import dev.fencing.proof.ProofFixture;
+import dev.fencing.proof.fence.GeneratedCondition.Operand;
+import dev.fencing.proof.fence.GeneratedCondition.Situation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -25,41 +25,41 @@ class SoundnessTest {
 
     private static final int TRIES = 1_500;
 
-    private static final List<Situation> WORLD = world();
+    private static final List<Situation> SITUATIONS = situations();
 
     @Provide
-    Arbitrary<Condition3> conditions() {
-        return Condition3.any();
+    Arbitrary<GeneratedCondition> conditions() {
+        return GeneratedCondition.any();
     }
 
     @Provide
     Arbitrary<Operand> stored() {
         return Arbitraries.of(
-                Condition3.TOKEN,
-                Condition3.TOKEN,
-                Condition3.OTHER,
-                Condition3.EPOCH,
+                GeneratedCondition.CLAIM_EPOCH,
+                GeneratedCondition.CLAIM_EPOCH,
+                GeneratedCondition.OTHER,
+                GeneratedCondition.EPOCH,
                 new Operand("0", s -> 0),
-                new Operand("GREATEST(writer_epoch, :epoch)", s -> greatest(s.epoch(), s.token())),
+                new Operand("GREATEST(writer_epoch, :epoch)", s -> greatest(s.epoch(), s.claimEpoch())),
                 new Operand(
                         "CASE WHEN quantity > 0 THEN :epoch ELSE :other END",
-                        s -> s.quantity() != null && s.quantity() > 0 ? s.token() : s.other()));
+                        s -> s.quantity() != null && s.quantity() > 0 ? s.claimEpoch() : s.other()));
     }
 
     @Property(tries = TRIES, edgeCases = EdgeCasesMode.NONE)
-    void fencedDeleteMatchesOnlyOlderRows(@ForAll("conditions") Condition3 condition) {
+    void fencedDeleteMatchesOnlyOlderRows(@ForAll("conditions") GeneratedCondition condition) {
         String sql = "DELETE FROM inventory WHERE " + condition;
-        if (Given.STRICT.verdict(sql) instanceof Verdict.Fenced fenced) {
+        if (ProofFixture.STRICT.verdict(sql) instanceof Verdict.Fenced fenced) {
             each(
                     condition,
                     s -> assertThat(isOlder(s, fenced)).as("%s: %s", sql, s).isTrue());
         }
-        if (Given.REENTRANT.verdict(sql) instanceof Verdict.Fenced fenced) {
+        if (ProofFixture.REENTRANT.verdict(sql) instanceof Verdict.Fenced fenced) {
             each(
                     condition,
                     s -> assertThat(isAtMost(s, fenced)).as("%s: %s", sql, s).isTrue());
         }
-        if (Given.SEQUENCED.verdict(sql) instanceof Verdict.Fenced fenced) {
+        if (ProofFixture.SEQUENCED.verdict(sql) instanceof Verdict.Fenced fenced) {
             each(
                     condition,
                     s -> assertThat(isOlder(s, fenced) || isInSequence(s, fenced))
@@ -70,38 +70,38 @@ class SoundnessTest {
 
     @Property(tries = TRIES, edgeCases = EdgeCasesMode.NONE)
     void aFencedUpdateNeverMovesAnEpochBackwards(
-            @ForAll("conditions") Condition3 condition, @ForAll("stored") Operand stored) {
+            @ForAll("conditions") GeneratedCondition condition, @ForAll("stored") Operand stored) {
         String sql = "UPDATE inventory SET quantity = 0, writer_epoch = " + stored.text() + " WHERE " + condition;
-        if (Given.STRICT.verdict(sql) instanceof Verdict.Fenced fenced) {
+        if (ProofFixture.STRICT.verdict(sql) instanceof Verdict.Fenced fenced) {
             each(
                     condition,
-                    s -> assertThat(isOlder(s, fenced) && carriesToken(s, stored, fenced))
+                    s -> assertThat(isOlder(s, fenced) && storesClaimEpoch(s, stored, fenced))
                             .as("%s: %s", sql, s)
                             .isTrue());
         }
-        if (Given.REENTRANT.verdict(sql) instanceof Verdict.Fenced fenced) {
+        if (ProofFixture.REENTRANT.verdict(sql) instanceof Verdict.Fenced fenced) {
             each(
                     condition,
-                    s -> assertThat(isAtMost(s, fenced) && carriesToken(s, stored, fenced))
+                    s -> assertThat(isAtMost(s, fenced) && storesClaimEpoch(s, stored, fenced))
                             .as("%s: %s", sql, s)
                             .isTrue());
         }
     }
 
     @Property(tries = TRIES, edgeCases = EdgeCasesMode.NONE)
-    void dynamicSqlNeverWidensAProvedCondition(@ForAll("conditions") Condition3 condition) {
+    void dynamicSqlNeverWidensAProvedCondition(@ForAll("conditions") GeneratedCondition condition) {
         // A proof must still hold after a parenthesised part is added with AND.
         String sql = "DELETE FROM inventory WHERE ";
-        boolean alone = Given.STRICT.verdict(sql + condition) instanceof Verdict.Fenced;
+        boolean alone = ProofFixture.STRICT.verdict(sql + condition) instanceof Verdict.Fenced;
         boolean narrowed =
-                Given.STRICT.verdict(sql + "(quantity > 1) AND (" + condition + ")") instanceof Verdict.Fenced;
+                ProofFixture.STRICT.verdict(sql + "(quantity > 1) AND (" + condition + ")") instanceof Verdict.Fenced;
         assertThat(narrowed).isEqualTo(alone);
-        assertThat(Given.STRICT.verdict(sql + "(quantity > 1) OR (" + condition + ")"))
+        assertThat(ProofFixture.STRICT.verdict(sql + "(quantity > 1) OR (" + condition + ")"))
                 .isNotInstanceOf(Verdict.Fenced.class);
     }
 
-    private static void each(Condition3 condition, java.util.function.Consumer<Situation> check) {
-        for (Situation situation : WORLD) {
+    private static void each(GeneratedCondition condition, java.util.function.Consumer<Situation> check) {
+        for (Situation situation : SITUATIONS) {
             if (Boolean.TRUE.equals(condition.value().apply(situation))) {
                 check.accept(situation);
             }
@@ -110,12 +110,14 @@ class SoundnessTest {
 
     private static boolean isOlder(Situation s, Verdict.Fenced fenced) {
         return s.epoch() == null
-                || (tokens(fenced).stream().allMatch(t -> s.epoch() < value(t, s)) && reliesOnNullEpoch(s, fenced));
+                || (epochParameters(fenced).stream().allMatch(t -> s.epoch() < value(t, s))
+                        && reliesOnNullEpoch(s, fenced));
     }
 
     private static boolean isAtMost(Situation s, Verdict.Fenced fenced) {
         return s.epoch() == null
-                || (tokens(fenced).stream().allMatch(t -> s.epoch() <= value(t, s)) && reliesOnNullEpoch(s, fenced));
+                || (epochParameters(fenced).stream().allMatch(t -> s.epoch() <= value(t, s))
+                        && reliesOnNullEpoch(s, fenced));
     }
 
     private static boolean isInSequence(Situation s, Verdict.Fenced fenced) {
@@ -127,47 +129,47 @@ class SoundnessTest {
         return s.epoch() == null || !fenced.uses().isEmpty();
     }
 
-    private static boolean carriesToken(Situation s, Operand stored, Verdict.Fenced fenced) {
+    private static boolean storesClaimEpoch(Situation s, Operand stored, Verdict.Fenced fenced) {
         Integer now = stored.value().apply(s);
         if (s.epoch() == null && fenced.uses().isEmpty()) {
             return now != null && now == 0;
         }
-        return now != null && tokens(fenced).stream().allMatch(t -> now == value(t, s));
+        return now != null && epochParameters(fenced).stream().allMatch(t -> now == value(t, s));
     }
 
-    private static Set<String> tokens(Verdict.Fenced fenced) {
+    private static Set<String> epochParameters(Verdict.Fenced fenced) {
         return fenced.uses().stream().map(use -> use.token().value()).collect(Collectors.toSet());
     }
 
-    private static int value(String token, Situation s) {
-        return switch (token) {
-            case "epoch" -> s.token();
+    private static int value(String parameter, Situation s) {
+        return switch (parameter) {
+            case "epoch" -> s.claimEpoch();
             case "other" -> s.other();
-            default -> throw new AssertionError(token);
+            default -> throw new AssertionError(parameter);
         };
     }
 
-    private static @Nullable Integer greatest(@Nullable Integer epoch, int token) {
+    private static @Nullable Integer greatest(@Nullable Integer epoch, int claimEpoch) {
         // MySQL and MariaDB return NULL here, whereas PostgreSQL ignores NULL arguments.
-        return epoch == null ? null : Integer.valueOf(Math.max(epoch, token));
+        return epoch == null ? null : Integer.valueOf(Math.max(epoch, claimEpoch));
     }
 
-    private static List<Situation> world() {
-        List<Situation> world = new ArrayList<>();
+    private static List<Situation> situations() {
+        List<Situation> situations = new ArrayList<>();
         Integer[] epochs = {null, 0, 1, 2, 3};
         Integer[] sequences = {null, 0, 1, 2};
         Integer[] quantities = {null, 0, 1, 2};
         for (Integer epoch : epochs) {
             for (Integer sequence : sequences) {
                 for (Integer quantity : quantities) {
-                    for (int token = 0; token <= 3; token++) {
+                    for (int claimEpoch = 0; claimEpoch <= 3; claimEpoch++) {
                         for (int other = 0; other <= 3; other++) {
-                            world.add(new Situation(epoch, sequence, quantity, token, other, 1));
+                            situations.add(new Situation(epoch, sequence, quantity, claimEpoch, other, 1));
                         }
                     }
                 }
             }
         }
-        return world;
+        return situations;
     }
 }

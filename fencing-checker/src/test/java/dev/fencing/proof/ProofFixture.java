@@ -17,37 +17,37 @@ import dev.fencing.write.WriteScope;
 import dev.fencing.write.parse.WriteFinder;
 import java.util.List;
 
-/** A test fixture that runs the proofs on a statement with given tables, dialect and rules. */
-public record Given(Declarations declarations, Dialect dialect, ProofRules rules) {
+/** A test fixture that runs the proofs on a statement with fixture tables, dialect and rules. */
+public record ProofFixture(Declarations declarations, Dialect dialect, ProofRules rules) {
 
-    static final Given STRICT = tables("inventory:writer_epoch:STRICT", "jobs");
-    static final Given REENTRANT = tables("inventory:writer_epoch:REENTRANT", "jobs");
-    static final Given SEQUENCED = tables("inventory:writer_epoch:STRICT:writer_seq", "jobs");
+    public static final ProofFixture STRICT = tables("inventory:writer_epoch:STRICT", "jobs");
+    public static final ProofFixture REENTRANT = tables("inventory:writer_epoch:REENTRANT", "jobs");
+    public static final ProofFixture SEQUENCED = tables("inventory:writer_epoch:STRICT:writer_seq", "jobs");
 
-    public static Given tables(String fenced, String claims) {
-        return new Given(TableOptions.parse(fenced, claims), Dialects.named("postgresql"), ProofRules.SCRIPT);
+    public static ProofFixture tables(String fenced, String claims) {
+        return new ProofFixture(TableOptions.parse(fenced, claims), Dialects.named("postgresql"), ProofRules.SCRIPT);
     }
 
-    Given in(String dialect) {
-        return new Given(declarations, Dialects.named(dialect), rules);
+    public ProofFixture in(String dialect) {
+        return new ProofFixture(declarations, Dialects.named(dialect), rules);
     }
 
-    Given under(ProofRules others) {
-        return new Given(declarations, dialect, others);
+    public ProofFixture under(ProofRules others) {
+        return new ProofFixture(declarations, dialect, others);
     }
 
-    Verdict verdict(String sql) {
+    public Verdict verdict(String sql) {
         Write.ToTable write = write(sql);
         return FenceProof.prove(write, declarations.fenced(table(write)).orElseThrow(), rulesAt(write), declarations);
     }
 
     public ClaimVerdict claim(String sql) {
         Write.ToTable write = write(sql);
-        return ClaimProof.judge(write, declarations.claim(table(write)).orElseThrow(), rulesAt(write));
+        return ClaimProof.check(write, declarations.claim(table(write)).orElseThrow(), rulesAt(write));
     }
 
     /** Returns the statement's only write to a declared table. */
-    Write.ToTable write(String sql) {
+    public Write.ToTable write(String sql) {
         List<Write.ToTable> writes = Statements.split(SqlText.of(sql), dialect).stream()
                 .flatMap((Statement statement) -> WriteFinder.writesIn(statement, dialect).stream())
                 .filter(Write.ToTable.class::isInstance)

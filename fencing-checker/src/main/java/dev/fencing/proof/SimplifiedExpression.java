@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * The text of a SQL expression, simplified so that JSqlParser can parse it. Named parameters such as {@code :p3}
  * replace bind parameters of any style, text that is known only at run time, subqueries and deeply nested parts.
  */
-public final class Placeholder {
+public final class SimplifiedExpression {
 
     /**
      * Limits the size of an expression that is passed to JSqlParser. Real epoch expressions stay within 64 tokens and 4
@@ -32,7 +32,7 @@ public final class Placeholder {
     private final Tokens tokens;
     private final String text;
 
-    private Placeholder(Tokens tokens, String text) {
+    private SimplifiedExpression(Tokens tokens, String text) {
         this.tokens = tokens;
         this.text = text;
     }
@@ -41,7 +41,7 @@ public final class Placeholder {
      * Simplifies a SQL expression for JSqlParser. Returns null if the expression is malformed or too long, or uses
      * syntax that the proofs do not need, such as CASE or LIKE.
      */
-    static @Nullable Placeholder render(Tokens tokens) {
+    static @Nullable SimplifiedExpression render(Tokens tokens) {
         TokenCursor cursor = TokenCursor.of(tokens);
         if (!cursor.isBalanced()) {
             return null;
@@ -69,7 +69,7 @@ public final class Placeholder {
                 i++;
             }
         }
-        return new Placeholder(tokens, text.toString());
+        return new SimplifiedExpression(tokens, text.toString());
     }
 
     String text() {

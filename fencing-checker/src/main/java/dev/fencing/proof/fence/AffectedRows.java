@@ -17,31 +17,31 @@ import java.util.stream.Collectors;
  * @param steps the IF or CASE conditions that select the rows, normalised so that equal conditions have equal text
  * @param everyOlderRow whether the set includes every row with an older, non-null epoch
  */
-record Reach(List<String> steps, boolean everyOlderRow) {
+record AffectedRows(List<String> steps, boolean everyOlderRow) {
 
-    Reach {
+    AffectedRows {
         steps = List.copyOf(steps);
     }
 
     /** Returns the set of all rows. */
-    static Reach everywhere() {
-        return new Reach(List.of(), true);
+    static AffectedRows everywhere() {
+        return new AffectedRows(List.of(), true);
     }
 
     /**
      * Returns the rows that {@code epoch = GREATEST(epoch, value)} changes: those whose epoch is less than the value.
      */
-    static Reach ofNewer(Tokens value) {
-        return new Reach(List.of("GREATEST " + value.asWritten()), true);
+    static AffectedRows ofNewer(Tokens value) {
+        return new AffectedRows(List.of("GREATEST " + value.asWritten()), true);
     }
 
     /** Returns the rows of this set for which the condition is true. */
-    Reach where(Tokens condition) {
+    AffectedRows where(Tokens condition) {
         return step("", condition);
     }
 
     /** Returns the rows of this set for which the condition is false or NULL. */
-    Reach whereNot(Tokens condition) {
+    AffectedRows whereNot(Tokens condition) {
         return step("NOT ", condition);
     }
 
@@ -50,18 +50,18 @@ record Reach(List<String> steps, boolean everyOlderRow) {
      *
      * @param known what is known about the epoch of the rows in {@code other}; it must be at most the claim's epoch
      */
-    boolean covers(Reach other, EpochBounds known) {
+    boolean covers(AffectedRows other, EpochBounds known) {
         return steps.equals(other.steps) || steps.isEmpty() || (everyOlderRow && known.isNotNull());
     }
 
-    private Reach step(String negation, Tokens condition) {
+    private AffectedRows step(String negation, Tokens condition) {
         Tokens inner = TermParser.withoutParentheses(condition);
         List<String> longer = new ArrayList<>(steps);
         longer.add(negation
                 + inner.list().stream()
                         .map(token -> token.kind() + ":" + token.value().toLowerCase(Locale.ROOT))
                         .collect(Collectors.joining(" ")));
-        return new Reach(longer, steps.isEmpty() && isOneComparison(inner));
+        return new AffectedRows(longer, steps.isEmpty() && isOneComparison(inner));
     }
 
     /**
@@ -74,7 +74,7 @@ record Reach(List<String> steps, boolean everyOlderRow) {
                                 .filter(t -> comparisons.stream().anyMatch(t::is))
                                 .count()
                         == 1
-                && condition.list().stream().noneMatch(Reach::isConnective);
+                && condition.list().stream().noneMatch(AffectedRows::isConnective);
     }
 
     private static boolean isConnective(Token token) {

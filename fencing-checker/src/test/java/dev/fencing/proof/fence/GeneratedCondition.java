@@ -1,4 +1,4 @@
-package dev.fencing.proof;
+package dev.fencing.proof.fence;
 
 import java.util.List;
 import java.util.function.Function;
@@ -11,17 +11,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * A generated condition, with its SQL and its three-valued result for a row and parameters.
  *
- * @param binds the precedence of its outermost operator, from 0 for OR to 3 for what needs no parentheses
+ * @param precedence the precedence of its outermost operator, from 0 for OR to 3 for what needs no parentheses
  * @param value TRUE, FALSE, or null for unknown
  */
-record Condition3(String text, int binds, Function<Situation, @Nullable Boolean> value) {
+record GeneratedCondition(String text, int precedence, Function<Situation, @Nullable Boolean> value) {
 
     /** The nullable column values of a row, and the bound parameters. */
     record Situation(
             @Nullable Integer epoch,
             @Nullable Integer seq,
             @Nullable Integer quantity,
-            int token,
+            int claimEpoch,
             int other,
             int step) {}
 
@@ -31,7 +31,7 @@ record Condition3(String text, int binds, Function<Situation, @Nullable Boolean>
     private static final List<String> OPERATORS = List.of("<", "<=", "=", "<>", ">=", ">");
 
     static final Operand EPOCH = new Operand("writer_epoch", Situation::epoch);
-    static final Operand TOKEN = new Operand(":epoch", Situation::token);
+    static final Operand CLAIM_EPOCH = new Operand(":epoch", Situation::claimEpoch);
     static final Operand OTHER = new Operand(":other", Situation::other);
     private static final Operand SEQ = new Operand("writer_seq", Situation::seq);
     private static final Operand STEP = new Operand(":step", Situation::step);
@@ -42,13 +42,13 @@ record Condition3(String text, int binds, Function<Situation, @Nullable Boolean>
         return text;
     }
 
-    static Arbitrary<Condition3> any() {
+    static Arbitrary<GeneratedCondition> any() {
         return nested(4);
     }
 
     /** Generates conditions up to a maximum depth, because unbounded random nesting would not terminate. */
-    private static Arbitrary<Condition3> nested(int levels) {
-        Arbitrary<Condition3> atoms = Arbitraries.oneOf(
+    private static Arbitrary<GeneratedCondition> nested(int levels) {
+        Arbitrary<GeneratedCondition> atoms = Arbitraries.oneOf(
                 comparison(epochs(), bounds()),
                 comparison(epochs(), bounds()),
                 comparison(bounds(), epochs()),
@@ -61,54 +61,59 @@ record Condition3(String text, int binds, Function<Situation, @Nullable Boolean>
         if (levels == 0) {
             return atoms;
         }
-        Arbitrary<Condition3> inner = nested(levels - 1);
+        Arbitrary<GeneratedCondition> inner = nested(levels - 1);
         return Arbitraries.frequencyOf(
                 Tuple.of(3, atoms),
                 Tuple.of(2, and(inner, inner)),
                 Tuple.of(2, or(inner, inner)),
-                Tuple.of(1, inner.map(Condition3::not)),
-                Tuple.of(1, Arbitraries.oneOf(inner.map(Condition3::inParentheses), truthTest(inner), inCase(inner))));
+                Tuple.of(1, inner.map(GeneratedCondition::not)),
+                Tuple.of(
+                        1,
+                        Arbitraries.oneOf(
+                                inner.map(GeneratedCondition::inParentheses), truthTest(inner), inCase(inner))));
     }
 
-    Condition3 inParentheses() {
-        return new Condition3("(" + text + ")", 3, value);
+    GeneratedCondition inParentheses() {
+        return new GeneratedCondition("(" + text + ")", 3, value);
     }
 
-    private static Arbitrary<Condition3> and(Arbitrary<Condition3> one, Arbitrary<Condition3> other) {
+    private static Arbitrary<GeneratedCondition> and(
+            Arbitrary<GeneratedCondition> one, Arbitrary<GeneratedCondition> other) {
         return Combinators.combine(one, other)
-                .as((a, b) -> new Condition3(
+                .as((a, b) -> new GeneratedCondition(
                         a.asOperand(1) + " AND " + b.asOperand(1), 1, s -> and(a.value.apply(s), b.value.apply(s))));
     }
 
-    private static Arbitrary<Condition3> or(Arbitrary<Condition3> one, Arbitrary<Condition3> other) {
+    private static Arbitrary<GeneratedCondition> or(
+            Arbitrary<GeneratedCondition> one, Arbitrary<GeneratedCondition> other) {
         return Combinators.combine(one, other)
-                .as((a, b) -> new Condition3(
+                .as((a, b) -> new GeneratedCondition(
                         a.asOperand(0) + " OR " + b.asOperand(0),
                         0,
                         s -> not(and(not(a.value.apply(s)), not(b.value.apply(s))))));
     }
 
-    private Condition3 not() {
-        return new Condition3("NOT " + asOperand(2), 2, s -> not(value.apply(s)));
+    private GeneratedCondition not() {
+        return new GeneratedCondition("NOT " + asOperand(2), 2, s -> not(value.apply(s)));
     }
 
-    private static Arbitrary<Condition3> truthTest(Arbitrary<Condition3> conditions) {
+    private static Arbitrary<GeneratedCondition> truthTest(Arbitrary<GeneratedCondition> conditions) {
         return Combinators.combine(conditions, Arbitraries.of(true, false), Arbitraries.of(true, false))
-                .as((inner, truth, negated) -> new Condition3(
+                .as((inner, truth, negated) -> new GeneratedCondition(
                         "(" + inner.text + ") IS " + (negated ? "NOT " : "") + (truth ? "TRUE" : "FALSE"),
                         3,
                         s -> Boolean.valueOf(truth).equals(inner.value.apply(s)) != negated));
     }
 
-    private static Arbitrary<Condition3> inCase(Arbitrary<Condition3> conditions) {
-        return conditions.map(inner -> new Condition3(
+    private static Arbitrary<GeneratedCondition> inCase(Arbitrary<GeneratedCondition> conditions) {
+        return conditions.map(inner -> new GeneratedCondition(
                 "CASE WHEN " + inner.text + " THEN 1 ELSE 0 END = 1",
                 3,
                 s -> Boolean.TRUE.equals(inner.value.apply(s))));
     }
 
-    private String asOperand(int binding) {
-        return binds < binding ? "(" + text + ")" : text;
+    private String asOperand(int required) {
+        return precedence < required ? "(" + text + ")" : text;
     }
 
     private static Arbitrary<Operand> epochs() {
@@ -127,29 +132,29 @@ record Condition3(String text, int binds, Function<Situation, @Nullable Boolean>
 
     private static Arbitrary<Operand> bounds() {
         return Arbitraries.of(
-                TOKEN,
-                TOKEN,
-                TOKEN,
+                CLAIM_EPOCH,
+                CLAIM_EPOCH,
+                CLAIM_EPOCH,
                 OTHER,
-                new Operand("CAST(:epoch AS bigint)", Situation::token),
-                new Operand(":epoch::bigint", Situation::token),
-                new Operand(":epoch + 1", s -> s.token + 1),
+                new Operand("CAST(:epoch AS bigint)", Situation::claimEpoch),
+                new Operand(":epoch::bigint", Situation::claimEpoch),
+                new Operand(":epoch + 1", s -> s.claimEpoch + 1),
                 new Operand("2", s -> 2),
                 QUANTITY,
                 EPOCH);
     }
 
-    private static Arbitrary<Condition3> comparison(Arbitrary<Operand> left, Arbitrary<Operand> right) {
+    private static Arbitrary<GeneratedCondition> comparison(Arbitrary<Operand> left, Arbitrary<Operand> right) {
         return Combinators.combine(left, Arbitraries.of(OPERATORS), right)
-                .as((a, operator, b) -> new Condition3(
+                .as((a, operator, b) -> new GeneratedCondition(
                         a.text + " " + operator + " " + b.text,
                         3,
                         s -> compare(a.value.apply(s), operator, b.value.apply(s))));
     }
 
-    private static Arbitrary<Condition3> between() {
+    private static Arbitrary<GeneratedCondition> between() {
         return Combinators.combine(epochs(), bounds(), bounds(), Arbitraries.of(true, false))
-                .as((x, low, high, negated) -> new Condition3(
+                .as((x, low, high, negated) -> new GeneratedCondition(
                         x.text + (negated ? " NOT" : "") + " BETWEEN " + low.text + " AND " + high.text, 3, s -> {
                             Boolean in = and(
                                     compare(x.value.apply(s), ">=", low.value.apply(s)),
@@ -158,9 +163,9 @@ record Condition3(String text, int binds, Function<Situation, @Nullable Boolean>
                         }));
     }
 
-    private static Arbitrary<Condition3> rows() {
+    private static Arbitrary<GeneratedCondition> rows() {
         return Combinators.combine(Arbitraries.of(OPERATORS), bounds(), Arbitraries.of(true, false))
-                .as((operator, bound, mirrored) -> new Condition3(
+                .as((operator, bound, mirrored) -> new GeneratedCondition(
                         mirrored
                                 ? "(" + bound.text + ", :step) " + operator + " (writer_epoch, writer_seq)"
                                 : "(writer_epoch, writer_seq) " + operator + " (" + bound.text + ", :step)",
@@ -170,16 +175,16 @@ record Condition3(String text, int binds, Function<Situation, @Nullable Boolean>
                                 : compareRows(s.epoch, s.seq, operator, bound.value.apply(s), s.step)));
     }
 
-    private static Arbitrary<Condition3> nullTest() {
+    private static Arbitrary<GeneratedCondition> nullTest() {
         return Combinators.combine(Arbitraries.of(EPOCH, QUANTITY), Arbitraries.of(true, false))
-                .as((operand, negated) -> new Condition3(
+                .as((operand, negated) -> new GeneratedCondition(
                         operand.text + (negated ? " IS NOT NULL" : " IS NULL"),
                         3,
                         s -> (operand.value.apply(s) == null) != negated));
     }
 
-    private static Arbitrary<Condition3> inList() {
-        return bounds().map(bound -> new Condition3(
+    private static Arbitrary<GeneratedCondition> inList() {
+        return bounds().map(bound -> new GeneratedCondition(
                 "writer_epoch IN (1, " + bound.text + ")",
                 3,
                 s -> not(and(compare(s.epoch, "<>", 1), compare(s.epoch, "<>", bound.value.apply(s))))));
