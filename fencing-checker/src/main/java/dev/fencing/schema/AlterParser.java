@@ -18,27 +18,27 @@ final class AlterParser {
 
     private AlterParser() {}
 
-    static void parse(Tokens at, String kind, Reader reader, Dialect dialect, List<SchemaChange> into) {
-        reader.skipIfExists();
-        reader.take("ONLY");
-        Optional<TableName> name = reader.takeName();
+    static void parse(Tokens at, String kind, DdlCursor cursor, Dialect dialect, List<SchemaChange> into) {
+        cursor.skipIfExists();
+        cursor.take("ONLY");
+        Optional<TableName> name = cursor.takeName();
         if (name.isEmpty()) {
             return;
         }
         switch (kind) {
-            case "TABLE" -> table(at, name.get(), reader, dialect, into);
-            case "VIEW" -> view(at, name.get(), reader, into);
-            case "SCHEMA" -> transfer(at, name.get(), reader, into);
+            case "TABLE" -> table(at, name.get(), cursor, dialect, into);
+            case "VIEW" -> view(at, name.get(), cursor, into);
+            case "SCHEMA" -> transfer(at, name.get(), cursor, into);
             case "FUNCTION", "PROCEDURE", "PROC" -> {
                 // In SQL Server, ALTER gives the routine a new body. In other databases it only changes an option,
                 // which can be ignored.
-                if (hasBody(reader)) {
-                    into.add(new SchemaChange.Define(at, CreateParser.routine(name.get(), reader)));
+                if (hasBody(cursor)) {
+                    into.add(new SchemaChange.Define(at, CreateParser.routine(name.get(), cursor)));
                 }
             }
             case "TRIGGER" -> {
-                if (hasBody(reader)) {
-                    into.add(new SchemaChange.Define(at, CreateParser.trigger(name.get(), reader)));
+                if (hasBody(cursor)) {
+                    into.add(new SchemaChange.Define(at, CreateParser.trigger(name.get(), cursor)));
                 }
             }
             default -> {
@@ -47,41 +47,41 @@ final class AlterParser {
         }
     }
 
-    private static boolean hasBody(Reader reader) {
-        return reader.rest().list().stream().anyMatch(t -> t.is("AS"));
+    private static boolean hasBody(DdlCursor cursor) {
+        return cursor.rest().list().stream().anyMatch(t -> t.is("AS"));
     }
 
-    private static void view(Tokens at, TableName name, Reader reader, List<SchemaChange> into) {
-        if (reader.take("RENAME", "TO")) {
-            reader.takeName().ifPresent(to -> into.add(rename(at, name, to)));
-        } else if (hasBody(reader)) {
-            into.add(new SchemaChange.CreateView(at, name, ViewParser.parse(reader)));
+    private static void view(Tokens at, TableName name, DdlCursor cursor, List<SchemaChange> into) {
+        if (cursor.take("RENAME", "TO")) {
+            cursor.takeName().ifPresent(to -> into.add(rename(at, name, to)));
+        } else if (hasBody(cursor)) {
+            into.add(new SchemaChange.CreateView(at, name, ViewParser.parse(cursor)));
         }
     }
 
-    /** Parses {@code ALTER SCHEMA app TRANSFER dbo.inventory}. */
-    private static void transfer(Tokens at, TableName schema, Reader reader, List<SchemaChange> into) {
-        if (reader.take("TRANSFER")) {
-            if (reader.take("OBJECT")) {
-                reader.take(":");
-                reader.take(":");
-                reader.take("::");
+    /** Parses SQL Server's {@code ALTER SCHEMA app TRANSFER dbo.inventory}, which moves a table to another schema. */
+    private static void transfer(Tokens at, TableName schema, DdlCursor cursor, List<SchemaChange> into) {
+        if (cursor.take("TRANSFER")) {
+            if (cursor.take("OBJECT")) {
+                cursor.take(":");
+                cursor.take(":");
+                cursor.take("::");
             }
-            reader.takeName()
+            cursor.takeName()
                     .ifPresent(table -> into.add(
                             new SchemaChange.RenameTable(at, table, TableName.of(schema.name(), table.name()))));
         }
     }
 
     private static void table(
-            Tokens statement, TableName table, Reader reader, Dialect dialect, List<SchemaChange> into) {
-        reader.take("*");
+            Tokens statement, TableName table, DdlCursor cursor, Dialect dialect, List<SchemaChange> into) {
+        cursor.take("*");
         String verb = "";
         boolean first = true;
-        for (Tokens part : actions(reader.rest())) {
-            Reader action = new Reader(part);
+        for (Tokens part : actions(cursor.rest())) {
+            DdlCursor action = new DdlCursor(part);
             if (action.take("WITH")) {
-                // Skip the CHECK or NOCHECK of SQL Server's ALTER TABLE t WITH CHECK ADD ...
+                // Skip the word CHECK or NOCHECK in SQL Server's ALTER TABLE t WITH CHECK ADD ...
                 action.skip();
             }
             Optional<String> keyword = action.peek()
@@ -93,7 +93,8 @@ final class AlterParser {
             } else if (first) {
                 verb = "";
             }
-            // Report the first action at the start of the statement, where users expect it.
+            // Findings for the first action point to the start of the ALTER TABLE, and those for later actions to the
+            // action itself.
             Tokens at = first ? statement : part;
             first = false;
             switch (verb) {
@@ -114,7 +115,7 @@ final class AlterParser {
      */
     private static List<Tokens> actions(Tokens tokens) {
         List<Tokens> actions = new ArrayList<>();
-        for (Tokens part : Reader.splitAtCommas(tokens)) {
+        for (Tokens part : DdlCursor.splitAtCommas(tokens)) {
             TokenCursor code = TokenCursor.of(part);
             int start = 0;
             for (int i = 0; i < code.size(); i = code.next(i)) {
@@ -128,7 +129,7 @@ final class AlterParser {
         return actions;
     }
 
-    private static void add(Tokens at, TableName table, Reader action, List<SchemaChange> into) {
+    private static void add(Tokens at, TableName table, DdlCursor action, List<SchemaChange> into) {
         if (action.sees("PARTITION") || action.sees("SUBPARTITION")) {
             return;
         }
@@ -145,7 +146,7 @@ final class AlterParser {
         }
     }
 
-    private static void drop(Tokens at, TableName table, Reader action, List<SchemaChange> into) {
+    private static void drop(Tokens at, TableName table, DdlCursor action, List<SchemaChange> into) {
         if (action.take("CONSTRAINT") || action.take("FOREIGN", "KEY")) {
             action.skipIfExists();
             action.takeColumn().ifPresent(name -> into.add(new SchemaChange.DropConstraint(at, table, name)));
@@ -171,7 +172,7 @@ final class AlterParser {
         });
     }
 
-    private static void alter(Tokens at, TableName table, Reader action, Dialect dialect, List<SchemaChange> into) {
+    private static void alter(Tokens at, TableName table, DdlCursor action, Dialect dialect, List<SchemaChange> into) {
         if (!action.take("COLUMN") && action.seesOneOf("INDEX", "CHECK", "CONSTRAINT")) {
             return;
         }
@@ -199,27 +200,31 @@ final class AlterParser {
         }
     }
 
+    /**
+     * Whether a type change has a USING expression that ignores the column's old value, as in {@code TYPE bigint USING
+     * 0}.
+     */
     private static boolean replacesValues(String column, Tokens type) {
         boolean converts = type.list().stream().anyMatch(t -> t.is("USING"));
         return converts
                 && type.list().stream().noneMatch(t -> t.isName() && t.value().equalsIgnoreCase(column));
     }
 
-    private static void modify(Tokens at, TableName table, Reader action, Dialect dialect, List<SchemaChange> into) {
+    private static void modify(Tokens at, TableName table, DdlCursor action, Dialect dialect, List<SchemaChange> into) {
         if (action.seesOneOf("CONSTRAINT", "PARTITION", "PRIMARY", "UNIQUE", "NESTED", "LOB", "DEFAULT")) {
             return;
         }
         action.take("COLUMN");
         action.skipIfExists();
         Optional<Tokens> list = action.takeParentheses();
-        for (Tokens part : list.map(Reader::splitAtCommas).orElse(List.of(action.rest()))) {
-            Reader column = new Reader(part);
+        for (Tokens part : list.map(DdlCursor::splitAtCommas).orElse(List.of(action.rest()))) {
+            DdlCursor column = new DdlCursor(part);
             boolean dropsNotNull = list.isEmpty() && dialect.redefiningForgetsNotNull();
             column.takeColumn().ifPresent(name -> redefine(at, table, name, column, dropsNotNull, into));
         }
     }
 
-    private static void change(Tokens at, TableName table, Reader action, List<SchemaChange> into) {
+    private static void change(Tokens at, TableName table, DdlCursor action, List<SchemaChange> into) {
         action.take("COLUMN");
         action.skipIfExists();
         Optional<String> from = action.takeColumn();
@@ -235,12 +240,18 @@ final class AlterParser {
     /**
      * Parses the new type and nullability of a column.
      *
-     * @param dropsNotNull whether NOT NULL is dropped unless it is repeated
+     * @param dropsNotNull whether the column becomes nullable unless the new definition repeats NOT NULL, as with
+     *     MySQL's MODIFY
      */
     private static void redefine(
-            Tokens at, TableName table, String column, Reader action, boolean dropsNotNull, List<SchemaChange> into) {
+            Tokens at,
+            TableName table,
+            String column,
+            DdlCursor action,
+            boolean dropsNotNull,
+            List<SchemaChange> into) {
         Tokens rest = action.rest();
-        ColumnParser.Definition definition = ColumnParser.definition(table, column, new Reader(rest), rest);
+        ColumnParser.Definition definition = ColumnParser.definition(table, column, new DdlCursor(rest), rest);
         boolean typed = definition.hasType();
         if (!typed && definition.nullable().isEmpty()) {
             return;
@@ -254,7 +265,7 @@ final class AlterParser {
         definition.foreignKeys().forEach(key -> into.add(new SchemaChange.AddForeignKey(at, key)));
     }
 
-    private static void rename(Tokens at, TableName table, Reader action, List<SchemaChange> into) {
+    private static void rename(Tokens at, TableName table, DdlCursor action, List<SchemaChange> into) {
         if (action.takeOneOf("CONSTRAINT", "INDEX", "KEY")) {
             Optional<String> from = action.takeColumn();
             action.take("TO");
@@ -278,11 +289,11 @@ final class AlterParser {
             into.add(new SchemaChange.RenameColumn(at, table, from.get(), to.get()));
         } else if (from.isPresent() && !renames) {
             // MySQL renames a table without TO: ALTER TABLE inventory RENAME stock_item
-            new Reader(action.since(start)).takeName().ifPresent(name -> into.add(rename(at, table, name)));
+            new DdlCursor(action.since(start)).takeName().ifPresent(name -> into.add(rename(at, table, name)));
         }
     }
 
-    private static void other(Tokens at, TableName table, Reader action, List<SchemaChange> into) {
+    private static void other(Tokens at, TableName table, DdlCursor action, List<SchemaChange> into) {
         if (action.take("SET", "SCHEMA")) {
             action.takeColumn()
                     .ifPresent(schema ->
@@ -311,7 +322,7 @@ final class AlterParser {
      * Parses the trigger name after {@code ENABLE TRIGGER} or {@code DISABLE TRIGGER}. A name that is computed at run
      * time may refer to any trigger, so it is treated like {@code ALL}.
      */
-    private static SchemaChange switchTrigger(Tokens at, TableName table, Reader action, boolean fires) {
+    private static SchemaChange switchTrigger(Tokens at, TableName table, DdlCursor action, boolean fires) {
         return new SchemaChange.SwitchTrigger(
                 at, table, action.takeOneOf("ALL", "USER") ? Optional.empty() : action.takeColumn(), fires);
     }
@@ -325,7 +336,7 @@ final class AlterParser {
     }
 
     private static SchemaChange retype(
-            Tokens at, TableName table, String column, Reader action, Optional<Boolean> nullable) {
+            Tokens at, TableName table, String column, DdlCursor action, Optional<Boolean> nullable) {
         DataType type = DataType.of(ColumnParser.type(action));
         return new SchemaChange.RedefineColumn(at, table, column, Optional.of(type), nullable);
     }

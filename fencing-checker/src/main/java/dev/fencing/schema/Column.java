@@ -3,7 +3,7 @@ package dev.fencing.schema;
 /**
  * A column of a table.
  *
- * @param name without quotes, in lower case
+ * @param name its name, without quotes and in lower case
  * @param nullable whether it may be NULL
  * @param startsAtZero whether its default is 0
  */

@@ -13,7 +13,7 @@ import java.util.Set;
 /** Parses the columns and constraints between the parentheses of {@code CREATE TABLE}. */
 final class ColumnParser {
 
-    /** The words that can follow a column's type. */
+    /** The keywords that end the type in a column definition, such as the NOT of {@code epoch bigint NOT NULL}. */
     private static final Set<String> AFTER_TYPE = Set.of(
             "NOT",
             "NULL",
@@ -73,7 +73,7 @@ final class ColumnParser {
 
     static Elements elements(TableName table, Tokens inside) {
         Elements found = new Elements(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
-        for (Tokens part : Reader.splitAtCommas(inside)) {
+        for (Tokens part : DdlCursor.splitAtCommas(inside)) {
             element(table, part, found);
         }
         for (int i = 0; i < found.columns().size(); i++) {
@@ -86,9 +86,9 @@ final class ColumnParser {
     }
 
     private static void element(TableName table, Tokens part, Elements into) {
-        Reader reader = new Reader(part);
-        if (reader.take("LIKE")) {
-            reader.takeName().ifPresent(into.copied()::add);
+        DdlCursor cursor = new DdlCursor(part);
+        if (cursor.take("LIKE")) {
+            cursor.takeName().ifPresent(into.copied()::add);
             return;
         }
         if (constraint(table, part, into)) {
@@ -102,67 +102,67 @@ final class ColumnParser {
 
     /** Parses a table constraint and adds it to {@code into}. Returns false if the part is a column instead. */
     static boolean constraint(TableName table, Tokens part, Elements into) {
-        Reader reader = new Reader(part);
+        DdlCursor cursor = new DdlCursor(part);
         Optional<String> name = Optional.empty();
-        boolean named = reader.take("CONSTRAINT");
+        boolean named = cursor.take("CONSTRAINT");
         if (named) {
-            reader.skipIfExists();
-            if (!reader.seesOneOf("FOREIGN", "PRIMARY", "UNIQUE", "CHECK")) {
-                name = reader.takeColumn();
+            cursor.skipIfExists();
+            if (!cursor.seesOneOf("FOREIGN", "PRIMARY", "UNIQUE", "CHECK")) {
+                name = cursor.takeColumn();
             }
         }
-        if (reader.sees("PRIMARY", "KEY")) {
-            while (!reader.atEnd() && !reader.sees("(")) {
-                reader.skip();
+        if (cursor.sees("PRIMARY", "KEY")) {
+            while (!cursor.atEnd() && !cursor.sees("(")) {
+                cursor.skip();
             }
-            reader.takeColumns().ifPresent(into.notNull()::addAll);
+            cursor.takeColumns().ifPresent(into.notNull()::addAll);
             return true;
         }
-        if (reader.take("FOREIGN", "KEY")) {
-            reader.skipIfExists();
-            if (!reader.sees("(")) {
-                Optional<String> index = reader.takeColumn();
+        if (cursor.take("FOREIGN", "KEY")) {
+            cursor.skipIfExists();
+            if (!cursor.sees("(")) {
+                Optional<String> index = cursor.takeColumn();
                 name = name.isPresent() ? name : index;
             }
-            List<String> columns = reader.takeColumns().orElse(List.of());
-            references(part, table, name, columns, reader).ifPresent(into.foreignKeys()::add);
+            List<String> columns = cursor.takeColumns().orElse(List.of());
+            references(part, table, name, columns, cursor).ifPresent(into.foreignKeys()::add);
             return true;
         }
-        if (reader.take("CHECK")) {
-            reader.takeParentheses().flatMap(ColumnParser::notNullCheck).ifPresent(into.notNull()::add);
+        if (cursor.take("CHECK")) {
+            cursor.takeParentheses().flatMap(ColumnParser::notNullCheck).ifPresent(into.notNull()::add);
             return true;
         }
-        if (reader.take("NOT", "NULL")) {
-            reader.takeColumn().ifPresent(into.notNull()::add);
+        if (cursor.take("NOT", "NULL")) {
+            cursor.takeColumn().ifPresent(into.notNull()::add);
             return true;
         }
-        if (reader.takeOneOf("UNIQUE", "EXCLUDE", "FULLTEXT", "SPATIAL") || reader.take("PERIOD", "FOR")) {
+        if (cursor.takeOneOf("UNIQUE", "EXCLUDE", "FULLTEXT", "SPATIAL") || cursor.take("PERIOD", "FOR")) {
             return true;
         }
-        return named || isIndex(reader);
+        return named || isIndex(cursor);
     }
 
     /**
      * Matches MySQL's index definition {@code KEY name (columns)}. The parenthesis or USING after the name
      * distinguishes it from a column named {@code key}, as in {@code key text}.
      */
-    private static boolean isIndex(Reader reader) {
-        if (!reader.takeOneOf("KEY", "INDEX")) {
+    private static boolean isIndex(DdlCursor cursor) {
+        if (!cursor.takeOneOf("KEY", "INDEX")) {
             return false;
         }
-        reader.takeColumn();
-        return reader.sees("(") || reader.sees("USING");
+        cursor.takeColumn();
+        return cursor.sees("(") || cursor.sees("USING");
     }
 
     /** Parses a column definition: its name, type and constraints. */
     static Optional<Definition> definition(TableName table, Tokens part) {
-        Reader reader = new Reader(part);
-        return reader.takeColumn().map(name -> definition(table, name, reader, part));
+        DdlCursor cursor = new DdlCursor(part);
+        return cursor.takeColumn().map(name -> definition(table, name, cursor, part));
     }
 
     /** Parses the part of a column definition after the name. */
-    static Definition definition(TableName table, String name, Reader reader, Tokens part) {
-        List<Token> type = type(reader);
+    static Definition definition(TableName table, String name, DdlCursor cursor, Tokens part) {
+        List<Token> type = type(cursor);
         Optional<Boolean> nullable = Optional.empty();
         List<ForeignKey> foreignKeys = new ArrayList<>();
         if (!type.isEmpty() && IMPLIES_NOT_NULL.contains(type.get(0).value().toUpperCase(Locale.ROOT))) {
@@ -170,24 +170,24 @@ final class ColumnParser {
         }
         Optional<String> constraint = Optional.empty();
         boolean zero = false;
-        while (!reader.atEnd()) {
-            if (reader.take("NOT", "NULL") || reader.take("PRIMARY", "KEY") || reader.take("IDENTITY")) {
+        while (!cursor.atEnd()) {
+            if (cursor.take("NOT", "NULL") || cursor.take("PRIMARY", "KEY") || cursor.take("IDENTITY")) {
                 nullable = Optional.of(false);
-            } else if (reader.take("AS", "IDENTITY") || reader.take("DEFAULT", "ON", "NULL")) {
+            } else if (cursor.take("AS", "IDENTITY") || cursor.take("DEFAULT", "ON", "NULL")) {
                 nullable = Optional.of(false);
-            } else if (reader.take("DEFAULT")) {
-                zero = isZero(reader);
-            } else if (reader.take("NULL")) {
+            } else if (cursor.take("DEFAULT")) {
+                zero = isZero(cursor);
+            } else if (cursor.take("NULL")) {
                 nullable = nullable.isPresent() ? nullable : Optional.of(true);
-            } else if (reader.take("CONSTRAINT")) {
-                constraint = reader.takeColumn();
-            } else if (reader.take("CHECK")) {
-                Optional<String> notNull = reader.takeParentheses().flatMap(ColumnParser::notNullCheck);
+            } else if (cursor.take("CONSTRAINT")) {
+                constraint = cursor.takeColumn();
+            } else if (cursor.take("CHECK")) {
+                Optional<String> notNull = cursor.takeParentheses().flatMap(ColumnParser::notNullCheck);
                 nullable = notNull.equals(Optional.of(name)) ? Optional.of(false) : nullable;
-            } else if (reader.sees("REFERENCES")) {
-                references(part, table, constraint, List.of(name), reader).ifPresent(foreignKeys::add);
-            } else if (reader.takeParentheses().isEmpty()) {
-                reader.skip();
+            } else if (cursor.sees("REFERENCES")) {
+                references(part, table, constraint, List.of(name), cursor).ifPresent(foreignKeys::add);
+            } else if (cursor.takeParentheses().isEmpty()) {
+                cursor.skip();
             }
         }
         Column column = new Column(name, DataType.of(type), nullable.orElse(true), zero);
@@ -195,63 +195,63 @@ final class ColumnParser {
     }
 
     /** Parses a default value and returns whether it is 0. */
-    private static boolean isZero(Reader reader) {
-        Optional<Tokens> inside = reader.takeParentheses();
+    private static boolean isZero(DdlCursor cursor) {
+        Optional<Tokens> inside = cursor.takeParentheses();
         // Remove any number of parentheses, because SQL Server's tools generate DEFAULT ((0)).
         while (inside.isPresent()) {
-            Reader nested = new Reader(inside.get());
+            DdlCursor nested = new DdlCursor(inside.get());
             inside = nested.takeParentheses();
             if (inside.isEmpty()) {
                 return isZero(nested);
             }
         }
-        boolean zero = reader.peek().filter(t -> t.value().equals("0")).isPresent();
-        if (!reader.atEnd()) {
-            reader.skip();
+        boolean zero = cursor.peek().filter(t -> t.value().equals("0")).isPresent();
+        if (!cursor.atEnd()) {
+            cursor.skip();
         }
         // Skip the arguments of a function or cast.
-        reader.takeParentheses();
+        cursor.takeParentheses();
         return zero;
     }
 
     /** Consumes and returns the tokens of a type; empty if no type follows. */
-    static List<Token> type(Reader reader) {
-        int from = reader.position();
-        while (!reader.atEnd()) {
-            boolean ends = reader.peek()
+    static List<Token> type(DdlCursor cursor) {
+        int from = cursor.position();
+        while (!cursor.atEnd()) {
+            boolean ends = cursor.peek()
                     .filter(t -> t.kind() == TokenKind.WORD)
                     .filter(t -> AFTER_TYPE.contains(t.value().toUpperCase(Locale.ROOT)))
                     .isPresent();
-            if (ends || reader.sees(";")) {
+            if (ends || cursor.sees(";")) {
                 break;
             }
-            if (reader.takeParentheses().isEmpty()) {
-                reader.skip();
+            if (cursor.takeParentheses().isEmpty()) {
+                cursor.skip();
             }
         }
-        return reader.since(from).list();
+        return cursor.since(from).list();
     }
 
     /** Parses {@code REFERENCES parent [(columns)] [ON DELETE …] [ON UPDATE …]}. */
     private static Optional<ForeignKey> references(
-            Tokens at, TableName child, Optional<String> name, List<String> columns, Reader reader) {
-        if (!reader.take("REFERENCES")) {
+            Tokens at, TableName child, Optional<String> name, List<String> columns, DdlCursor cursor) {
+        if (!cursor.take("REFERENCES")) {
             return Optional.empty();
         }
-        Optional<TableName> parent = reader.takeName();
-        reader.takeParentheses();
+        Optional<TableName> parent = cursor.takeName();
+        cursor.takeParentheses();
         ForeignKey.Action onDelete = ForeignKey.Action.REFUSE;
         ForeignKey.Action onUpdate = ForeignKey.Action.REFUSE;
-        while (!reader.atEnd()) {
-            if (reader.take("ON", "DELETE")) {
-                onDelete = action(reader);
-            } else if (reader.take("ON", "UPDATE")) {
-                onUpdate = action(reader);
-            } else if (reader.take("MATCH")) {
-                reader.skip();
-            } else if (!reader.takeOneOf("DEFERRABLE", "INITIALLY", "DEFERRED", "IMMEDIATE")
-                    && !reader.take("NOT", "DEFERRABLE")
-                    && !reader.take("NOT", "FOR", "REPLICATION")) {
+        while (!cursor.atEnd()) {
+            if (cursor.take("ON", "DELETE")) {
+                onDelete = action(cursor);
+            } else if (cursor.take("ON", "UPDATE")) {
+                onUpdate = action(cursor);
+            } else if (cursor.take("MATCH")) {
+                cursor.skip();
+            } else if (!cursor.takeOneOf("DEFERRABLE", "INITIALLY", "DEFERRED", "IMMEDIATE")
+                    && !cursor.take("NOT", "DEFERRABLE")
+                    && !cursor.take("NOT", "FOR", "REPLICATION")) {
                 break;
             }
         }
@@ -262,37 +262,37 @@ final class ColumnParser {
         return Optional.of(new ForeignKey(at, known, child, columns, parent.get(), onDelete, onUpdate));
     }
 
-    private static ForeignKey.Action action(Reader reader) {
-        if (reader.take("CASCADE")) {
+    private static ForeignKey.Action action(DdlCursor cursor) {
+        if (cursor.take("CASCADE")) {
             return ForeignKey.Action.CASCADE;
         }
-        if (reader.take("SET", "NULL")) {
-            reader.takeParentheses();
+        if (cursor.take("SET", "NULL")) {
+            cursor.takeParentheses();
             return ForeignKey.Action.SET_NULL;
         }
-        if (reader.take("SET", "DEFAULT")) {
-            reader.takeParentheses();
+        if (cursor.take("SET", "DEFAULT")) {
+            cursor.takeParentheses();
             return ForeignKey.Action.SET_DEFAULT;
         }
-        if (!reader.take("NO", "ACTION")) {
-            reader.takeOneOf("RESTRICT");
+        if (!cursor.take("NO", "ACTION")) {
+            cursor.takeOneOf("RESTRICT");
         }
         return ForeignKey.Action.REFUSE;
     }
 
     /** Returns the column if the CHECK condition is exactly {@code column IS NOT NULL}. */
     private static Optional<String> notNullCheck(Tokens inside) {
-        Reader reader = new Reader(inside);
-        Optional<Tokens> nested = reader.takeParentheses();
+        DdlCursor cursor = new DdlCursor(inside);
+        Optional<Tokens> nested = cursor.takeParentheses();
         if (nested.isPresent()) {
-            return reader.atEnd() ? notNullCheckUnnested(nested.get()) : Optional.empty();
+            return cursor.atEnd() ? notNullCheckUnnested(nested.get()) : Optional.empty();
         }
         return notNullCheckUnnested(inside);
     }
 
     private static Optional<String> notNullCheckUnnested(Tokens inside) {
-        Reader reader = new Reader(inside);
-        Optional<String> column = reader.takeColumn();
-        return column.isPresent() && reader.take("IS", "NOT", "NULL") && reader.atEnd() ? column : Optional.empty();
+        DdlCursor cursor = new DdlCursor(inside);
+        Optional<String> column = cursor.takeColumn();
+        return column.isPresent() && cursor.take("IS", "NOT", "NULL") && cursor.atEnd() ? column : Optional.empty();
     }
 }

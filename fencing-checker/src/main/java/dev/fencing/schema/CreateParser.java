@@ -13,11 +13,11 @@ final class CreateParser {
 
     private CreateParser() {}
 
-    static void parse(Tokens at, String kind, boolean temporary, Reader reader, List<SchemaChange> into) {
-        boolean onlyIfMissing = reader.sees("IF");
-        reader.skipIfExists();
-        boolean body = kind.equals("PACKAGE") && reader.take("BODY");
-        Optional<TableName> parsed = reader.takeName();
+    static void parse(Tokens at, String kind, boolean temporary, DdlCursor cursor, List<SchemaChange> into) {
+        boolean onlyIfMissing = cursor.sees("IF");
+        cursor.skipIfExists();
+        boolean body = kind.equals("PACKAGE") && cursor.take("BODY");
+        Optional<TableName> parsed = cursor.takeName();
         if (parsed.isEmpty()) {
             return;
         }
@@ -32,24 +32,24 @@ final class CreateParser {
                     into.add(ForeignTables.remoteTable(at)
                             .filter(remoteTable -> !remoteTable.name().equals(name.name()))
                             .<SchemaChange>map(remoteTable -> new SchemaChange.CreateSynonym(at, name, remoteTable))
-                            .orElseGet(() -> table(at, name, onlyIfMissing, reader)));
+                            .orElseGet(() -> table(at, name, onlyIfMissing, cursor)));
                 }
             }
-            case "VIEW" -> into.add(new SchemaChange.CreateView(at, name, ViewParser.parse(reader)));
+            case "VIEW" -> into.add(new SchemaChange.CreateView(at, name, ViewParser.parse(cursor)));
             case "SYNONYM" -> {
-                if (reader.take("FOR")) {
-                    reader.takeName().ifPresent(of -> into.add(new SchemaChange.CreateSynonym(at, name, of)));
+                if (cursor.take("FOR")) {
+                    cursor.takeName().ifPresent(of -> into.add(new SchemaChange.CreateSynonym(at, name, of)));
                 }
             }
-            case "TRIGGER" -> into.add(new SchemaChange.Define(at, trigger(name, reader)));
-            case "RULE" -> into.add(new SchemaChange.Define(at, rule(name, reader)));
+            case "TRIGGER" -> into.add(new SchemaChange.Define(at, trigger(name, cursor)));
+            case "RULE" -> into.add(new SchemaChange.Define(at, rule(name, cursor)));
             case "PACKAGE" ->
                 into.add(new SchemaChange.Define(
                         at, plain(body ? Definition.Kind.PACKAGE_BODY : Definition.Kind.PACKAGE, name)));
-            case "FUNCTION", "PROCEDURE", "PROC" -> into.add(new SchemaChange.Define(at, routine(name, reader)));
+            case "FUNCTION", "PROCEDURE", "PROC" -> into.add(new SchemaChange.Define(at, routine(name, cursor)));
             default -> {
-                // CREATE SCHEMA itself changes nothing here. Any tables or views that it contains are parsed as
-                // separate changes.
+                // The remaining kind is CREATE SCHEMA, which by itself affects no table. Any tables or views that it
+                // contains are parsed as separate changes.
             }
         }
     }
@@ -61,22 +61,22 @@ final class CreateParser {
         return at.is(1, "OR") && at.is(2, "REPLACE");
     }
 
-    private static SchemaChange table(Tokens at, TableName name, boolean onlyIfMissing, Reader reader) {
+    private static SchemaChange table(Tokens at, TableName name, boolean onlyIfMissing, DdlCursor cursor) {
         List<TableName> copied = new ArrayList<>();
         List<TableName> parents = new ArrayList<>();
         List<Column> columns = new ArrayList<>();
         List<ForeignKey> foreignKeys = new ArrayList<>();
         boolean known = true;
-        if (reader.take("PARTITION", "OF")) {
-            reader.takeName().ifPresent(parent -> {
+        if (cursor.take("PARTITION", "OF")) {
+            cursor.takeName().ifPresent(parent -> {
                 parents.add(parent);
                 copied.add(parent);
             });
-        } else if (reader.take("LIKE")) {
-            reader.takeName().ifPresent(copied::add);
+        } else if (cursor.take("LIKE")) {
+            cursor.takeName().ifPresent(copied::add);
         }
-        Optional<Tokens> inside = reader.takeParentheses();
-        if (inside.isPresent() && !new Reader(inside.get()).seesOneOf("SELECT", "WITH", "TABLE", "VALUES")) {
+        Optional<Tokens> inside = cursor.takeParentheses();
+        if (inside.isPresent() && !new DdlCursor(inside.get()).seesOneOf("SELECT", "WITH", "TABLE", "VALUES")) {
             ColumnParser.Elements elements = ColumnParser.elements(name, inside.get());
             columns.addAll(elements.columns());
             foreignKeys.addAll(elements.foreignKeys());
@@ -84,21 +84,21 @@ final class CreateParser {
         } else if (inside.isPresent()) {
             known = false;
         }
-        while (!reader.atEnd()) {
-            if (reader.take("INHERITS")) {
+        while (!cursor.atEnd()) {
+            if (cursor.take("INHERITS")) {
                 List<TableName> inherited =
-                        reader.takeParentheses().map(CreateParser::names).orElse(List.of());
+                        cursor.takeParentheses().map(CreateParser::names).orElse(List.of());
                 parents.addAll(inherited);
                 copied.addAll(inherited);
-            } else if (reader.sees("SELECT") || reader.sees("WITH", "RECURSIVE") || isQuery(reader)) {
+            } else if (cursor.sees("SELECT") || cursor.sees("WITH", "RECURSIVE") || isQuery(cursor)) {
                 // In CREATE TABLE ... AS SELECT, the columns come from the query. They are known only for SELECT * from
                 // a single table.
-                Optional<TableName> source = ViewParser.allColumnsOf(reader.rest());
+                Optional<TableName> source = ViewParser.allColumnsOf(cursor.rest());
                 source.ifPresent(copied::add);
                 known &= source.isPresent();
                 break;
-            } else if (reader.takeParentheses().isEmpty()) {
-                reader.skip();
+            } else if (cursor.takeParentheses().isEmpty()) {
+                cursor.skip();
             }
         }
         boolean any = !columns.isEmpty() || !copied.isEmpty();
@@ -111,7 +111,7 @@ final class CreateParser {
         if (!code.is(code.find(0, code.size(), "INTO", "FROM"), "INTO")) {
             return;
         }
-        Reader target = new Reader(Select.at(code, 0).into());
+        DdlCursor target = new DdlCursor(Select.at(code, 0).into());
         if (target.takeOneOf("TEMP", "TEMPORARY")) {
             return;
         }
@@ -125,14 +125,14 @@ final class CreateParser {
         });
     }
 
-    private static boolean isQuery(Reader reader) {
-        return reader.take("AS") && reader.seesOneOf("SELECT", "WITH", "(", "TABLE", "VALUES", "EXECUTE");
+    private static boolean isQuery(DdlCursor cursor) {
+        return cursor.take("AS") && cursor.seesOneOf("SELECT", "WITH", "(", "TABLE", "VALUES", "EXECUTE");
     }
 
     private static List<TableName> names(Tokens inside) {
         List<TableName> names = new ArrayList<>();
-        for (Tokens part : Reader.splitAtCommas(inside)) {
-            new Reader(part).takeName().ifPresent(names::add);
+        for (Tokens part : DdlCursor.splitAtCommas(inside)) {
+            new DdlCursor(part).takeName().ifPresent(names::add);
         }
         return names;
     }
@@ -141,14 +141,14 @@ final class CreateParser {
         return new Definition(kind, name, List.of(), Optional.empty(), Optional.empty());
     }
 
-    static Definition routine(TableName name, Reader reader) {
-        Optional<List<String>> parameters = reader.takeParentheses().map(DropParser::parameters);
+    static Definition routine(TableName name, DdlCursor cursor) {
+        Optional<List<String>> parameters = cursor.takeParentheses().map(DropParser::parameters);
         // A LANGUAGE clause indicates a database such as PostgreSQL, where routines with the same name but different
         // parameter types coexist. In other databases, a new routine replaces the one with the same name.
-        while (!reader.atEnd() && !reader.sees("LANGUAGE")) {
-            reader.skip();
+        while (!cursor.atEnd() && !cursor.sees("LANGUAGE")) {
+            cursor.skip();
         }
-        boolean overloads = !reader.atEnd();
+        boolean overloads = !cursor.atEnd();
         return new Definition(
                 Definition.Kind.ROUTINE,
                 name,
@@ -157,26 +157,26 @@ final class CreateParser {
                 Optional.empty());
     }
 
-    static Definition trigger(TableName name, Reader reader) {
+    static Definition trigger(TableName name, DdlCursor cursor) {
         Optional<TableName> on = Optional.empty();
         Optional<TableName> calls = Optional.empty();
-        while (!reader.atEnd()) {
-            if (on.isEmpty() && reader.take("ON")) {
-                on = reader.takeName();
-            } else if (reader.take("EXECUTE", "FUNCTION") || reader.take("EXECUTE", "PROCEDURE")) {
-                calls = reader.takeName();
+        while (!cursor.atEnd()) {
+            if (on.isEmpty() && cursor.take("ON")) {
+                on = cursor.takeName();
+            } else if (cursor.take("EXECUTE", "FUNCTION") || cursor.take("EXECUTE", "PROCEDURE")) {
+                calls = cursor.takeName();
                 break;
             } else {
-                reader.skip();
+                cursor.skip();
             }
         }
         return new Definition(Definition.Kind.TRIGGER, name, List.of(), on, calls);
     }
 
-    private static Definition rule(TableName name, Reader reader) {
-        while (!reader.atEnd() && !reader.take("TO")) {
-            reader.skip();
+    private static Definition rule(TableName name, DdlCursor cursor) {
+        while (!cursor.atEnd() && !cursor.take("TO")) {
+            cursor.skip();
         }
-        return new Definition(Definition.Kind.RULE, name, List.of(), reader.takeName(), Optional.empty());
+        return new Definition(Definition.Kind.RULE, name, List.of(), cursor.takeName(), Optional.empty());
     }
 }

@@ -7,11 +7,11 @@ import java.util.Locale;
 import java.util.OptionalDouble;
 
 /**
- * A column type and its integer range.
+ * The type of a column and, for an integer type, how large its values can be.
  *
- * @param name as written, in upper case, with its arguments
- * @param digits the approximate number of decimal digits in its largest integer; empty for a non-integer or unknown
- *     type
+ * @param name the type as written, in upper case, such as {@code NUMBER(19)}
+ * @param digits the base-10 logarithm of its largest value, such as 9.33 for a 32-bit integer; empty for a non-integer
+ *     or unknown type
  */
 public record DataType(String name, OptionalDouble digits) {
 
@@ -50,7 +50,8 @@ public record DataType(String name, OptionalDouble digits) {
         while (at + 2 < tokens.size() && tokens.get(at + 1).is(".")) {
             at += 2;
         }
-        // UNSIGNED is ignored: it does not change the width.
+        // Only the type's first word counts. A following UNSIGNED is ignored, because it does not change the number of
+        // bits.
         double digits = switch (tokens.get(at).value().toUpperCase(Locale.ROOT)) {
             case "TINYINT", "INT1" -> 2.1;
             case "SMALLINT", "INT2", "SMALLSERIAL", "SERIAL2", "YEAR" -> 4.51;

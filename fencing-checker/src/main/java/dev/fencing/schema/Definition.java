@@ -7,7 +7,8 @@ import java.util.Optional;
 /**
  * A stored routine, trigger or rule.
  *
- * @param parameters the parameters in lower case if the name can be overloaded, otherwise empty
+ * @param parameters a routine's parameters in lower case, such as {@code sku text}, if the database allows several
+ *     routines with the same name; otherwise empty
  * @param on the table of a trigger or rule
  * @param calls the function that a trigger calls
  */
@@ -55,8 +56,8 @@ public record Definition(
     }
 
     /**
-     * Compares parameter types, allowing for {@code DROP FUNCTION f (text)} to omit the names in {@code CREATE FUNCTION
-     * f (sku text)}.
+     * Whether the parameters in a DROP statement match this routine's. The DROP may omit their names: {@code DROP
+     * FUNCTION f (text)} matches {@code CREATE FUNCTION f (sku text)}.
      */
     private boolean sameTypes(List<String> types) {
         if (types.size() != parameters.size()) {

@@ -13,19 +13,19 @@ final class DropParser {
 
     private DropParser() {}
 
-    static void parse(Tokens at, String kind, Reader reader, List<SchemaChange> into) {
-        if (kind.equals("PACKAGE") && reader.take("BODY")) {
-            drop(at, "PACKAGE BODY", reader, into);
+    static void parse(Tokens at, String kind, DdlCursor cursor, List<SchemaChange> into) {
+        if (kind.equals("PACKAGE") && cursor.take("BODY")) {
+            drop(at, "PACKAGE BODY", cursor, into);
             return;
         }
         do {
-            reader.skipIfExists();
-            drop(at, kind, reader, into);
-        } while (reader.take(","));
+            cursor.skipIfExists();
+            drop(at, kind, cursor, into);
+        } while (cursor.take(","));
     }
 
-    private static void drop(Tokens at, String kind, Reader reader, List<SchemaChange> into) {
-        Optional<TableName> parsed = reader.takeName();
+    private static void drop(Tokens at, String kind, DdlCursor cursor, List<SchemaChange> into) {
+        Optional<TableName> parsed = cursor.takeName();
         if (parsed.isEmpty()) {
             return;
         }
@@ -34,28 +34,28 @@ final class DropParser {
             case "TABLE" -> into.add(new SchemaChange.DropTable(at, name));
             case "VIEW" -> into.add(new SchemaChange.DropView(at, name));
             case "SYNONYM" -> into.add(new SchemaChange.DropSynonym(at, name));
-            case "PACKAGE" -> into.add(undefine(at, Definition.Kind.PACKAGE, name, reader));
-            case "PACKAGE BODY" -> into.add(undefine(at, Definition.Kind.PACKAGE_BODY, name, reader));
-            case "TRIGGER" -> into.add(undefine(at, Definition.Kind.TRIGGER, name, reader));
-            case "RULE" -> into.add(undefine(at, Definition.Kind.RULE, name, reader));
+            case "PACKAGE" -> into.add(undefine(at, Definition.Kind.PACKAGE, name, cursor));
+            case "PACKAGE BODY" -> into.add(undefine(at, Definition.Kind.PACKAGE_BODY, name, cursor));
+            case "TRIGGER" -> into.add(undefine(at, Definition.Kind.TRIGGER, name, cursor));
+            case "RULE" -> into.add(undefine(at, Definition.Kind.RULE, name, cursor));
             case "FUNCTION", "PROCEDURE", "PROC", "ROUTINE" ->
-                into.add(undefine(at, Definition.Kind.ROUTINE, name, reader));
+                into.add(undefine(at, Definition.Kind.ROUTINE, name, cursor));
             default -> {
                 // DROP SCHEMA is ignored, because it does not name the tables that it drops.
             }
         }
     }
 
-    private static SchemaChange undefine(Tokens at, Definition.Kind kind, TableName name, Reader reader) {
-        Optional<List<String>> parameters = reader.takeParentheses().map(DropParser::parameters);
-        Optional<TableName> on = reader.take("ON") ? reader.takeName() : Optional.empty();
+    private static SchemaChange undefine(Tokens at, Definition.Kind kind, TableName name, DdlCursor cursor) {
+        Optional<List<String>> parameters = cursor.takeParentheses().map(DropParser::parameters);
+        Optional<TableName> on = cursor.take("ON") ? cursor.takeName() : Optional.empty();
         return new SchemaChange.Undefine(at, kind, name, parameters, on);
     }
 
     /** Returns each parameter as a lower-case string, without its default value. */
     static List<String> parameters(Tokens inside) {
         List<String> parameters = new ArrayList<>();
-        for (Tokens part : Reader.splitAtCommas(inside)) {
+        for (Tokens part : DdlCursor.splitAtCommas(inside)) {
             StringBuilder text = new StringBuilder();
             for (Token token : part.list()) {
                 if (token.is("DEFAULT") || token.is("=") || token.is(":=")) {

@@ -9,7 +9,7 @@ import java.util.List;
  *
  * @param at the statement or clause that defines it
  * @param name the constraint's name in lower case, or PostgreSQL's default name if it has none
- * @param child the referencing table, which the actions write
+ * @param child the referencing table, whose rows an action such as {@code ON DELETE CASCADE} changes
  * @param columns the referencing columns, in lower case
  * @param parent the referenced table
  */
@@ -24,7 +24,7 @@ public record ForeignKey(
 
     /** What happens to the referencing rows {@code ON DELETE} or {@code ON UPDATE} of the referenced row. */
     public enum Action {
-        /** {@code RESTRICT} or {@code NO ACTION}. */
+        /** {@code RESTRICT} or {@code NO ACTION}: the database rejects the change, and writes no referencing row. */
         REFUSE(""),
         CASCADE("CASCADE"),
         SET_NULL("SET NULL"),

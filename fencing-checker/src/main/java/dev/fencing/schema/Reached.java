@@ -33,7 +33,7 @@ public record Reached(TableName name, Optional<Table> table, Optional<View> thro
      * A view through which a statement writes the table.
      *
      * @param from the entry of the view's FROM clause that is written
-     * @param columns that table's columns, if known
+     * @param columns the columns of the table in {@code from}, if known
      * @param outer the view that selects from this view, if the statement writes through several
      */
     public record View(ViewQuery query, ViewQuery.From from, Optional<List<String>> columns, Optional<View> outer) {}

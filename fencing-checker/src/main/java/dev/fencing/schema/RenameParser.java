@@ -16,36 +16,36 @@ final class RenameParser {
 
     /** Adds the renames of a RENAME statement. Returns false for any other statement. */
     static boolean parse(Tokens tokens, List<SchemaChange> into) {
-        Reader reader = new Reader(tokens);
-        if (!reader.take("RENAME")) {
+        DdlCursor cursor = new DdlCursor(tokens);
+        if (!cursor.take("RENAME")) {
             return false;
         }
-        reader.takeOneOf("TABLE", "TABLES");
-        reader.skipIfExists();
+        cursor.takeOneOf("TABLE", "TABLES");
+        cursor.skipIfExists();
         // MySQL applies the renames from left to right, so one statement can swap two tables.
         do {
-            Optional<TableName> from = reader.takeName();
-            boolean to = reader.take("TO");
-            Optional<TableName> name = reader.takeName();
+            Optional<TableName> from = cursor.takeName();
+            boolean to = cursor.take("TO");
+            Optional<TableName> name = cursor.takeName();
             if (from.isPresent() && to && name.isPresent()) {
                 into.add(new SchemaChange.RenameTable(tokens, from.get(), inSchemaOf(from.get(), name.get())));
             }
-        } while (reader.take(","));
+        } while (cursor.take(","));
         return true;
     }
 
-    /** Parses {@code EXEC sp_rename 'inventory.writer_epoch', 'version', 'COLUMN'}. */
+    /** Parses SQL Server's {@code EXEC sp_rename 'inventory.writer_epoch', 'version', 'COLUMN'}. */
     static void procedure(Tokens tokens, List<SchemaChange> into) {
-        Reader reader = new Reader(tokens);
-        reader.skip();
-        Optional<TableName> called = reader.takeName();
+        DdlCursor cursor = new DdlCursor(tokens);
+        cursor.skip();
+        Optional<TableName> called = cursor.takeName();
         if (called.isEmpty() || !called.get().name().equals("sp_rename")) {
             return;
         }
         List<String> arguments = new ArrayList<>();
-        while (!reader.atEnd() && !reader.sees(";") && arguments.size() < 3) {
-            reader.peek().filter(RenameParser::isArgument).ifPresent(t -> arguments.add(t.value()));
-            reader.skip();
+        while (!cursor.atEnd() && !cursor.sees(";") && arguments.size() < 3) {
+            cursor.peek().filter(RenameParser::isArgument).ifPresent(t -> arguments.add(t.value()));
+            cursor.skip();
         }
         if (arguments.size() < 2) {
             return;

@@ -49,7 +49,7 @@ public final class Schema {
         return Collections.unmodifiableCollection(tables.values());
     }
 
-    /** Returns the tables that a name may refer to. */
+    /** Returns the tables that a name may refer to. A name without a schema may match tables in several schemas. */
     public List<Table> tables(TableName written) {
         return tablesByName.getOrDefault(written.name(), List.of()).stream()
                 .filter(t -> t.name().matches(written))
@@ -60,7 +60,10 @@ public final class Schema {
         return Optional.ofNullable(tables.get(id));
     }
 
-    /** Returns the tables that reference a table through foreign keys, directly or indirectly. */
+    /**
+     * Returns the tables that have a foreign key to {@code parent}, the tables that have a foreign key to those, and so
+     * on.
+     */
     public List<Table> referringTo(TableName parent) {
         List<Table> found = new ArrayList<>();
         Set<Integer> seen = new HashSet<>();
@@ -89,7 +92,7 @@ public final class Schema {
     }
 
     /** Returns whether this definition is still current: neither dropped nor replaced. */
-    @SuppressWarnings("ReferenceEquality") // an identical redefinition counts as a different definition
+    @SuppressWarnings("ReferenceEquality") // a redefinition may be equal to the definition that it replaces
     public boolean has(Definition definition) {
         return definitions
                 .getOrDefault(definition.name().name(), Map.of())

@@ -63,23 +63,24 @@ public final class SchemaBuilder {
         } else if (change instanceof SchemaChange.RenameTable rename) {
             rename(rename.from(), rename.to());
         } else if (change instanceof SchemaChange.AddColumn add) {
-            on(add.table(), t -> t.put(add.column()));
+            alterTables(add.table(), t -> t.put(add.column()));
         } else if (change instanceof SchemaChange.DropColumn drop) {
-            on(drop.table(), t -> t.drop(drop.column()));
+            alterTables(drop.table(), t -> t.drop(drop.column()));
         } else if (change instanceof SchemaChange.RenameColumn rename) {
-            on(rename.table(), t -> t.rename(rename.from(), rename.to()));
+            alterTables(rename.table(), t -> t.rename(rename.from(), rename.to()));
         } else if (change instanceof SchemaChange.RedefineColumn redefine) {
-            on(redefine.table(), t -> t.put(redefined(t, redefine)));
+            alterTables(redefine.table(), t -> t.put(redefined(t, redefine)));
         } else if (change instanceof SchemaChange.AddForeignKey add) {
-            on(add.foreignKey().child(), t -> put(t, add.foreignKey()));
+            alterTables(add.foreignKey().child(), t -> put(t, add.foreignKey()));
         } else if (change instanceof SchemaChange.DropConstraint drop) {
-            on(drop.table(), t -> t.dropConstraint(drop.constraint()));
+            alterTables(drop.table(), t -> t.dropConstraint(drop.constraint()));
         } else if (change instanceof SchemaChange.RenameConstraint rename) {
-            on(rename.table(), t -> t.renameConstraint(rename.from(), rename.to()));
+            alterTables(rename.table(), t -> t.renameConstraint(rename.from(), rename.to()));
         } else if (change instanceof SchemaChange.AttachChild attach) {
-            on(attach.child(), child -> attach(child, attach.parent()));
+            alterTables(attach.child(), child -> attach(child, attach.parent()));
         } else if (change instanceof SchemaChange.DetachChild detach) {
-            on(detach.child(), child -> schema.tables(detach.parent()).forEach(parent -> detach(child, parent)));
+            alterTables(
+                    detach.child(), child -> schema.tables(detach.parent()).forEach(parent -> detach(child, parent)));
         } else if (change instanceof SchemaChange.CreateView create) {
             dropView(create.view());
             schema.views
@@ -161,7 +162,7 @@ public final class SchemaBuilder {
     }
 
     /** Drops the triggers and rules of a dropped table. */
-    @SuppressWarnings("ReferenceEquality") // an identical redefinition counts as a different definition
+    @SuppressWarnings("ReferenceEquality") // a redefinition may be equal to the definition that it replaces
     private void dropTriggers(TableName table) {
         triggersByTable.getOrDefault(table.name(), new ArrayList<>()).removeIf(definition -> {
             boolean fires = definition.on().filter(table::matches).isPresent();
@@ -209,7 +210,7 @@ public final class SchemaBuilder {
     }
 
     private void attach(Table child, TableName parent) {
-        on(parent, p -> {
+        alterTables(parent, p -> {
             if (p != child) {
                 child.attach(p);
             }
@@ -227,7 +228,7 @@ public final class SchemaBuilder {
      * Applies a change to the tables with this name. If there is none, the table is added first: it is assumed to have
      * been created outside the analysed SQL.
      */
-    private void on(TableName name, Consumer<Table> change) {
+    private void alterTables(TableName name, Consumer<Table> change) {
         List<Table> named = schema.tables(name);
         (named.isEmpty() ? List.of(newTable(name)) : named).forEach(change);
     }

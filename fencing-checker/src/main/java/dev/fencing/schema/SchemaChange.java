@@ -22,7 +22,8 @@ public sealed interface SchemaChange {
      *     {@code AS SELECT * FROM}
      * @param columnsKnown whether {@code columns} and {@code copied} cover all columns
      * @param onlyIfMissing whether an existing table is left unchanged ({@code IF NOT EXISTS})
-     * @param parents the tables that include this table's rows, through {@code INHERITS} or {@code PARTITION OF}
+     * @param parents the tables whose queries also return this table's rows, because of {@code INHERITS} or
+     *     {@code PARTITION OF}
      */
     record CreateTable(
             Tokens at,
@@ -54,16 +55,19 @@ public sealed interface SchemaChange {
     record RenameColumn(Tokens at, TableName table, String from, String to) implements SchemaChange {}
 
     /**
-     * A new type, a new nullability, or both.
+     * A change to the type of a column, to whether it allows NULL, or to both.
      *
-     * @param type empty if unchanged
-     * @param nullable empty if unchanged
+     * @param type the new type; empty if it is unchanged
+     * @param nullable whether the column now allows NULL; empty if that is unchanged
      */
     record RedefineColumn(
             Tokens at, TableName table, String column, Optional<DataType> type, Optional<Boolean> nullable)
             implements SchemaChange {}
 
-    /** A conversion such as {@code TYPE bigint USING 0}, which discards the column's old values. */
+    /**
+     * A type change such as PostgreSQL's {@code ALTER COLUMN epoch TYPE bigint USING 0}, which discards the column's
+     * old values.
+     */
     record ReplaceValues(Tokens at, TableName table, String column) implements SchemaChange {}
 
     record AddForeignKey(Tokens at, ForeignKey foreignKey) implements SchemaChange {}
@@ -71,8 +75,10 @@ public sealed interface SchemaChange {
     /**
      * PostgreSQL's {@code ENABLE TRIGGER} and {@code DISABLE TRIGGER}.
      *
-     * @param trigger empty for {@code ALL} and {@code USER}
-     * @param fires whether it now fires in ordinary sessions, which it does not after {@code ENABLE REPLICA}
+     * @param trigger the trigger's name; empty if every trigger may be affected, as with {@code DISABLE TRIGGER ALL} or
+     *     {@code USER}
+     * @param fires whether the trigger now fires in ordinary sessions; false after {@code DISABLE} and after
+     *     {@code ENABLE REPLICA}
      */
     record SwitchTrigger(Tokens at, TableName table, Optional<String> trigger, boolean fires) implements SchemaChange {}
 
@@ -80,12 +86,15 @@ public sealed interface SchemaChange {
 
     record RenameConstraint(Tokens at, TableName table, String from, String to) implements SchemaChange {}
 
-    /** {@code ATTACH PARTITION} or {@code INHERIT}: from now on, the parent includes the child's rows. */
+    /**
+     * {@code ATTACH PARTITION} or {@code INHERIT}: from now on, the child's rows can also be read and written through
+     * the parent table.
+     */
     record AttachChild(Tokens at, TableName parent, TableName child) implements SchemaChange {}
 
     record DetachChild(Tokens at, TableName parent, TableName child) implements SchemaChange {}
 
-    /** {@code CREATE VIEW}, {@code ALTER VIEW … AS}. */
+    /** Defines a view or replaces its query: {@code CREATE VIEW} or {@code ALTER VIEW … AS}. */
     record CreateView(Tokens at, TableName view, ViewQuery query) implements SchemaChange {}
 
     record DropView(Tokens at, TableName view) implements SchemaChange {}

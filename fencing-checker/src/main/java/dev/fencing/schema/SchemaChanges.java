@@ -20,9 +20,9 @@ import java.util.Set;
 /**
  * Finds the changes that a statement makes to the schema.
  *
- * <p>A change counts wherever it runs immediately: at the start of the statement, under a condition ({@code IF
- * OBJECT_ID(…) IS NOT NULL DROP TABLE …}), in a batch without semicolons, in an anonymous block or in dynamic SQL. The
- * body of a routine or trigger is ignored, because defining it does not run it.
+ * <p>DDL is recognised wherever executing the statement may run it: at the start of the statement, under a condition
+ * ({@code IF OBJECT_ID(…) IS NOT NULL DROP TABLE …}), in a batch without semicolons, in an anonymous block or in
+ * dynamic SQL. The body of a routine or trigger is ignored, because defining it does not run it.
  */
 public final class SchemaChanges {
 
@@ -84,7 +84,7 @@ public final class SchemaChanges {
             "CURRENT_USER");
 
     /** After these tokens, CREATE, ALTER or DROP is a privilege, a trigger event or part of SHOW, not a statement. */
-    private static final Set<String> NOT_BEFORE =
+    private static final Set<String> BEFORE_NON_STATEMENT =
             Set.of("GRANT", "REVOKE", "DENY", "AFTER", "BEFORE", "FOR", "ON", "SHOW", ",");
 
     private static final int MAX_MODIFIERS = 16;
@@ -131,7 +131,7 @@ public final class SchemaChanges {
                 at++;
                 continue;
             }
-            boolean definesBody = !tokens.is(at, "DROP") && isBody(tokens, object);
+            boolean definesBody = !tokens.is(at, "DROP") && hasBody(tokens, object);
             int end = definesBody ? endOfDefinition(tokens, object) : endOf(code, object + 1);
             change(tokens.part(at, end), object - at, dialect, into);
             while (definesBody
@@ -161,7 +161,7 @@ public final class SchemaChanges {
             Tokens outer, Deque<NestedSql> pending, int before, Dialect dialect, List<SchemaChange> into) {
         while (!pending.isEmpty() && pending.element().origin().start() < before) {
             NestedSql sql = pending.remove();
-            parse(located(outer, sql), sql.nested(), dialect, into);
+            parse(withSourcePositions(outer, sql), sql.nested(), dialect, into);
         }
     }
 
@@ -185,14 +185,14 @@ public final class SchemaChanges {
 
     private static void change(Tokens part, int object, Dialect dialect, List<SchemaChange> into) {
         String kind = part.get(object).value().toUpperCase(Locale.ROOT);
-        Reader reader = new Reader(part);
-        while (reader.position() <= object) {
-            reader.skip();
+        DdlCursor cursor = new DdlCursor(part);
+        while (cursor.position() <= object) {
+            cursor.skip();
         }
         switch (part.get(0).value().toUpperCase(Locale.ROOT)) {
-            case "CREATE" -> CreateParser.parse(part, kind, isTemporary(part, object), reader, into);
-            case "ALTER" -> AlterParser.parse(part, kind, reader, dialect, into);
-            case "DROP" -> DropParser.parse(part, kind, reader, into);
+            case "CREATE" -> CreateParser.parse(part, kind, isTemporary(part, object), cursor, into);
+            case "ALTER" -> AlterParser.parse(part, kind, cursor, dialect, into);
+            case "DROP" -> DropParser.parse(part, kind, cursor, into);
             default -> throw new AssertionError("unknown schema change: " + part.get(0));
         }
     }
@@ -200,7 +200,10 @@ public final class SchemaChanges {
     /** Returns the index of the object type (such as TABLE) if a change starts at {@code at}, otherwise -1. */
     private static int objectAt(Tokens tokens, int at) {
         boolean begins = tokens.is(at, "CREATE") || tokens.is(at, "ALTER") || tokens.is(at, "DROP");
-        if (!begins || (at > 0 && NOT_BEFORE.contains(tokens.get(at - 1).value().toUpperCase(Locale.ROOT)))) {
+        if (!begins
+                || (at > 0
+                        && BEFORE_NON_STATEMENT.contains(
+                                tokens.get(at - 1).value().toUpperCase(Locale.ROOT)))) {
             return -1;
         }
         int limit = Math.min(tokens.size(), at + MAX_MODIFIERS);
@@ -220,7 +223,7 @@ public final class SchemaChanges {
         return -1;
     }
 
-    private static boolean isBody(Tokens tokens, int object) {
+    private static boolean hasBody(Tokens tokens, int object) {
         Token kind = tokens.get(object);
         return !kind.is("TABLE") && !kind.is("VIEW") && !kind.is("SYNONYM") && !kind.is("SCHEMA");
     }
@@ -247,7 +250,7 @@ public final class SchemaChanges {
      * Returns the tokens of SQL inside a string. If the string contains escapes, every token gets the source position
      * of the opening quote, because baseline files of version 1 store that position for such schema changes.
      */
-    private static Tokens located(Tokens outer, NestedSql sql) {
+    private static Tokens withSourcePositions(Tokens outer, NestedSql sql) {
         Token origin = sql.origin();
         int start = outer.text().sourceOffset(origin.start());
         boolean verbatim = outer.text().sourceOffset(origin.end() - 1) != start

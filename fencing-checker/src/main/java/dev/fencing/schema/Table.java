@@ -25,7 +25,10 @@ public final class Table {
     private final Set<TableName> names = new LinkedHashSet<>();
     private final Map<String, Column> columns = new LinkedHashMap<>();
     private final Map<String, ForeignKey> foreignKeys = new LinkedHashMap<>();
-    private final Map<String, Integer> sameNames = new HashMap<>();
+
+    /** For each duplicated foreign key name, the last numeric suffix that was used to make it unique. */
+    private final Map<String, Integer> lastSuffixes = new HashMap<>();
+
     final Set<Integer> parents = new LinkedHashSet<>();
     final Set<Integer> children = new LinkedHashSet<>();
     private final Set<Integer> everParents = new LinkedHashSet<>();
@@ -43,7 +46,7 @@ public final class Table {
         copy.names.addAll(names);
         copy.columns.putAll(columns);
         copy.foreignKeys.putAll(foreignKeys);
-        copy.sameNames.putAll(sameNames);
+        copy.lastSuffixes.putAll(lastSuffixes);
         copy.parents.addAll(parents);
         copy.children.addAll(children);
         copy.everParents.addAll(everParents);
@@ -65,14 +68,17 @@ public final class Table {
     }
 
     /**
-     * Returns the ids of all tables that this table is or was a partition of, or inherits or inherited from, oldest
-     * first.
+     * Returns the ids of this table's current and former parents, oldest first. A parent is a table of which it is a
+     * partition, or from which it inherits.
      */
     public Collection<Integer> everParents() {
         return Collections.unmodifiableSet(everParents);
     }
 
-    /** Returns whether an analysed statement created the table. */
+    /**
+     * Returns whether the analysed SQL contains the table's CREATE TABLE. If not, the table is known only from
+     * statements that change it.
+     */
     public boolean created() {
         return created;
     }
@@ -144,7 +150,7 @@ public final class Table {
     void put(ForeignKey key) {
         String free = key.name();
         while (foreignKeys.containsKey(free)) {
-            free = key.name() + sameNames.merge(key.name(), 1, Integer::sum);
+            free = key.name() + lastSuffixes.merge(key.name(), 1, Integer::sum);
         }
         foreignKeys.put(free, key.named(free));
     }

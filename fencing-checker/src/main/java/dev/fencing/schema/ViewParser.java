@@ -21,14 +21,14 @@ final class ViewParser {
     private ViewParser() {}
 
     /** Parses the part of a view definition after its name. */
-    static ViewQuery parse(Reader reader) {
-        Optional<List<String>> names = reader.takeColumns();
-        while (!reader.atEnd() && !reader.take("AS")) {
-            if (reader.takeParentheses().isEmpty()) {
-                reader.skip();
+    static ViewQuery parse(DdlCursor cursor) {
+        Optional<List<String>> names = cursor.takeColumns();
+        while (!cursor.atEnd() && !cursor.take("AS")) {
+            if (cursor.takeParentheses().isEmpty()) {
+                cursor.skip();
             }
         }
-        return query(names, reader.rest());
+        return query(names, cursor.rest());
     }
 
     /** Returns the table if the query is {@code SELECT * FROM table} or {@code TABLE table}. */

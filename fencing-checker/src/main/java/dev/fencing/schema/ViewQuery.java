@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * The parts of a view's query that determine which tables and columns a write to the view affects.
  *
- * @param names the view's explicit column names, if any
+ * @param names the view's column list, as in {@code CREATE VIEW v (a, b)}, if it has one
  * @param items the select list
  * @param from the tables that it reads; empty if it is not updatable (grouping, DISTINCT, UNION, a limit)
  */
@@ -22,14 +22,14 @@ public record ViewQuery(Optional<List<String>> names, List<Item> items, List<Fro
     /**
      * A table that the query reads.
      *
-     * @param alias its alias, in lower case
+     * @param alias its alias, or else its unqualified name, in lower case
      */
     public record From(TableName table, String alias) {}
 
     /** One item of the select list. */
     public sealed interface Item {
 
-        /** {@code *} or {@code alias.*}. */
+        /** All columns of the query's tables ({@code *}) or of one table ({@code alias.*}). */
         record Star(Optional<String> of) implements Item {}
 
         /**
@@ -43,17 +43,18 @@ public record ViewQuery(Optional<List<String>> names, List<Item> items, List<Fro
     }
 
     /**
-     * Returns the view's name for a column of one of its tables; empty if the column is hidden or its name is unknown.
+     * Returns the view's name for a column of one of its tables; empty if the view does not select the column, or its
+     * name cannot be determined.
      *
      * @param columnsOfTable the table's columns in order, if they are known
      */
     Optional<String> shows(From table, String column, Optional<List<String>> columnsOfTable) {
         int position = 0;
-        boolean countable = true;
+        boolean positionKnown = true;
         for (Item item : items) {
             if (item instanceof Item.Of of) {
                 if (of.column().equals(column) && isOf(of.qualifier(), table)) {
-                    return names.isEmpty() ? Optional.of(of.as()) : countable ? name(position) : Optional.empty();
+                    return names.isEmpty() ? Optional.of(of.as()) : positionKnown ? name(position) : Optional.empty();
                 }
                 position++;
             } else if (item instanceof Item.Expression) {
@@ -65,14 +66,14 @@ public record ViewQuery(Optional<List<String>> names, List<Item> items, List<Fro
                                 ? Optional.of(column)
                                 : Optional.empty();
                     }
-                    if (columnsOfTable.isPresent() && columnsOfTable.get().contains(column) && countable) {
+                    if (columnsOfTable.isPresent() && columnsOfTable.get().contains(column) && positionKnown) {
                         return name(position + columnsOfTable.get().indexOf(column));
                     }
                 } else if (names.isEmpty()) {
                     return Optional.of(column);
                 }
                 position += columnsOfTable.map(List::size).orElse(0);
-                countable &= columnsOfTable.isPresent() && from.size() == 1;
+                positionKnown &= columnsOfTable.isPresent() && from.size() == 1;
             }
         }
         return Optional.empty();

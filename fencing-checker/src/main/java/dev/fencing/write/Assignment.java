@@ -6,10 +6,10 @@ import java.util.Optional;
 /**
  * The assignment of a value to one column.
  *
- * @param qualifier the column's table or alias, in lower case
- * @param column without quotes, in lower case
- * @param value the expression; empty if it is unknown, as with a hole or some forms of {@code (a, b) = (SELECT …)}
- * @param added the operand of SQL Server's {@code +=}; the value is then empty
+ * @param qualifier the table or alias before the column, as in {@code SET i.quantity = 0}, in lower case
+ * @param column the column's name, without quotes and in lower case
+ * @param value the assigned expression; empty if it is unknown, as in {@code (a, b) = (SELECT * FROM t)}
+ * @param added the {@code n} of SQL Server's {@code column += n}; {@code value} is then empty
  */
 public record Assignment(Optional<String> qualifier, String column, Tokens value, Optional<Tokens> added) {
 

@@ -6,8 +6,8 @@ import java.util.List;
 /**
  * The conjunction of conditions that hold for every written row.
  *
- * @param parts the WHERE clause and the join conditions that restrict the written rows; never the condition of an outer
- *     join that preserves them
+ * @param parts the WHERE clause and the join conditions that restrict the written rows. The ON condition of
+ *     {@code UPDATE t LEFT JOIN s ON …} is not among them, because rows of {@code t} that fail it are written too.
  */
 public record Condition(List<Tokens> parts) {
 

@@ -5,10 +5,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The result of the one traversal of a statement and of all SQL nested in it.
+ * The writes that were found in a statement, and the SQL that the statement executes from strings.
  *
- * @param tokens the statement; a single hole if it is too large to parse
- * @param withClauses by the tokens of a write, the enclosing statement from its {@code WITH} on
+ * @param tokens the statement; a single {@code HOLE} token if it is too large to parse
+ * @param withClauses for each write in a statement that begins with {@code WITH}, maps the write's tokens to the tokens
+ *     of that whole statement
  */
 public record ParsedStatement(
         Tokens tokens, List<Write> writes, List<NestedSql> nested, Map<Tokens, Tokens> withClauses) {
@@ -19,7 +20,7 @@ public record ParsedStatement(
         withClauses = Map.copyOf(withClauses);
     }
 
-    /** Returns all tokens that determine what a write does. */
+    /** Returns the tokens of a write, extended to the whole statement if that begins with a WITH clause. */
     public Tokens extentOf(Write write) {
         return withClauses.getOrDefault(write.at(), write.at());
     }

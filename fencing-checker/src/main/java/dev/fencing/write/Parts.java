@@ -7,8 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Builds expressions for a member of a composite value, such as a field of a JSON document, an array or a table
- * parameter. A member is represented as the call {@code json_extract(:rows, 'epoch')}.
+ * Builds expressions that stand for a member of a composite value, such as a field of a JSON document, an element of an
+ * array or a column of a table parameter. Whatever the kind of value, the member {@code epoch} of {@code :rows} is
+ * represented as {@code json_extract(:rows, 'epoch')}, so that the proofs need to recognise only one form.
  */
 public final class Parts {
 
@@ -17,7 +18,7 @@ public final class Parts {
 
     private Parts() {}
 
-    /** Returns the expression for the named member. It has the source position of the whole value. */
+    /** Returns {@code json_extract(whole, 'name')}, with the source position of {@code whole}. */
     public static Tokens of(Tokens whole, String name) {
         List<Token> call = new ArrayList<>();
         call.add(new Token(TokenKind.WORD, whole.start(), whole.start(), "json_extract"));

@@ -9,7 +9,7 @@ import java.util.Optional;
  * A table or derived table that a write reads in addition to its target.
  *
  * @param name the table; empty for a CTE, subquery, VALUES list or function
- * @param alias in lower case
+ * @param alias its alias, in lower case
  * @param query the query of a subquery or CTE
  * @param columns the known columns of a derived table, such as {@code (VALUES (:a, :b)) s (x, y)}, {@code (SELECT :a AS
  *     x)} or {@code unnest(:a, :b) s (x, y)}
@@ -21,7 +21,9 @@ public record TableReference(
         columns = List.copyOf(columns);
     }
 
-    /** Returns a column's expression in each row, or empty if the column is unknown. */
+    /**
+     * Returns the expressions that a column can have, one per row of the derived table; empty if the column is unknown.
+     */
     public Optional<List<Tokens>> column(String columnName) {
         Optional<List<Tokens>> every = Optional.empty();
         for (Column column : columns) {

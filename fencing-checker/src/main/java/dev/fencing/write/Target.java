@@ -7,16 +7,19 @@ import java.util.Optional;
 /**
  * The table that a statement writes.
  *
- * @param name its full or partial name
+ * @param name its name, of which a part may be unknown until run time
  * @param alias its alias, without quotes and in lower case
- * @param written the tokens of the name
+ * @param written the name as it is written in the statement
  */
 public record Target(Name name, Optional<String> alias, Tokens written) {
 
     /** A table name, which may be only partly known before run time. */
     public sealed interface Name {
 
-        /** A fully known table name. A schema that is only known at run time is omitted. */
+        /**
+         * A fully known table name. If only the schema is unknown, as in <code>${schema}.inventory</code>, the name
+         * counts as known and has no schema.
+         */
         record Known(TableName table) implements Name {}
 
         /**
@@ -24,7 +27,8 @@ public record Target(Name name, Optional<String> alias, Tokens written) {
          * empty.
          *
          * @param prefix the known start of the name, without its schema
-         * @param middle the longest known fragment between two placeholders, such as those for quote characters
+         * @param middle the longest known fragment between two placeholders, such as {@code inventory} in <code>
+         *     ${quote}inventory${quote}</code>
          * @param suffix the known end of the name
          */
         record Partial(String prefix, String middle, String suffix) implements Name {}

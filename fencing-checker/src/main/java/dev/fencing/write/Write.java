@@ -13,12 +13,15 @@ import java.util.Optional;
  */
 public sealed interface Write {
 
-    /** Returns the tokens of the writing statement, starting at its verb. Findings are reported at the first token. */
+    /**
+     * Returns the tokens of the writing statement, starting at its verb, such as UPDATE. Findings are reported at the
+     * first token.
+     */
     Tokens at();
 
     WriteScope writeScope();
 
-    /** A write with a target table. */
+    /** A write whose table is named in the statement, fully or in part. */
     sealed interface ToTable extends Write {
         Target target();
     }
@@ -42,7 +45,7 @@ public sealed interface Write {
             implements ToTable {}
 
     /**
-     * An INSERT, including its action on an existing row.
+     * An INSERT, including what it does if the row already exists, such as {@code ON CONFLICT DO UPDATE}.
      *
      * @param columns the column list in lower case; empty if there is none
      */
@@ -70,8 +73,9 @@ public sealed interface Write {
      * INTO, WHERE CURRENT OF or H2's MERGE … KEY.
      *
      * @param kind the statement kind as shown in messages
-     * @param copy the equivalent INSERT if the statement also creates the table; if that table later replaces a fenced
-     *     one, it shows whether the rows kept their epochs
+     * @param copy for a statement that creates and fills a table, such as {@code CREATE TABLE … AS SELECT}, the
+     *     equivalent INSERT. If the new table is later renamed to replace a fenced table, this INSERT shows whether the
+     *     rows kept their epochs.
      */
     public record NeverFenced(Tokens at, WriteScope writeScope, Target target, String kind, Optional<Insert> copy)
             implements ToTable {
@@ -85,7 +89,7 @@ public sealed interface Write {
     /**
      * A write to a named table whose statement cannot be parsed.
      *
-     * @param why the reason, which completes "cannot be read: …"
+     * @param why the reason, worded to follow the message's "cannot be read: …"
      */
     record Unreadable(Tokens at, WriteScope writeScope, Target target, String why) implements ToTable {}
 
@@ -95,8 +99,10 @@ public sealed interface Write {
     /**
      * SQL that was not analysed because it exceeds a limit.
      *
-     * @param parts the unread SQL, in groups; a group that many statements share is the same list each time
-     * @param executed whether it is executed although not even its first word is known
+     * @param parts the SQL that was skipped, in groups. Statements that skip the same group share one list object, so
+     *     that a check needs to search it only once.
+     * @param executed whether the statement executes dynamic SQL of which not even the first word is known, so that it
+     *     may be any write
      */
     public record Unread(Tokens at, WriteScope writeScope, Limit limit, List<List<Tokens>> parts, boolean executed)
             implements Write {
@@ -105,7 +111,7 @@ public sealed interface Write {
             parts = List.copyOf(parts);
         }
 
-        /** Creates a write of which all of {@code at} is unread. */
+        /** Creates a write for which the whole statement {@code at} was skipped. */
         public Unread(Tokens at, WriteScope writeScope, Limit limit) {
             this(at, writeScope, limit, List.of(List.of(at)), false);
         }
@@ -127,12 +133,13 @@ public sealed interface Write {
         }
 
         /**
-         * A source query.
+         * Rows that come from a query, as in {@code INSERT INTO t SELECT … FROM s}.
          *
-         * @param items the expressions of its select list; empty if it has a star or its branches differ
+         * @param items the expressions of its select list; empty if the list contains {@code *}, or differs between the
+         *     branches of a UNION
          * @param from the tables that it reads
-         * @param apart whether {@code items} are separate values that replace the select list, as in Oracle's INSERT
-         *     ALL
+         * @param apart whether {@code items} come from a VALUES list outside the query, as in Oracle's {@code INSERT
+         *     ALL INTO t VALUES (…) SELECT …}
          */
         record Query(Tokens query, List<Tokens> items, List<TableReference> from, boolean apart) implements Source {
 
@@ -141,7 +148,10 @@ public sealed interface Write {
                 from = List.copyOf(from);
             }
 
-            /** Creates a source whose select list is inserted directly. */
+            /**
+             * Creates the source of an ordinary {@code INSERT … SELECT}, where {@code items} is the query's select
+             * list.
+             */
             public Query(Tokens query, List<Tokens> items, List<TableReference> from) {
                 this(query, items, from, false);
             }
@@ -149,10 +159,11 @@ public sealed interface Write {
     }
 
     /**
-     * MySQL's alias for the incoming row: {@code VALUES (…) AS new (s, q)}.
+     * MySQL's alias for the row that an upsert tries to insert: {@code VALUES (…) AS new (s, q)}.
      *
-     * @param name in lower case
-     * @param renamed the aliases of the inserted columns, in order and in lower case; empty if there are none
+     * @param name the alias ({@code new}), in lower case
+     * @param renamed the new names of the inserted columns ({@code s} and {@code q}), in order and in lower case; empty
+     *     if there are none
      */
     record RowAlias(String name, List<String> renamed) {
 
@@ -160,12 +171,12 @@ public sealed interface Write {
             renamed = List.copyOf(renamed);
         }
 
-        /** Returns the names of the inserted columns under this alias. */
+        /** Returns the alias's column names, or the INSERT's own column names if the alias has no column list. */
         public List<String> columns(List<String> inserted) {
             return renamed.isEmpty() ? inserted : renamed;
         }
 
-        /** Returns the name of one inserted column under this alias. */
+        /** Returns the name that the alias's column list gives to an inserted column, or else the column's own name. */
         public String nameOf(String column, List<String> inserted) {
             int index = inserted.indexOf(column);
             return index < 0 || index >= renamed.size() ? column : renamed.get(index);
@@ -184,14 +195,16 @@ public sealed interface Write {
         /**
          * {@code ON CONFLICT … DO UPDATE SET … WHERE …}
          *
-         * @param incoming the name of the incoming row, in lower case ({@code excluded})
+         * @param incoming the name for the row that could not be inserted, in lower case: {@code excluded}
          */
         record Updates(String incoming, List<Assignment> assignments, Condition condition) implements OnExisting {}
 
         /**
-         * {@code ON DUPLICATE KEY UPDATE}, which has no condition and assigns from left to right.
+         * MySQL's {@code ON DUPLICATE KEY UPDATE}. It has no WHERE clause, and each assignment sees the values that the
+         * earlier ones stored.
          *
-         * @param incoming the alias of the incoming row, if any; {@code VALUES(column)} also refers to that row
+         * @param incoming the alias of the row that could not be inserted, if any; {@code VALUES(column)} also refers
+         *     to that row
          */
         record Assigns(Optional<RowAlias> incoming, List<Assignment> assignments) implements OnExisting {}
     }
@@ -203,7 +216,8 @@ public sealed interface Write {
         record Updates(Condition condition, List<Assignment> assignments) implements Branch {}
 
         /**
-         * {@code WHEN MATCHED [AND …] THEN DELETE}, {@code WHEN NOT MATCHED BY SOURCE … DELETE}, Oracle's DELETE WHERE.
+         * A branch that deletes: {@code WHEN MATCHED [AND …] THEN DELETE}, {@code WHEN NOT MATCHED BY SOURCE THEN
+         * DELETE}, or the {@code DELETE WHERE} that Oracle allows after an update.
          */
         record Deletes(Condition condition) implements Branch {}
 

@@ -13,9 +13,10 @@ import java.util.Optional;
  * @param variables which variables may hold the claim's epoch
  * @param firesOn for a trigger or rule, the table whose change fires it
  * @param routine the name of the enclosing routine, trigger, rule or view, as written
- * @param loops the rows of preceding loops, each under the name of its loop variable
- * @param boundElsewhere whether the write is dynamic SQL whose caller binds its parameters, so that a fix cannot add
- *     one
+ * @param loops for each earlier {@code FOR r IN SELECT … LOOP}, the rows of the query as a derived table whose alias is
+ *     the loop variable {@code r}
+ * @param boundElsewhere whether the write is dynamic SQL whose parameters another statement binds, as {@code EXECUTE …
+ *     USING} does; a suggested fix then cannot add an epoch parameter
  */
 public record WriteScope(
         Kind kind,
@@ -29,7 +30,7 @@ public record WriteScope(
         loops = List.copyOf(loops);
     }
 
-    /** The limit on tracked loops. Beyond it, the oldest are forgotten. */
+    /** The most entries that {@code loops} keeps. When another is added, the oldest is dropped. */
     private static final int MAX_LOOPS = 8;
 
     /** Creates a scope without variables. */
@@ -54,7 +55,10 @@ public record WriteScope(
         return new WriteScope(kind, known, firesOn, routine, loops, boundElsewhere);
     }
 
-    /** Returns a copy that also has the variable of a loop over {@code rows}. */
+    /**
+     * Returns a copy with one more loop variable, which is the alias of {@code rows}. It replaces an earlier loop
+     * variable of the same name.
+     */
     public WriteScope looping(TableReference rows) {
         List<TableReference> all = new ArrayList<>(loops);
         all.removeIf(other -> other.alias().equals(rows.alias()));
@@ -63,7 +67,7 @@ public record WriteScope(
         return new WriteScope(kind, variables, firesOn, routine, last, boundElsewhere);
     }
 
-    /** Returns a copy for dynamic SQL executed in this scope. */
+    /** Returns the scope for dynamic SQL that is executed here: a copy with {@code boundElsewhere} set. */
     public WriteScope inExecutedText() {
         return new WriteScope(kind, variables, firesOn, routine, loops, true);
     }

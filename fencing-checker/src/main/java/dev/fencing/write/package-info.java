@@ -1,4 +1,6 @@
-/** Finds the writes in a statement: which table each one writes, and the clauses that decide whether it is fenced. */
+/**
+ * Describes the writes of a statement: which table each one writes, and the clauses that decide whether it is fenced.
+ */
 @NullMarked
 package dev.fencing.write;
 

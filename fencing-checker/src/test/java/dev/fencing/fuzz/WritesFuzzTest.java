@@ -9,21 +9,21 @@ import dev.fencing.sql.script.Statements;
 import dev.fencing.write.Write;
 import dev.fencing.write.parse.WriteFinder;
 
-/** A write stands in a text, and what names its table stands in the same one. */
+/** For any input, each write has a valid source position, and its table name belongs to the same text as the write. */
 class WritesFuzzTest {
 
     @SqlFuzzTest
     void writes(byte[] bytes) {
         SqlSource source = FuzzedSql.source(bytes);
-        BoundedTime.hold(source.text().length(), () -> read(source));
+        BoundedTime.hold(source.text().length(), () -> checkWrites(source));
     }
 
-    private static void read(SqlSource source) {
+    private static void checkWrites(SqlSource source) {
         for (Statement statement : Statements.split(source.text(), source.dialect())) {
             for (Write write : WriteFinder.writesIn(statement, source.dialect())) {
-                stands(write.at(), source);
+                assertValidPosition(write.at(), source);
                 if (write instanceof Write.ToTable known) {
-                    stands(known.target().written(), source);
+                    assertValidPosition(known.target().written(), source);
                     assertThat(known.target().written().text().text())
                             .isEqualTo(write.at().text().text());
                 }
@@ -31,7 +31,7 @@ class WritesFuzzTest {
         }
     }
 
-    private static void stands(Tokens tokens, SqlSource source) {
+    private static void assertValidPosition(Tokens tokens, SqlSource source) {
         assertThat(tokens.list()).isNotEmpty();
         assertThat(tokens.end()).isBetween(tokens.start(), tokens.text().length());
         assertThat(tokens.text().sourceOffset(tokens.start()))

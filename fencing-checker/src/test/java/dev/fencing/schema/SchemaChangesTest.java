@@ -77,7 +77,7 @@ final class SchemaChangesTest {
             h2         | DROP TABLE inventory IF EXISTS                                    | drop inventory
             sqlite     | ALTER TABLE inventory RENAME COLUMN e TO version                  | rename inventory.e version
             """)
-    void parsesAlterStatements(String dialect, String sql, String expected) {
+    void parsesTheSchemaChangesOfEachDialect(String dialect, String sql, String expected) {
         assertThat(String.join("; ", changes(dialect, sql))).isEqualTo(expected == null ? "" : expected);
     }
 
@@ -147,24 +147,24 @@ final class SchemaChangesTest {
     }
 
     static Schema schema(String dialect, String sql) {
-        SchemaBuilder fold = SchemaBuilder.empty();
+        SchemaBuilder builder = SchemaBuilder.empty();
         Dialect named = Dialects.named(dialect);
         for (Statement statement : Statements.split(SqlText.of(sql), named)) {
-            SchemaChanges.in(statement, named).forEach(fold::apply);
+            SchemaChanges.in(statement, named).forEach(builder::apply);
         }
-        return fold.schema();
+        return builder.schema();
     }
 
     private static List<String> changes(String dialect, String sql) {
-        List<String> shown = new ArrayList<>();
+        List<String> descriptions = new ArrayList<>();
         Dialect named = Dialects.named(dialect);
         for (Statement statement : Statements.split(SqlText.of(sql), named)) {
-            SchemaChanges.in(statement, named).forEach(change -> shown.add(show(change)));
+            SchemaChanges.in(statement, named).forEach(change -> descriptions.add(describe(change)));
         }
-        return shown;
+        return descriptions;
     }
 
-    private static String show(SchemaChange change) {
+    private static String describe(SchemaChange change) {
         if (change instanceof SchemaChange.AddColumn add) {
             Column column = add.column();
             return "add " + add.table() + "." + column.name() + " "

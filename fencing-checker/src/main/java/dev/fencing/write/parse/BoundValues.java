@@ -34,7 +34,10 @@ record BoundValues(List<Optional<String>> values) {
                 .toList());
     }
 
-    /** Returns which parameters of the dynamic SQL hold an epoch and which do not. */
+    /**
+     * Matches the arguments to the parameters of the dynamic SQL {@code text}, and returns which of these parameters
+     * receive an epoch and which do not.
+     */
     Variables in(Tokens text) {
         if (values.isEmpty()) {
             return Variables.NONE;
@@ -75,7 +78,10 @@ record BoundValues(List<Optional<String>> values) {
                 && parameter.value().chars().allMatch(c -> c >= '0' && c <= '9');
     }
 
-    /** Whether the SQL is a PL/SQL block. There, unlike in a statement, Oracle binds a repeated name only once. */
+    /**
+     * Whether the SQL is a PL/SQL block. In a block, Oracle binds one argument to all occurrences of {@code :name}; in
+     * a plain statement, each occurrence takes its own argument.
+     */
     private static boolean isBlock(Tokens text) {
         return text.is(0, "BEGIN") || text.is(0, "DECLARE") || text.is(0, "CALL") || text.is(0, "<<");
     }

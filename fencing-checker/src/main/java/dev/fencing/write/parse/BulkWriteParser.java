@@ -18,7 +18,9 @@ final class BulkWriteParser {
 
     private BulkWriteParser() {}
 
-    /** Parses {@code TRUNCATE [TABLE] a, b}. */
+    /**
+     * Adds a write for each table of {@code TRUNCATE [TABLE] a, b}. Returns false if the statement has another form.
+     */
     static boolean truncate(ParseContext context, int verb, int end) {
         TokenCursor code = context.code();
         int at = code.is(verb + 1, "TABLE") ? verb + 2 : verb + 1;
@@ -33,7 +35,7 @@ final class BulkWriteParser {
             }
             int next = table.get().end();
             next += code.is(next, "*") ? 1 : 0;
-            if (!found && !endsTruncate(code, next, end)) {
+            if (!found && !mayFollowTruncatedTable(code, next, end)) {
                 return false;
             }
             addNeverFenced(context, verb, end, table.get(), "TRUNCATE");
@@ -46,7 +48,7 @@ final class BulkWriteParser {
         return found;
     }
 
-    private static boolean endsTruncate(TokenCursor code, int at, int end) {
+    private static boolean mayFollowTruncatedTable(TokenCursor code, int at, int end) {
         return at >= end
                 || code.isAny(
                         at,
@@ -67,14 +69,14 @@ final class BulkWriteParser {
     }
 
     /**
-     * Parses {@code COPY t [(…)] FROM …}. {@code COPY … TO} writes no table, but the shell command of its
-     * {@code PROGRAM} option may.
+     * Parses PostgreSQL's {@code COPY t [(…)] FROM …}. {@code COPY … TO} writes no table, but the shell command of its
+     * {@code PROGRAM} option may start a database client that does.
      */
     static boolean copy(ParseContext context, int verb, int end) {
         TokenCursor code = context.code();
         int program = code.find(verb, end, "PROGRAM");
         if (program + 1 < end && code.isKind(program + 1, TokenKind.STRING)) {
-            ShellLine.parse(context, code.part(program + 1, program + 2));
+            ShellCommandParser.parse(context, code.part(program + 1, program + 2));
         }
         int at = code.is(verb + 1, "BINARY") ? verb + 2 : verb + 1;
         Optional<TableNames.Found> table = TableNames.at(code, at);
@@ -141,12 +143,12 @@ final class BulkWriteParser {
     }
 
     /** Parses SQL Server's {@code WRITETEXT t.column pointer value} and {@code UPDATETEXT}. */
-    static void text(ParseContext context, int verb, int end) {
+    static void writeText(ParseContext context, int verb, int end) {
         TokenCursor code = context.code();
         int at = code.is(verb + 1, "BULK") ? verb + 2 : verb + 1;
         TableNames.at(code, at).ifPresent(column -> {
             if (column.name() instanceof Target.Name.Known known) {
-                // The last part of the name is the column, so the part parsed as the schema is the table.
+                // The name t.column was parsed as schema.table, so its "schema" is the table.
                 Optional<TableName> table = known.table().schema().map(TableName::of);
                 String kind = code.get(verb).value().toUpperCase(Locale.ROOT);
                 table.ifPresent(name -> addNeverFenced(
@@ -161,8 +163,8 @@ final class BulkWriteParser {
     }
 
     /**
-     * Parses SQLite's {@code .import [options] file t}. The line is split as plain text, because the SQL lexer would
-     * take an option that starts with two dashes for a comment.
+     * Parses the SQLite shell's {@code .import [options] file t}. The line is split as plain text, because the SQL
+     * lexer would take an option that starts with two dashes for a comment.
      */
     static void sqliteImport(ParseContext context) {
         TokenCursor code = context.code();
@@ -177,13 +179,16 @@ final class BulkWriteParser {
         });
     }
 
-    /** Parses {@code SELECT … INTO t} where it creates a table instead of assigning a variable. */
+    /**
+     * Adds a write for {@code SELECT … INTO t} if it creates the table {@code t}. Depending on the database and on
+     * whether it is in a routine, INTO may assign a variable instead.
+     */
     static void selectInto(ParseContext context, int verb, int end) {
         TokenCursor code = context.code();
         if (!context.dialect().selectIntoCreatesTable(context.procedural())) {
             return;
         }
-        // In a UNION, only the first query may have an INTO.
+        // Stop at the next SELECT, because in a UNION only the first query may have an INTO.
         int into = code.find(verb + 1, end, "INTO", "SELECT");
         if (into == end
                 || code.is(into, "SELECT")
@@ -238,7 +243,7 @@ final class BulkWriteParser {
                         context.writeScope(),
                         target,
                         columns,
-                        InsertSources.parse(context, q),
+                        InsertSourceParser.parse(context, q),
                         new Write.OnExisting.Fails()));
         context.add(new Write.NeverFenced(whole, context.writeScope(), target, kind, copy));
     }

@@ -15,12 +15,15 @@ import java.util.Optional;
  */
 final class ColumnSubstitution {
 
-    /** The token limit for a result. The proofs do not parse longer values. */
+    /** The most tokens that an expression may have after substitution. The proofs do not parse longer expressions. */
     private static final int MAX_TOKENS = 64;
 
     private ColumnSubstitution() {}
 
-    /** Returns the substituted expression for each row of the table. Unknown columns are left unchanged. */
+    /**
+     * Returns one copy of the expression per row of the table, with each column replaced by its value in that row.
+     * Unknown columns are left unchanged.
+     */
     static List<Tokens> apply(Tokens expression, TableReference table) {
         int rows = table.columns().get(0).values().size();
         List<Tokens> values = new ArrayList<>();
@@ -58,7 +61,10 @@ final class ColumnSubstitution {
         return token.isName() ? Optional.of(token.value().toLowerCase(Locale.ROOT)) : Optional.empty();
     }
 
-    /** Whether the name may be a column, and not a function, a type or part of a longer name. */
+    /**
+     * Whether the name between {@code from} and {@code end} may be a column, and not a function, a type or part of a
+     * longer name.
+     */
     private static boolean isColumn(Tokens expression, int from, int end) {
         return expression.get(end - 1).isName()
                 && !expression.is(end, "(")

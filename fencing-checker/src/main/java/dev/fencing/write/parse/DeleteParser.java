@@ -46,7 +46,7 @@ final class DeleteParser {
         }
         int inner = code.is(at, "(") && code.is(at - 1, "ONLY") ? at + 1 : at;
         Optional<TableNames.Found> first = TableNames.at(code, inner);
-        if (first.isPresent() && context.isUnterminated(verb, end, first.get())) {
+        if (first.isPresent() && context.reportIfUnterminated(verb, end, first.get())) {
             return true;
         }
         List<TableNames.Found> list = new ArrayList<>();
@@ -54,38 +54,40 @@ final class DeleteParser {
         if (inner > at) {
             afterList++;
         }
-        boolean several = list.size() > 1 || (code.is(afterList - 1, "*") && code.is(afterList - 2, "."));
+        boolean multiTable = list.size() > 1 || (code.is(afterList - 1, "*") && code.is(afterList - 2, "."));
         int where = code.indexOf(at, end, "WHERE");
-        int refs = code.find(
+        int tablesKeyword = code.find(
                 afterList, where < 0 ? end : where, from ? new String[] {"USING", "FROM"} : new String[] {"FROM"});
         int endOfTables = where < 0 ? endOfTables(afterList) : where;
-        boolean hasRefs = refs < endOfTables;
-        JoinedTables joined = hasRefs ? context.from(refs + 1, endOfTables) : new JoinedTables(List.of(), at);
-        if (several) {
-            if (!hasRefs) {
+        boolean hasJoinedTables = tablesKeyword < endOfTables;
+        JoinedTables joined =
+                hasJoinedTables ? context.from(tablesKeyword + 1, endOfTables) : new JoinedTables(List.of(), at);
+        if (multiTable) {
+            if (!hasJoinedTables) {
                 return false;
             }
             if (Math.max(list.size(), joined.tables().size()) > JoinedTables.MAX_TARGETS) {
                 reportTooMany(list, joined);
             } else {
-                list.forEach(name -> named(name, joined, where));
+                list.forEach(name -> addWriteTo(name, joined, where));
             }
             return true;
         }
-        JoinedTables target = context.from(at, hasRefs ? refs : endOfTables);
+        JoinedTables target = context.from(at, hasJoinedTables ? tablesKeyword : endOfTables);
         if (target.items().isEmpty() || !isFollowedBySql(target.end(), from)) {
             return false;
         }
         List<WriteTarget> written = new ArrayList<>();
         Item item = target.tables().get(0);
-        WriteTarget.single(context, item, joined, Set.of(), written);
+        WriteTarget.resolveSingle(context, item, joined, Set.of(), written);
         written.forEach(w -> addWrite(w, where));
-        Outputs.parse(context, verb, at, end);
+        OutputIntoParser.parse(context, verb, at, end);
         return true;
     }
 
     /**
-     * Reports a DELETE with too many tables: every table of its FROM clause, and every target that is not among them.
+     * Reports a multi-table DELETE that exceeds {@link JoinedTables#MAX_TARGETS}. Its targets are not resolved, so
+     * every table in its FROM clause is reported as unparsable, as is every target that the FROM clause does not name.
      */
     private void reportTooMany(List<TableNames.Found> list, JoinedTables joined) {
         Set<String> resolved = new HashSet<>();
@@ -100,9 +102,12 @@ final class DeleteParser {
                 .forEach(name -> context.unreadable(verb, end, name, JoinedTables.TOO_MANY));
     }
 
-    /** Adds the write to one target of MySQL's {@code DELETE a, b FROM …}, resolving the name in the FROM clause. */
-    private void named(TableNames.Found name, JoinedTables joined, int where) {
-        Optional<Item> item = name.simple().flatMap(joined::named).or(() -> qualified(name, joined));
+    /**
+     * Adds the write for one target of MySQL's {@code DELETE a, b FROM …}. The target may be an alias, so it is looked
+     * up in the FROM clause.
+     */
+    private void addWriteTo(TableNames.Found name, JoinedTables joined, int where) {
+        Optional<Item> item = name.simple().flatMap(joined::named).or(() -> findByTableName(name, joined));
         List<WriteTarget> written = new ArrayList<>();
         if (item.isPresent()) {
             Item found = item.get();
@@ -121,7 +126,7 @@ final class DeleteParser {
         written.forEach(w -> addWrite(w, where));
     }
 
-    private static Optional<Item> qualified(TableNames.Found name, JoinedTables joined) {
+    private static Optional<Item> findByTableName(TableNames.Found name, JoinedTables joined) {
         return joined.tables().stream()
                 .filter(i -> i.table().isPresent() && i.table().get().name().equals(name.name()))
                 .findFirst();
@@ -184,7 +189,8 @@ final class DeleteParser {
     }
 
     /**
-     * Whether the table is followed by SQL. An English sentence such as "Delete the row" continues with other words.
+     * Whether the token after the table name can continue a DELETE. This rules out English sentences such as "Delete
+     * the row".
      */
     private boolean isFollowedBySql(int at, boolean from) {
         if (at >= end) {

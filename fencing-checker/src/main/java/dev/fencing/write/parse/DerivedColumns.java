@@ -14,17 +14,20 @@ import java.util.Optional;
 
 /**
  * Finds the values of the columns of a derived table, such as {@code (VALUES (:a, :b)) s (x, y)} or {@code (SELECT :a
- * AS x)}. It follows a query that reads another derived table.
+ * AS x)}. If the query selects from another derived table, the values are traced through that table too.
  *
  * @param ctes the common table expressions in scope
  * @param depth the number of enclosing derived tables
  */
 record DerivedColumns(ParseContext context, Map<String, CommonTable> ctes, int depth) {
 
-    /** Real statements pass a parameter through fewer derived tables than this. */
+    /** How many nested derived tables a value is traced through. Real statements need fewer. */
     private static final int MAX_DEPTH = 3;
 
-    /** Returns the known columns of a query. A column list, {@code names}, overrides the query's own names. */
+    /**
+     * Returns the known columns of a query. {@code names} is the column list after the alias, as in {@code s (x, y)};
+     * it overrides the names in the select list.
+     */
     List<TableReference.Column> of(Tokens tokens, List<String> names) {
         Query query = Query.of(tokens);
         if (!query.with().isEmpty()) {
@@ -51,7 +54,10 @@ record DerivedColumns(ParseContext context, Map<String, CommonTable> ctes, int d
         return columns;
     }
 
-    /** In a set operation the first branch names the columns, and every branch contributes values. */
+    /**
+     * Returns the columns of a SELECT, or of several joined by UNION. The first SELECT names the columns, and each one
+     * contributes values.
+     */
     private List<TableReference.Column> select(List<Select> branches, List<String> names) {
         Select first = branches.get(0);
         Optional<TableReference> source = branches.size() == 1 ? onlyDerivedTable(first) : Optional.empty();
@@ -82,18 +88,18 @@ record DerivedColumns(ParseContext context, Map<String, CommonTable> ctes, int d
                 .toList();
     }
 
-    /** PostgreSQL names an unnamed column after the function that computes it. */
+    /** Returns the function's name if the value is a call. PostgreSQL gives that name to a column without an alias. */
     private static Optional<String> functionName(Tokens value) {
         TokenCursor code = TokenCursor.of(value);
         return code.isName(0) && code.closing(1) == code.size() - 1 ? Optional.of(code.lowerCase(0)) : Optional.empty();
     }
 
-    /** Returns the source of a query that reads exactly one table with known columns. */
+    /** Returns the table in the FROM clause, if it is the only one and the values of its columns are known. */
     private Optional<TableReference> onlyDerivedTable(Select select) {
         if (depth == MAX_DEPTH || (select.hasStar() && select.items().size() > 1)) {
             return Optional.empty();
         }
-        List<TableReference> tables = new TableResolver(context, ctes, depth + 1)
+        List<TableReference> tables = new FromResolver(context, ctes, depth + 1)
                 .resolve(select.from())
                 .references();
         return tables.size() == 1 && !tables.get(0).columns().isEmpty() ? Optional.of(tables.get(0)) : Optional.empty();

@@ -20,16 +20,21 @@ import java.util.function.Function;
 /** Finds dynamic SQL (EXECUTE, EXEC, PREPARE) and parses the writes in it. */
 final class DynamicSqlParser {
 
+    /** The keywords that end the string expression of an EXECUTE or PREPARE. */
     private static final String[] AFTER_SQL = {
         "INTO", "USING", "BULK", "RETURNING", "RETURN", "LOOP", "AT", "AS", "WITH", "EXECUTE", "EXEC"
     };
 
+    /** The keywords that end the arguments of {@code EXECUTE … USING}. */
     private static final String[] AFTER_ARGUMENTS = {"INTO", "RETURNING", "LOOP", "EXECUTE", "EXEC"};
 
     private final ParseContext context;
     private final TokenCursor code;
     private final StringExpressions strings;
-    private int searched = 0;
+
+    /** The index at which {@link #endOfStatement} last searched. It found the semicolon at {@code semicolon}. */
+    private int searchStart = 0;
+
     private int semicolon = -1;
 
     DynamicSqlParser(ParseContext context) {
@@ -42,7 +47,7 @@ final class DynamicSqlParser {
      * Parses an EXECUTE inside another statement, as in {@code FOR r IN EXECUTE …} or {@code RETURN QUERY EXECUTE …}.
      * Returns false if there is none at {@code at}.
      */
-    boolean at(int at) {
+    boolean parseEmbeddedExecute(int at) {
         if (code.is(at, "EXECUTE") && code.isAny(at - 1, "IN", "QUERY", "FOR")) {
             execute(at);
             return true;
@@ -51,8 +56,8 @@ final class DynamicSqlParser {
     }
 
     /** If the word at {@code at} calls a function that executes SQL, such as {@code dblink}, parses that SQL. */
-    void call(int at) {
-        SqlRunner.called(code, at).ifPresent(function -> {
+    void parseCall(int at) {
+        SqlExecutingRoutine.called(code, at).ifPresent(function -> {
             int close = code.closing(at + 1);
             run(at, function, code.ranges(at + 2, close), close + 1);
         });
@@ -63,15 +68,16 @@ final class DynamicSqlParser {
         run(0, new Range(0, code.size()), code.size(), BoundValues.NONE);
     }
 
-    private void run(int at, SqlRunner runner, List<Range> arguments, int end) {
+    private void run(int at, SqlExecutingRoutine runner, List<Range> arguments, int end) {
         for (Range text : runner.sqlArguments(arguments, code)) {
-            // Another server or a scheduler executes this SQL, so it does not change the current schema.
+            // Find the writes, but do not record the SQL as executed: it may run later or on another server, so its DDL
+            // does not change the schema here.
             parse(at, text, end, variables(BoundValues.NONE));
         }
     }
 
     /** Parses the EXECUTE, EXEC or PREPARE at {@code at}. */
-    void statement(int at) {
+    void parseStatement(int at) {
         if (code.is(at, "PREPARE")) {
             prepare(at);
         } else {
@@ -86,7 +92,7 @@ final class DynamicSqlParser {
             int end = endOfSql(next + 1);
             WriteScope before = context.writeScope();
             if (!context.procedural()) {
-                context.setScope(prepared(before, at + 1));
+                context.setScope(preparedScope(before, at + 1));
             }
             run(at, new Range(next + 1, end), end, BoundValues.NONE);
             context.setScope(before);
@@ -96,7 +102,7 @@ final class DynamicSqlParser {
             next = code.closing(next) + 1;
         }
         if (code.is(next, "AS") && hasParameter(next)) {
-            context.setScope(prepared(context.writeScope(), at + 1));
+            context.setScope(preparedScope(context.writeScope(), at + 1));
         }
     }
 
@@ -109,7 +115,7 @@ final class DynamicSqlParser {
         return false;
     }
 
-    private WriteScope prepared(WriteScope outer, int name) {
+    private WriteScope preparedScope(WriteScope outer, int name) {
         Optional<String> called = code.has(name) ? Optional.of(code.get(name).value()) : Optional.empty();
         return new WriteScope(WriteScope.Kind.ROUTINE, outer.variables(), outer.firesOn(), called, outer.loops(), true);
     }
@@ -121,7 +127,7 @@ final class DynamicSqlParser {
             return;
         }
         if (code.is(next, "EXECUTE") && code.is(next + 1, "IMMEDIATE")) {
-            // In SQL*Plus, EXEC prefixes a PL/SQL statement.
+            // This is EXEC EXECUTE IMMEDIATE '…', where EXEC is the SQL*Plus command that runs one PL/SQL statement.
             executeString(next, next + 2);
             return;
         }
@@ -134,10 +140,10 @@ final class DynamicSqlParser {
         }
         Optional<TableNames.Found> called = TableNames.at(code, next);
         if (called.filter(name -> isNamed(name, "xp_cmdshell")).isPresent()) {
-            shell(called.get().end(), context.endOf(at));
+            parseShellCommand(called.get().end(), context.endOf(at));
             return;
         }
-        Optional<SqlRunner> procedure = called.flatMap(name -> SqlRunner.procedure(name.name()));
+        Optional<SqlExecutingRoutine> procedure = called.flatMap(name -> SqlExecutingRoutine.procedure(name.name()));
         if (procedure.isPresent()) {
             int end = context.endOf(at);
             run(at, procedure.get(), code.ranges(called.get().end(), end), end);
@@ -146,7 +152,7 @@ final class DynamicSqlParser {
         if (code.is(next, "(") && code.closing(next) > 0) {
             List<Range> arguments = code.ranges(next + 1, code.closing(next));
             if (!arguments.isEmpty()) {
-                // In EXEC ('…', a, b) AT server, the remaining arguments are bound to the placeholders.
+                // In SQL Server's EXEC ('…', a, b) AT server, a and b are bound to the ? parameters of the SQL string.
                 run(
                         at,
                         arguments.get(0),
@@ -155,7 +161,7 @@ final class DynamicSqlParser {
             }
             return;
         }
-        if (code.isAny(next, "FUNCTION", "PROCEDURE", "AS") || !runsExpression(at, next)) {
+        if (code.isAny(next, "FUNCTION", "PROCEDURE", "AS") || !executesExpression(at, next)) {
             return;
         }
         executeString(at, next);
@@ -165,14 +171,14 @@ final class DynamicSqlParser {
      * Whether the operand of EXECUTE is a string expression. Only PL/pgSQL allows that without IMMEDIATE or
      * parentheses; elsewhere the operand names a procedure or prepared statement.
      */
-    private boolean runsExpression(int at, int next) {
+    private boolean executesExpression(int at, int next) {
         if (code.isKind(next, TokenKind.STRING)) {
             return true;
         }
         boolean plpgsql = context.procedural() && !code.dialect().atNamesAreVariables() && code.is(at, "EXECUTE");
-        boolean maybe =
+        boolean mayBePlpgsql =
                 context.procedural() && code.dialect().anonymousBlocks() && code.is(at, "EXECUTE") && !isPrepared(next);
-        return plpgsql || maybe;
+        return plpgsql || mayBePlpgsql;
     }
 
     private boolean isPrepared(int name) {
@@ -197,18 +203,20 @@ final class DynamicSqlParser {
                 && known.table().name().equals(name);
     }
 
-    /** Parses the known values of the first argument of {@code xp_cmdshell} as shell commands. */
-    private void shell(int from, int end) {
+    /**
+     * Finds the writes in the shell command that is passed to SQL Server's {@code xp_cmdshell} as its first argument.
+     */
+    private void parseShellCommand(int from, int end) {
         for (Range line : code.ranges(from, end).stream().limit(1).toList()) {
-            StringExpressions.Texts sql = strings.of(context, SqlRunner.value(line, code));
+            StringExpressions.Texts sql = strings.of(context, SqlExecutingRoutine.value(line, code));
             sql.unread().report(context, code.part(from, end), !sql.complete());
-            sql.known().forEach(text -> ShellLine.parse(context, Lexer.tokens(text, code.dialect())));
+            sql.known().forEach(text -> ShellCommandParser.parse(context, Lexer.tokens(text, code.dialect())));
         }
     }
 
     /**
-     * Parses {@code sp_executesql N'sql', N'@p bigint', @p = value}. The SQL sees only its own parameters, not the
-     * caller's variables.
+     * Parses SQL Server's {@code sp_executesql N'sql', N'@p bigint', @p = value}. The SQL sees only its own parameters,
+     * not the caller's variables.
      */
     private void executeSql(int at, int procedure) {
         int from = TableNames.at(code, procedure).map(TableNames.Found::end).orElse(procedure + 1);
@@ -217,26 +225,31 @@ final class DynamicSqlParser {
         if (arguments.isEmpty()) {
             return;
         }
-        List<String> declared = arguments.size() > 1 ? parameters(SqlRunner.value(arguments.get(1), code)) : List.of();
+        List<String> declared =
+                arguments.size() > 1 ? parameterNames(SqlExecutingRoutine.value(arguments.get(1), code)) : List.of();
         Set<String> epochs = new HashSet<>();
         Set<String> others = new HashSet<>();
         for (int i = 2; i < arguments.size(); i++) {
             Range argument = arguments.get(i);
-            Optional<String> name = SqlRunner.isNamed(argument, code)
+            Optional<String> name = SqlExecutingRoutine.isNamed(argument, code)
                     ? Optional.of(code.tokens().nameOf(code.get(argument.from())))
                     : declared.stream().skip(i - 2).findFirst();
-            Range value = SqlRunner.value(argument, code);
+            Range value = SqlExecutingRoutine.value(argument, code);
             boolean isEpoch = context.writeScope().variables().mayBeEpoch(code.part(value));
             name.ifPresent((isEpoch ? epochs : others)::add);
         }
-        run(at, SqlRunner.value(arguments.get(0), code), end, text -> new Variables(epochs, others, Set.of()));
+        run(
+                at,
+                SqlExecutingRoutine.value(arguments.get(0), code),
+                end,
+                text -> new Variables(epochs, others, Set.of()));
     }
 
     /**
      * Returns the parameter names in {@code N'@epoch bigint, @sku varchar(40)'}, or none if the string is not a
      * constant.
      */
-    private List<String> parameters(Range declarations) {
+    private List<String> parameterNames(Range declarations) {
         if (!strings.isConstant(declarations)) {
             return List.of();
         }
@@ -260,10 +273,13 @@ final class DynamicSqlParser {
         return Math.min(code.find(from, endOfStatement(from), AFTER_SQL), code.size());
     }
 
-    /** Returns the next semicolon. The result is cached, because many EXECUTE statements may precede one semicolon. */
+    /**
+     * Returns the index of the next semicolon. The result is cached, because many EXECUTE statements may precede one
+     * semicolon.
+     */
     private int endOfStatement(int from) {
-        if (from < searched || from > semicolon) {
-            searched = from;
+        if (from < searchStart || from > semicolon) {
+            searchStart = from;
             semicolon = from >= code.size() ? code.size() : code.find(from, code.size(), ";");
         }
         return semicolon;

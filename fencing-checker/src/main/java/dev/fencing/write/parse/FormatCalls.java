@@ -9,22 +9,26 @@ import java.util.List;
 final class FormatCalls {
 
     private final TokenCursor code;
-    private final StringExpressions texts;
+    private final StringExpressions evaluator;
 
-    FormatCalls(TokenCursor code, StringExpressions texts) {
+    FormatCalls(TokenCursor code, StringExpressions evaluator) {
         this.code = code;
-        this.texts = texts;
+        this.evaluator = evaluator;
     }
 
-    void append(ParseContext context, List<Range> arguments, SqlText.Builder into, int depth, int place) {
-        if (arguments.isEmpty() || !texts.isConstant(arguments.get(0))) {
-            into.hole(place);
+    /**
+     * Appends the result of a {@code format} call with these arguments. If the format string is not a constant, appends
+     * a hole (unknown text) at the source offset {@code offset}.
+     */
+    void append(ParseContext context, List<Range> arguments, SqlText.Builder into, int depth, int offset) {
+        if (arguments.isEmpty() || !evaluator.isConstant(arguments.get(0))) {
+            into.hole(offset);
             return;
         }
         int next = 1;
         Range strings = code.withoutParentheses(arguments.get(0));
         for (int s = strings.from(); s < strings.to(); s++) {
-            SqlText format = texts.content(s);
+            SqlText format = evaluator.content(s);
             String text = format.text();
             int plain = 0;
             int i = text.indexOf('%');
@@ -37,7 +41,7 @@ final class FormatCalls {
                 } else {
                     int argument = specifier.position > 0 ? specifier.position : next;
                     next = argument + 1;
-                    value(context, specifier.kind, arguments, argument, into, depth, at);
+                    appendArgument(context, specifier.kind, arguments, argument, into, depth, at);
                 }
                 plain = specifier.end;
                 i = text.indexOf('%', plain);
@@ -46,7 +50,7 @@ final class FormatCalls {
         }
     }
 
-    private void value(
+    private void appendArgument(
             ParseContext context,
             char kind,
             List<Range> arguments,
@@ -59,24 +63,24 @@ final class FormatCalls {
             return;
         }
         Range argument = arguments.get(index);
-        boolean constant = texts.isConstant(argument);
+        boolean constant = evaluator.isConstant(argument);
         switch (kind) {
             case 'L' -> {
                 if (constant) {
                     into.appendAt("''", at);
                 } else {
-                    texts.literal(context, argument, into, at);
+                    evaluator.appendQuoted(context, argument, into, at);
                 }
             }
-            // Table names match regardless of quotes, so %I is treated like %s.
-            default -> texts.append(context, argument, into, depth + 1);
+            // Treat %I (a quoted identifier) like %s, because table names are matched regardless of quotes.
+            default -> evaluator.append(context, argument, into, depth + 1);
         }
     }
 
     /**
-     * A format specifier, after its percent sign.
+     * A format specifier such as {@code %s} or {@code %2$I}.
      *
-     * @param position the argument's position from 1, or 0 for the next argument
+     * @param position the argument's number, such as 2 in {@code %2$I}; 0 if the specifier takes the next argument
      * @param end the offset after the specifier
      */
     private record Specifier(int position, char kind, int end) {

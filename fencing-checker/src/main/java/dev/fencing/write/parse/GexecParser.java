@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Parses a query before psql's {@code \gexec}, which executes each value of the result as SQL. */
+/**
+ * Finds the writes that psql's {@code \gexec} runs. That command executes each value in a query's result as SQL, as in
+ * {@code SELECT 'TRUNCATE inventory' \gexec}.
+ */
 final class GexecParser {
 
     private final ParseContext context;
@@ -21,7 +24,7 @@ final class GexecParser {
         this.context = context;
     }
 
-    /** Adds the writes in every column of every row of the context's query. */
+    /** Treats each value that the query selects as an SQL string, and adds the writes in it. */
     static void parse(ParseContext context) {
         Query query = Query.of(context.code().tokens());
         context.declare(query.with());
@@ -44,14 +47,17 @@ final class GexecParser {
         List<TableReference> from = context.from(select.from()).references();
         Set<String> columns = new HashSet<>();
         for (SelectItem item : select.items()) {
-            // A repeated column has the same values.
+            // Parse a column only once if it is selected twice, so that its writes are not added twice.
             if (item.column().map(columns::add).orElse(true)) {
                 valuesOf(item, from).forEach(this::run);
             }
         }
     }
 
-    /** Returns the values of a select item, resolving a column of a derived table to its expressions. */
+    /**
+     * Returns the expressions that a select item can have. For a column of a derived table, such as a VALUES list,
+     * there is one per row.
+     */
     private static List<Tokens> valuesOf(SelectItem item, List<TableReference> from) {
 
         List<Tokens> values = new ArrayList<>();

@@ -37,8 +37,8 @@ final class InsertParser {
     }
 
     private boolean parse() {
-        if (Clauses.isMultiTable(code, verb)) {
-            return MultiTableInsert.parse(context, verb, end);
+        if (StatementStarts.isMultiTableInsert(code, verb)) {
+            return MultiTableInsertParser.parse(context, verb, end);
         }
         if (BulkWriteParser.insertBulk(context, verb, end)) {
             return true;
@@ -66,20 +66,20 @@ final class InsertParser {
         if (code.isAny(at, "VALUES", "DEFAULT", "SET", "SELECT") && !into) {
             return false;
         }
-        return into(at, into, replaces, ignores);
+        return parseFromTable(at, into, replaces, ignores);
     }
 
-    private boolean into(int at, boolean into, boolean replaces, boolean ignores) {
+    private boolean parseFromTable(int at, boolean into, boolean replaces, boolean ignores) {
         boolean collection = TableSource.isCollection(code, at);
         if (collection && code.isAny(code.next(at + 1), "VALUES", "SELECT")) {
-            return inlineView(at + 1, replaces, ignores);
+            return parseInlineView(at + 1, replaces, ignores);
         }
         Optional<TableNames.Found> named = TableNames.at(code, at);
         if (named.isEmpty()) {
-            return code.closing(at) > 0 && into && inlineView(at, replaces, ignores);
+            return code.closing(at) > 0 && into && parseInlineView(at, replaces, ignores);
         }
         TableNames.Found table = named.get();
-        if (context.isUnterminated(verb, end, table)) {
+        if (context.reportIfUnterminated(verb, end, table)) {
             return true;
         }
         int i = table.end();
@@ -115,36 +115,40 @@ final class InsertParser {
         }
         int sourceEnd = code.find(i, end, "ON", "RETURNING", "RETURN", "LOG", "OPTION");
         if (sourceEnd < end && code.is(sourceEnd, "ON") && !code.isAny(sourceEnd + 1, "CONFLICT", "DUPLICATE")) {
-            sourceEnd = upsertAt(sourceEnd);
+            sourceEnd = endOfSource(sourceEnd);
         }
         Optional<List<String>> inserted = columns;
         Write.Source source;
         if (code.is(i, "SET")) {
-            List<Assignment> assignments = Assignments.parse(code, i + 1, endOfRowAlias(i + 1, sourceEnd));
+            List<Assignment> assignments = AssignmentParser.parse(code, i + 1, endOfAssignments(i + 1, sourceEnd));
             inserted = Optional.of(assignments.stream().map(Assignment::column).toList());
             source = new Write.Source.Values(
                     List.of(assignments.stream().map(Assignment::value).toList()));
         } else {
-            source = InsertSources.parse(context, new Range(i, sourceEnd));
+            source = InsertSourceParser.parse(context, new Range(i, sourceEnd));
         }
         List<Write.OnExisting> clauses = UpsertClauseParser.parse(context, new Range(i, end), sourceEnd, ignores);
         for (Write.OnExisting clause : clauses) {
             context.add(new Write.Insert(whole, context.writeScope(), target, inserted, source, clause));
         }
-        Outputs.parse(context, verb, output, i);
+        OutputIntoParser.parse(context, verb, output, i);
         return true;
     }
 
-    /** Returns where the assignments of MySQL's {@code INSERT … SET} end, before an optional row alias. */
-    private int endOfRowAlias(int from, int to) {
+    /**
+     * Returns where the assignments of MySQL's {@code INSERT … SET a = 1 [AS new]} end: at the AS, or else at
+     * {@code to}.
+     */
+    private int endOfAssignments(int from, int to) {
         int as = code.indexOf(from, to, "AS");
         return as < 0 ? to : as;
     }
 
     /**
-     * Returns where the upsert clause or another trailing clause begins, skipping the ON of joins in the source query.
+     * Returns the index of the first clause after the inserted query, such as ON CONFLICT or RETURNING. The ON of a
+     * join in that query is skipped.
      */
-    private int upsertAt(int from) {
+    private int endOfSource(int from) {
         for (int i = from; i < end; i = code.next(i)) {
             if ((code.is(i, "ON") && code.isAny(i + 1, "CONFLICT", "DUPLICATE"))
                     || code.isAny(i, "RETURNING", "LOG", "OPTION")) {
@@ -170,7 +174,8 @@ final class InsertParser {
 
     private boolean beginsSource(int i, boolean hasColumns, boolean into) {
         if (i >= end) {
-            // An Oracle or MyBatis fragment may end after the column list. Without one, this is an English sentence.
+            // The text may be a fragment such as INSERT INTO t (a, b), whose rows are added elsewhere. Without INTO and
+            // a column list, it is taken for an English sentence.
             return hasColumns && into;
         }
         if (code.isAny(i, "VALUES", "VALUE", "SELECT", "WITH", "TABLE", "EXEC", "EXECUTE", "(", "RECORD")) {
@@ -186,7 +191,7 @@ final class InsertParser {
     }
 
     /** Parses Oracle's insert through an inline view: {@code INSERT INTO (SELECT … FROM t) VALUES …}. */
-    private boolean inlineView(int open, boolean replaces, boolean ignores) {
+    private boolean parseInlineView(int open, boolean replaces, boolean ignores) {
         JoinedTables view = context.from(open, end);
         if (view.items().isEmpty() || view.items().get(0).subquery().isEmpty()) {
             return false;
@@ -204,7 +209,7 @@ final class InsertParser {
                     context.writeScope(),
                     table.target(),
                     columns,
-                    InsertSources.parse(context, new Range(source, end)),
+                    InsertSourceParser.parse(context, new Range(source, end)),
                     ignores ? new Write.OnExisting.Keeps() : new Write.OnExisting.Fails()));
         }
         return !written.isEmpty() && !replaces;

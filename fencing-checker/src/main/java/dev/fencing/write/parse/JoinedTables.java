@@ -18,8 +18,8 @@ import java.util.Optional;
 record JoinedTables(List<Item> items, int end) {
 
     /**
-     * More tables than any database lets one statement write. Each written table refers to all others, so the time
-     * grows with the square of their number.
+     * The most tables that one statement may write and still be analysed; no database allows as many. A limit is needed
+     * because each write lists all other tables, which takes quadratic time.
      */
     static final int MAX_TARGETS = Limit.WRITTEN_TABLES.value();
 
@@ -31,11 +31,12 @@ record JoinedTables(List<Item> items, int end) {
     }
 
     /**
-     * One source of the clause.
+     * One table, subquery or function of the FROM clause.
      *
-     * @param chain the number of the comma-separated join that it belongs to
+     * @param chain the number of the comma-separated part that contains it; in {@code a JOIN b, c}, {@code a} and
+     *     {@code b} are in one chain and {@code c} is in the next
      * @param conditions the conditions of its join, from ON or USING
-     * @param members the items of a join in parentheses
+     * @param members if this item is a join in parentheses, the items inside it
      */
     record Item(
             TableSource source,
@@ -53,12 +54,14 @@ record JoinedTables(List<Item> items, int end) {
             return source.kind() == TableSource.Kind.SUBQUERY ? Optional.of(source.body()) : Optional.empty();
         }
 
-        /** Compares by position in the statement, because a deep comparison is slow. */
+        /**
+         * Whether both items are the same entry of the FROM clause. Unlike {@code equals}, this takes constant time.
+         */
         boolean is(Item other) {
             return source.tokens() == other.source.tokens();
         }
 
-        /** Whether the rest of the statement refers to this table by the name. */
+        /** Whether {@code name} is this item's alias or, if it has no alias, the name of its table. */
         boolean isNamed(String name) {
             return alias().or(() -> table.flatMap(TableNames.Found::known).map(TableName::name))
                     .equals(Optional.of(name));
@@ -101,14 +104,17 @@ record JoinedTables(List<Item> items, int end) {
         return tables().stream().map(Item::reference).toList();
     }
 
-    /** Returns the join conditions that hold for every written row of one of the tables. */
+    /** Returns the join conditions that every written row satisfies, if {@code written} is the table being written. */
     List<Tokens> conditionsFor(Item written) {
         List<Tokens> conditions = new ArrayList<>();
         addConditions(items, Optional.of(written), conditions);
         return conditions;
     }
 
-    /** Returns the join conditions that hold for every row if the written table is not in the clause. */
+    /**
+     * Returns the join conditions that every joined row satisfies. This is for a statement whose target is not part of
+     * the FROM clause, such as PostgreSQL's {@code UPDATE t SET … FROM a JOIN b ON …}.
+     */
     List<Tokens> conditions() {
         List<Tokens> conditions = new ArrayList<>();
         addConditions(items, Optional.empty(), conditions);
@@ -116,8 +122,10 @@ record JoinedTables(List<Item> items, int end) {
     }
 
     /**
-     * An inner join's condition holds unless a later outer join preserves the written table's unmatched rows. An outer
-     * join's condition holds if the written table is on its nullable side, because null-extended rows are not written.
+     * Adds the join conditions that every written row satisfies. The condition of an inner join counts unless a later
+     * RIGHT or FULL join adds rows that bypass it. The condition of an outer join counts only if the written table is
+     * on the optional side, as in {@code a LEFT JOIN written ON …}, because only the rows of that table that match are
+     * written.
      */
     private static void addConditions(List<Item> items, Optional<Item> written, List<Tokens> into) {
         int target = -1;
@@ -146,8 +154,8 @@ record JoinedTables(List<Item> items, int end) {
     }
 
     /**
-     * Returns for each item whether a later RIGHT or FULL join in its chain can make its columns NULL. In the written
-     * table's chain, only joins up to that table count.
+     * Returns for each item whether a later RIGHT or FULL join in its chain can make its columns NULL. Joins that
+     * follow the written table in its chain are ignored, because the rows that they add contain no row of that table.
      */
     private static boolean[] nullable(List<Item> items, int target) {
         boolean[] nullable = new boolean[items.size()];

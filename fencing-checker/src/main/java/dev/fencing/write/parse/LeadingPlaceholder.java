@@ -10,7 +10,8 @@ import java.util.Optional;
  * Skips a placeholder for a row limit between a verb and its table, as in {@code UPDATE ${top} jobs j SET} or
  * {@code DELETE ${top} FROM jobs}.
  *
- * <p>The placeholder is taken to be the table name, unless the tokens after it can only be the table.
+ * <p>A placeholder in that position may also be the table name, as in <code>UPDATE ${table} j SET</code>. It is
+ * therefore skipped only if what follows must be the table, and cannot be an alias.
  */
 final class LeadingPlaceholder {
 
@@ -60,7 +61,8 @@ final class LeadingPlaceholder {
     }
 
     /**
-     * Whether the FROM clause has only one table. In {@code DELETE ${x} FROM jobs}, the target must then be that table.
+     * Whether the FROM clause has exactly one table, and no placeholder is used as a table elsewhere. Then <code>
+     * DELETE ${x} FROM jobs</code> deletes from {@code jobs}, whatever <code>${x}</code> is.
      */
     private boolean isOnlyTable(ParseContext context, int from) {
         int tablesEnd = tablesEnd(from);

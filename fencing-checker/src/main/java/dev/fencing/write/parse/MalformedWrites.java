@@ -13,7 +13,10 @@ final class MalformedWrites {
 
     private MalformedWrites() {}
 
-    /** Adds an unparsable write if the verb at {@code verb} is followed by a table name. */
+    /**
+     * Adds a {@code Write.Unreadable} and returns true if a keyword such as UPDATE is at {@code verb}, and a table name
+     * follows it.
+     */
     static boolean parse(ParseContext context, int verb, int end) {
         TokenCursor code = context.code();
         if (!code.isAny(verb, "UPDATE", "DELETE", "INSERT", "REPLACE", "UPSERT", "MERGE", "TRUNCATE")) {
@@ -32,8 +35,8 @@ final class MalformedWrites {
     }
 
     /**
-     * Whether this is a declaration such as {@code merge inventory%ROWTYPE}, where the apparent verb is a variable
-     * name.
+     * Whether this is a declaration such as {@code merge inventory%ROWTYPE}, where {@code merge} is the name of a
+     * PL/SQL variable and starts no statement.
      */
     private static boolean isType(TokenCursor code, int afterName) {
         return code.is(afterName, "%") && code.isAny(afterName + 1, "ROWTYPE", "TYPE");

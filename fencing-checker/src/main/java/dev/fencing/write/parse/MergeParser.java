@@ -36,12 +36,12 @@ final class MergeParser {
         at += code.is(at, "INTO") ? 1 : 0;
         at += code.is(at, "ONLY") ? 1 : 0;
         Optional<TableNames.Found> named = TableNames.at(code, at);
-        if (named.isPresent() && context.isUnterminated(verb, end, named.get())) {
+        if (named.isPresent() && context.reportIfUnterminated(verb, end, named.get())) {
             return true;
         }
         int using = code.find(at, end, "USING", "WHEN", "THEN");
         if (!code.is(using, "USING") || using >= end) {
-            return named.isPresent() && byKey(named.get());
+            return named.isPresent() && parseMergeByKey(named.get());
         }
         JoinedTables target = context.from(at, using);
         List<WriteTarget> written = new ArrayList<>();
@@ -68,12 +68,12 @@ final class MergeParser {
                     condition,
                     all));
         }
-        Outputs.parse(context, verb, when, end);
+        OutputIntoParser.parse(context, verb, when, end);
         return true;
     }
 
     /** Parses H2's {@code MERGE INTO t (…) KEY (…) VALUES (…)}. */
-    private boolean byKey(TableNames.Found table) {
+    private boolean parseMergeByKey(TableNames.Found table) {
         int source = code.find(table.end(), end, "KEY", "VALUES", "SELECT", "WHEN", "THEN");
         if (source == end || code.isAny(source, "WHEN", "THEN")) {
             return false;
@@ -86,8 +86,8 @@ final class MergeParser {
     /**
      * The WHEN branches that write.
      *
-     * @param bySource whether a NOT MATCHED BY SOURCE branch writes rows that fail the ON condition, which then proves
-     *     nothing
+     * @param bySource whether a {@code WHEN NOT MATCHED BY SOURCE} branch updates or deletes. Such a branch writes the
+     *     rows that fail the ON condition, so that condition cannot serve as the fence.
      */
     private record Branches(List<Write.Branch> branches, boolean bySource) {}
 
@@ -106,7 +106,7 @@ final class MergeParser {
             }
             int action = then + 1;
             if (code.is(action, "UPDATE")) {
-                update(action, next, parts, branches);
+                parseUpdateBranch(action, next, parts, branches);
                 anyBySource |= bySource;
             } else if (code.is(action, "DELETE")) {
                 int where = code.find(action, next, "WHERE");
@@ -116,13 +116,14 @@ final class MergeParser {
                 branches.add(new Write.Branch.Deletes(new Condition(parts)));
                 anyBySource |= bySource;
             } else if (code.is(action, "INSERT")) {
-                branches.add(insert(action, next));
+                branches.add(parseInsertBranch(action, next));
             }
             when = next;
         }
         return new Branches(branches, anyBySource);
     }
 
+    /** Returns the index after {@code WHEN [NOT] MATCHED [BY SOURCE | BY TARGET]}. */
     private int afterMatched(int when, boolean bySource) {
         if (bySource) {
             return when + 5;
@@ -147,7 +148,7 @@ final class MergeParser {
      * Parses {@code UPDATE SET … [WHERE …] [DELETE WHERE …]}. Oracle deletes only rows that it has just updated, so the
      * delete has the update's condition.
      */
-    private void update(int action, int next, List<Tokens> parts, List<Write.Branch> into) {
+    private void parseUpdateBranch(int action, int next, List<Tokens> parts, List<Write.Branch> into) {
         int limit = code.find(action, next, "OUTPUT", "RETURNING", "OPTION", "LOG");
         int delete = code.find(action, limit, "DELETE");
         int where = code.find(action, delete, "WHERE");
@@ -156,14 +157,14 @@ final class MergeParser {
         if (where < delete) {
             all.add(code.part(where + 1, Keywords.endOfCondition(code, where + 1, delete)));
         }
-        into.add(
-                new Write.Branch.Updates(new Condition(all), Assignments.parse(code, Math.min(set + 1, where), where)));
+        into.add(new Write.Branch.Updates(
+                new Condition(all), AssignmentParser.parse(code, Math.min(set + 1, where), where)));
         if (delete < limit) {
             into.add(new Write.Branch.Deletes(new Condition(all)));
         }
     }
 
-    private Write.Branch insert(int action, int next) {
+    private Write.Branch parseInsertBranch(int action, int next) {
         int i = action + 1;
         Optional<List<String>> columns = Optional.empty();
         if (code.is(i, "(") && code.closing(i) > 0) {

@@ -25,14 +25,17 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The state of one pass over a statement, routine body or dynamic SQL string: the current scope and the writes found so
+ * The parser's state for one statement, routine body or dynamic SQL string: the current scope and the writes found so
  * far.
  */
 final class ParseContext {
 
     private final TokenCursor code;
     private final List<Write> writes;
+
+    /** The nesting depth of SQL in strings: 0 for a top-level statement, 1 for a string that it executes, and so on. */
     private final int level;
+
     private final Batch batch;
     private final Map<String, CommonTable> ctes = new HashMap<>();
     private WriteScope writeScope;
@@ -40,17 +43,20 @@ final class ParseContext {
 
     private final List<NestedSql> executed;
     private final Map<Tokens, Tokens> withClauses;
-    private Optional<Tokens> with = Optional.empty();
+    private Optional<Tokens> withStatement = Optional.empty();
     private final StatementEnds ends;
-    private final boolean holes;
+    private final boolean hasHoles;
+
+    /** The index of the last opening parenthesis that is never closed, or -1. */
     private final int lastUnclosed;
+
     private Optional<Limit> exceeded = Optional.empty();
 
-    /** Starts a pass over a top-level statement. */
+    /** Creates the context for a top-level statement. */
     ParseContext(TokenCursor code, WriteScope writeScope, Batch batch) {
         this.code = code;
         this.ends = new StatementEnds(code);
-        this.holes = code.tokens().has(TokenKind.HOLE);
+        this.hasHoles = code.tokens().has(TokenKind.HOLE);
         this.lastUnclosed = lastUnclosed(code);
         this.writeScope = writeScope;
         this.level = 0;
@@ -63,7 +69,7 @@ final class ParseContext {
     private ParseContext(ParseContext outer, TokenCursor code, int level, Batch batch, List<NestedSql> executed) {
         this.code = code;
         this.ends = new StatementEnds(code);
-        this.holes = code.tokens().has(TokenKind.HOLE);
+        this.hasHoles = code.tokens().has(TokenKind.HOLE);
         this.lastUnclosed = lastUnclosed(code);
         this.writeScope = outer.writeScope;
         this.level = level;
@@ -73,16 +79,19 @@ final class ParseContext {
         this.withClauses = outer.withClauses;
     }
 
-    /** Returns another pass at the same level that adds to the same result. */
+    /**
+     * Returns a context for parsing other tokens of the same statement. Its writes are added to this context's result.
+     */
     ParseContext over(TokenCursor other, WriteScope scope) {
-        ParseContext pass = new ParseContext(this, other, level, batch, executed);
-        pass.setScope(scope);
-        return pass;
+        ParseContext context = new ParseContext(this, other, level, batch, executed);
+        context.setScope(scope);
+        return context;
     }
 
     /**
-     * Returns a pass over the content of a string. This is the only way into nested SQL: past a limit it reports the
-     * content as unread and returns nothing.
+     * Returns a context for parsing the SQL inside a string. If the string is nested too deeply or is too large, adds a
+     * {@link Write.Unread} and returns empty. All SQL in strings must be parsed through this method, so that the limits
+     * apply.
      */
     Optional<ParseContext> nested(SqlText content, WriteScope inside, Batch shared) {
         Optional<Limit> limit = level >= Limit.NESTED_SQL.value()
@@ -110,10 +119,13 @@ final class ParseContext {
         executed.add(new NestedSql(origin, inner.code.tokens(), inner.executed));
     }
 
-    /** Records a statement that begins with a WITH clause, unless it is part of the last such statement. */
-    void with(Tokens statement) {
-        if (with.isEmpty() || with.get().end() <= statement.start()) {
-            with = Optional.of(statement);
+    /**
+     * Remembers a statement that begins with WITH, so that its writes can be linked to it. A WITH statement nested in
+     * the one already remembered is ignored.
+     */
+    void enterWithStatement(Tokens statement) {
+        if (withStatement.isEmpty() || withStatement.get().end() <= statement.start()) {
+            withStatement = Optional.of(statement);
         }
     }
 
@@ -163,17 +175,24 @@ final class ParseContext {
 
     void add(Write write) {
         writes.add(write);
-        enclosing(write.at()).ifPresent(statement -> withClauses.put(write.at(), statement));
+        enclosingWithStatement(write.at()).ifPresent(statement -> withClauses.put(write.at(), statement));
     }
 
-    /** Reports a write whose tables are not all known; its WITH clause may name them. */
+    /**
+     * Reports a write whose tables could not all be found because of a limit. The skipped SQL includes the statement's
+     * WITH clause, because that may name the tables.
+     */
     void unread(Tokens write, Limit limit) {
         add(new Write.Unread(
-                write, writeScope, limit, List.of(List.of(enclosing(write).orElse(write))), false));
+                write,
+                writeScope,
+                limit,
+                List.of(List.of(enclosingWithStatement(write).orElse(write))),
+                false));
     }
 
-    private Optional<Tokens> enclosing(Tokens write) {
-        return with.filter(statement -> write.start() >= statement.start() && write.start() < statement.end());
+    private Optional<Tokens> enclosingWithStatement(Tokens write) {
+        return withStatement.filter(statement -> write.start() >= statement.start() && write.start() < statement.end());
     }
 
     /** Adds a write whose statement cannot be parsed. */
@@ -186,8 +205,8 @@ final class ParseContext {
     }
 
     /**
-     * Returns the joined tables plus the CTEs that subqueries may read. A CTE with the target's name is left out,
-     * because that name refers to the target.
+     * Returns the joined tables, followed by the common table expressions (CTEs) in scope, which the write's subqueries
+     * may read. A CTE with the target's name or alias is left out, because in the write that name means the target.
      */
     List<TableReference> withCtes(List<TableReference> joined, Target target) {
         List<TableReference> all = new ArrayList<>(joined);
@@ -214,7 +233,7 @@ final class ParseContext {
     }
 
     JoinedTables from(FromClause clause) {
-        return new TableResolver(this, ctes, 0).resolve(clause);
+        return new FromResolver(this, ctes, 0).resolve(clause);
     }
 
     /** Makes the queries of a WITH clause visible to the rest of the statement. */
@@ -222,22 +241,22 @@ final class ParseContext {
         tables.forEach(table -> ctes.put(table.name(), table));
     }
 
-    /** Returns the end of the statement whose verb is at {@code verb}. */
+    /** Returns the index after the last token of the statement whose first keyword is at {@code verb}. */
     int endOf(int verb) {
         return ends.of(verb);
     }
 
     /** Whether the range contains text that is only known at run time, outside brackets. */
     boolean hasHole(int from, int to) {
-        return holes && code.indexOf(from, to, TokenKind.HOLE) >= 0;
+        return hasHoles && code.indexOf(from, to, TokenKind.HOLE) >= 0;
     }
 
-    /** Records that a limit may hide some tables of the current statement. */
+    /** Records that parsing stopped at a limit, so that some tables of the current statement may have been missed. */
     void exceeds(Limit limit) {
         exceeded = Optional.of(limit);
     }
 
-    /** Returns the limit exceeded since the last call, if any. */
+    /** Returns the limit that {@link #exceeds} last recorded, if any, and clears it. */
     Optional<Limit> takeExceeded() {
         Optional<Limit> limit = exceeded;
         exceeded = Optional.empty();
@@ -253,10 +272,10 @@ final class ParseContext {
     }
 
     /**
-     * Whether the statement contains an unterminated string, name, comment or parenthesis. Its clauses cannot be found
-     * then, so it is added as unparsable.
+     * If the statement contains an unterminated string, quoted name, comment or parenthesis, adds it as an unparsable
+     * write and returns true. The clauses of such a statement cannot be found reliably.
      */
-    boolean isUnterminated(int verb, int end, TableNames.Found table) {
+    boolean reportIfUnterminated(int verb, int end, TableNames.Found table) {
         if (end == code.size() && end > verb && code.isKind(end - 1, TokenKind.UNTERMINATED)) {
             unreadable(verb, end, table, "it has an unterminated string, quoted name or comment");
             return true;
@@ -269,7 +288,7 @@ final class ParseContext {
             open = code.next(open);
         }
         if (open >= end || hasHole(open, end)) {
-            // A hole may contain the closing parenthesis.
+            // Either every parenthesis is closed, or a hole (text computed at run time) may supply the missing one.
             return false;
         }
         unreadable(verb, end, table, "it has an unclosed parenthesis");

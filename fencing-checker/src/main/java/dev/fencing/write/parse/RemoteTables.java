@@ -22,7 +22,10 @@ final class RemoteTables {
         return code.isAny(at, "OPENQUERY", "OPENROWSET", "OPENDATASOURCE") && code.closing(at + 1) > 0;
     }
 
-    /** Returns the table of the call at {@code at}. It is empty if the call reads a file or a query without a table. */
+    /**
+     * Returns the remote table that the call at {@code at} refers to; empty if the call reads a file, or a query
+     * without a table.
+     */
     static Optional<Found> at(TokenCursor code, int at) {
         int close = code.closing(at + 1);
         if (code.is(at, "OPENDATASOURCE")) {
@@ -34,12 +37,13 @@ final class RemoteTables {
         if (code.is(at + 2, "BULK")) {
             return Optional.empty();
         }
-        Optional<Found> read =
-                code.isKind(close - 1, TokenKind.STRING) ? queried(code, close - 1) : last(code, at + 2, close);
+        Optional<Found> read = code.isKind(close - 1, TokenKind.STRING)
+                ? firstTableOfQuery(code, close - 1)
+                : tableInLastArgument(code, at + 2, close);
         return read.map(table -> new Found(table.name(), Optional.empty(), at, close + 1));
     }
 
-    private static Optional<Found> queried(TokenCursor code, int string) {
+    private static Optional<Found> firstTableOfQuery(TokenCursor code, int string) {
         SqlText content = StringContents.of(code.tokens().text(), code.get(string), code.dialect());
         TokenCursor query = TokenCursor.of(Lexer.tokens(content, code.dialect()), code.dialect());
         return Select.allIn(query.tokens()).stream()
@@ -50,7 +54,7 @@ final class RemoteTables {
                 .flatMap(from -> TableNames.named(query, from));
     }
 
-    private static Optional<Found> last(TokenCursor code, int from, int close) {
+    private static Optional<Found> tableInLastArgument(TokenCursor code, int from, int close) {
         return code.ranges(from, close).stream()
                 .reduce((first, second) -> second)
                 .flatMap(argument -> TableNames.named(code, argument.from()));

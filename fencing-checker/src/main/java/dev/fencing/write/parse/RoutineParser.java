@@ -24,11 +24,16 @@ final class RoutineParser {
     /** How many tokens after CREATE are searched for the object type, such as PROCEDURE. */
     private static final int MAX_HEADER = 24;
 
-    /** Enough tokens to cover {@code CREATE OR REPLACE EDITIONABLE PROCEDURE}. */
+    /**
+     * How many tokens are examined to recognise the start of the next routine. The longest form is {@code CREATE OR
+     * REPLACE EDITIONABLE PROCEDURE}.
+     */
     private static final int ROUTINE_HEADER = 5;
 
     private final ParseContext context;
     private final TokenCursor code;
+
+    /** The variables of the enclosing routine, package or block, which nested routines can also see. */
     private Variables outer = Variables.NONE;
 
     RoutineParser(ParseContext context) {
@@ -37,9 +42,9 @@ final class RoutineParser {
     }
 
     /**
-     * The progress made by parsing a statement.
+     * Tells {@link StatementDispatcher} how to continue after a CREATE or ALTER.
      *
-     * @param statementEnd the end of the tokens that belong to the parsed statement
+     * @param statementEnd the index after the statement, or after its header if a body of further statements follows
      * @param resumeAt the index at which the caller continues
      */
     record Result(int statementEnd, int resumeAt) {}
@@ -66,7 +71,7 @@ final class RoutineParser {
             if ((code.is(i, "SOURCE") || code.is(i, "MODULE"))
                     && code.isAny(i - 1, "JAVA", "MLE", "EXISTS")
                     && bodyString(i) >= 0) {
-                OracleSourceBody.parse(context, code.get(bodyString(i)));
+                OracleSourceParser.parse(context, code.get(bodyString(i)));
                 return skipStatement(at);
             }
             if (code.is(i, "ALIAS")) {
@@ -100,8 +105,8 @@ final class RoutineParser {
         int source = bodyString(kind);
         if (source >= 0) {
             SqlText content = StringContents.of(code.tokens().text(), code.get(source), code.dialect());
-            WriteScope head = new WriteScope(WriteScope.Kind.ROUTINE, Optional.empty(), Optional.empty());
-            context.nested(content, head, Batch.alone(content)).ifPresent(ForeignBody::parse);
+            WriteScope scope = new WriteScope(WriteScope.Kind.ROUTINE, Optional.empty(), Optional.empty());
+            context.nested(content, scope, Batch.alone(content)).ifPresent(ForeignRoutineParser::parse);
         }
         return skipStatement(at);
     }
@@ -111,7 +116,7 @@ final class RoutineParser {
         if (code.is(at, "CREATE")) {
             BulkWriteParser.createTableAs(context, at, kind, end);
         } else {
-            AlteredRows.parse(context, at, kind, end);
+            AlterTableWriteParser.parse(context, at, kind, end);
         }
         return Optional.of(new Result(end, at));
     }
@@ -125,22 +130,25 @@ final class RoutineParser {
         Set<String> parameters = parameters(afterName);
         int body = code.closing(afterName) > 0 ? code.closing(afterName) + 1 : afterName;
         WriteScope.Kind scopeKind = returnsTrigger(body) ? WriteScope.Kind.TRIGGER : WriteScope.Kind.ROUTINE;
-        WriteScope head = new WriteScope(
+        WriteScope scope = new WriteScope(
                 scopeKind,
                 Optional.empty(),
                 found.map(f -> code.part(f.start(), f.end()).asWritten()));
         int string = bodyString(body);
         if (string >= 0) {
-            text(string, head, parameters, language(body));
+            parseStringBody(string, scope, parameters, language(body));
             return new Result(context.endOf(body), at);
         }
         outer = Variables.in(code.part(body, endOfRoutine(body)), parameters);
-        context.enter(head.with(outer));
+        context.enter(scope.with(outer));
         int afterAs = code.is(kind, "PROC") || code.dialect().semicolonsAreOptional() ? afterAs(body) : body;
         return new Result(afterAs, Math.max(at + 1, afterAs));
     }
 
-    /** Returns where the next routine is created, which ends the scope of this routine's variables. */
+    /**
+     * Returns the index of the next {@code CREATE FUNCTION} or {@code CREATE PROCEDURE}, or the end of the tokens. The
+     * variables of the current routine are in scope up to there.
+     */
     private int endOfRoutine(int body) {
         for (int i = body; i < code.size(); i++) {
             int last = Math.min(code.size(), i + ROUTINE_HEADER);
@@ -151,7 +159,10 @@ final class RoutineParser {
         return code.size();
     }
 
-    /** Returns the index after AS, which ends the parameter list in SQL Server. */
+    /**
+     * Returns the index after the AS that starts the body of an SQL Server routine, or {@code from} if there is none.
+     * The AS in a parameter such as {@code @epoch AS bigint} is skipped.
+     */
     private int afterAs(int from) {
         for (int i = from; i < code.size(); i = code.next(i)) {
             if (code.is(i, "AS") && !code.isKind(i - 1, TokenKind.PARAMETER)) {
@@ -185,24 +196,24 @@ final class RoutineParser {
     }
 
     /** Parses a routine body that is a string literal. */
-    private void text(int string, WriteScope head, Set<String> parameters, String language) {
+    private void parseStringBody(int string, WriteScope scope, Set<String> parameters, String language) {
         if (language.equals("c") || language.equals("internal")) {
             return;
         }
         SqlText content = StringContents.of(code.tokens().text(), code.get(string), code.dialect());
-        context.nested(content, head, Batch.alone(content)).ifPresent(inner -> {
+        context.nested(content, scope, Batch.alone(content)).ifPresent(inner -> {
             if (!language.isEmpty() && !language.equals("sql") && !language.startsWith("plpg")) {
-                ForeignBody.parse(inner);
+                ForeignRoutineParser.parse(inner);
                 return;
             }
-            WriteScope inside = head.with(Variables.in(inner.code().tokens(), parameters));
+            WriteScope inside = scope.with(Variables.in(inner.code().tokens(), parameters));
             if (language.equals("sql")) {
                 inner.setScope(inside);
             } else {
                 inner.enter(inside);
             }
             StatementDispatcher.parse(inner);
-            if (head.kind() == WriteScope.Kind.SCRIPT) {
+            if (scope.kind() == WriteScope.Kind.SCRIPT) {
                 context.executes(code.get(string), inner);
             }
         });
@@ -231,7 +242,7 @@ final class RoutineParser {
         if (!named) {
             return;
         }
-        // Oracle puts the mode after the name.
+        // Oracle writes OUT after the parameter's name, as in p_count OUT NUMBER.
         out |= code.is(i + 1, "OUT");
         if (!out) {
             into.add(code.tokens().nameOf(code.get(i)));
@@ -239,9 +250,10 @@ final class RoutineParser {
     }
 
     /**
-     * Enters a routine nested in a package or another routine. It sees its own parameters and the enclosing variables.
+     * Starts the scope of a routine that is declared inside a package or another routine. The scope contains the
+     * routine's own parameters and variables, and those of the enclosing code.
      */
-    void nestedRoutine(int at) {
+    void enterNestedRoutine(int at) {
         if (!context.procedural() || !code.isName(at + 1)) {
             return;
         }
@@ -267,11 +279,11 @@ final class RoutineParser {
                 || (code.isAny(body, "AFTER", "FOR", "INSTEAD") && !code.is(body + 1, "EACH"))) {
             body = afterAs(body);
         }
-        WriteScope head = new WriteScope(
+        WriteScope scope = new WriteScope(
                 WriteScope.Kind.TRIGGER,
                 table.flatMap(RoutineParser::known),
                 triggerName.map(f -> code.part(f.start(), f.end()).asWritten()));
-        context.enter(head.with(Variables.in(code.part(body, code.size()), Set.of())));
+        context.enter(scope.with(Variables.in(code.part(body, code.size()), Set.of())));
         int executes = code.find(body, Math.min(code.size(), body + MAX_HEADER), "EXECUTE");
         boolean calls = code.isAny(executes + 1, "FUNCTION", "PROCEDURE");
         return calls && executes < code.size() ? skipStatement(at) : Optional.of(new Result(body, body));
@@ -281,7 +293,7 @@ final class RoutineParser {
         return table.name() instanceof Target.Name.Known known ? Optional.of(known.table()) : Optional.empty();
     }
 
-    /** Parses {@code CREATE RULE … AS ON event TO table [WHERE …] DO [ALSO | INSTEAD] …}. */
+    /** Parses PostgreSQL's {@code CREATE RULE … AS ON event TO table [WHERE …] DO [ALSO | INSTEAD] …}. */
     private Result rule(int at, int kind) {
         int to = code.find(kind, code.size(), "TO");
         Optional<TableNames.Found> table = TableNames.at(code, to + 1);
@@ -292,8 +304,8 @@ final class RoutineParser {
         return new Result(Math.min(action, code.size()), Math.max(at + 1, Math.min(action, code.size())));
     }
 
-    /** Parses {@code DO [LANGUAGE x] 'body'}, and returns the index at which to continue. */
-    int block(int at) {
+    /** Parses PostgreSQL's {@code DO [LANGUAGE x] 'body'}, and returns the index at which to continue. */
+    int parseDoBlock(int at) {
         int string = at + 1;
         String language = "plpgsql";
         if (code.is(string, "LANGUAGE")) {
@@ -306,17 +318,21 @@ final class RoutineParser {
         if (code.is(string + 1, "LANGUAGE") && code.has(string + 2)) {
             language = code.lowerCase(string + 2);
         }
-        text(string, WriteScope.script(), Set.of(), language);
+        parseStringBody(string, WriteScope.script(), Set.of(), language);
         return context.endOf(at);
     }
 
-    /** Enters an anonymous block, which is treated as a script with variables. */
-    void anonymous(int at) {
+    /**
+     * If the DECLARE or BEGIN at {@code at} opens an anonymous block, brings the block's variables into scope. The
+     * writes in the block still count as writes of a script, not of a routine.
+     */
+    void enterAnonymousBlock(int at) {
         boolean first = at == 0 || code.is(at - 1, ">>");
         if (!first || context.procedural()) {
             return;
         }
-        boolean block = code.is(at, "BEGIN") ? code.indexOf(at, code.size(), "END") > 0 : isDeclared(at + 1);
+        boolean block =
+                code.is(at, "BEGIN") ? code.indexOf(at, code.size(), "END") > 0 : startsDeclarationSection(at + 1);
         if (block) {
             outer = context.writeScope().variables().and(Variables.in(code.tokens(), Set.of()));
             context.enter(context.writeScope().with(outer));
@@ -324,7 +340,7 @@ final class RoutineParser {
     }
 
     /** Whether DECLARE starts a PL/SQL block, as opposed to declaring a T-SQL batch variable. */
-    private boolean isDeclared(int name) {
+    private boolean startsDeclarationSection(int name) {
         Token token = code.has(name) ? code.get(name) : code.get(name - 1);
         return token.isName() && code.indexOf(name, code.size(), "BEGIN") > 0;
     }

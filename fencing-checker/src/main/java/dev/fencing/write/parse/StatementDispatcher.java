@@ -71,7 +71,11 @@ final class StatementDispatcher {
             "COPY",
             "LOAD");
 
-    private static final Set<String> CONTROL = Set.of(
+    /**
+     * Keywords that start a T-SQL statement which another statement often follows without a semicolon, as in
+     * {@code IF @n > 0 DELETE FROM t}.
+     */
+    private static final Set<String> CONTROL_KEYWORDS = Set.of(
             "IF", "WHILE", "DECLARE", "SET", "EXEC", "EXECUTE", "PRINT", "ELSE", "RETURN", "USE", "CREATE", "ALTER",
             "BEGIN");
 
@@ -80,8 +84,12 @@ final class StatementDispatcher {
     private final RoutineParser routines;
     private final DynamicSqlParser dynamic;
 
+    /** The index after the statement that was parsed last. Before it, only a statement in parentheses can begin. */
     private int statementEnd;
-    private boolean control;
+
+    /** Whether a statement has begun with one of {@link #CONTROL_KEYWORDS} since the last semicolon. */
+    private boolean afterControlKeyword;
+
     private int forAllVerb = -1;
 
     private StatementDispatcher(ParseContext context) {
@@ -95,16 +103,16 @@ final class StatementDispatcher {
     static void parse(ParseContext context) {
         StatementDispatcher dispatcher = new StatementDispatcher(context);
         dispatcher.parseAll();
-        Unterminated.parse(context);
+        UnterminatedText.parse(context);
     }
 
     private void parseAll() {
-        int i = clientCommand();
+        int i = parseClientCommand();
         while (i < code.size()) {
             if (code.is(i, ";")) {
-                control = false;
+                afterControlKeyword = false;
             } else if (code.isKind(i, TokenKind.WORD)) {
-                int skipped = word(i);
+                int skipped = parseAtWord(i);
                 if (skipped > i) {
                     i = skipped;
                     continue;
@@ -115,10 +123,10 @@ final class StatementDispatcher {
     }
 
     /**
-     * Handles client commands that write, such as {@code \copy} and {@code .import}. Returns the index at which to
-     * continue.
+     * Parses the commands of database clients that can write: psql's {@code \copy}, SQLite's {@code .import} and shell
+     * commands. Returns the index at which to continue.
      */
-    private int clientCommand() {
+    private int parseClientCommand() {
         if (code.is(0, "\\") && code.is(1, "copy")) {
             if (code.is(2, "(")) {
                 return 2;
@@ -130,20 +138,21 @@ final class StatementDispatcher {
             BulkWriteParser.sqliteImport(context);
             return code.size();
         }
-        if (context.level() == 0 && ShellLine.is(code)) {
-            ShellLine.parse(context, code.tokens());
+        if (context.level() == 0 && ShellCommandParser.isCommand(code)) {
+            ShellCommandParser.parse(context, code.tokens());
             return code.size();
         }
-        if (isVariable()) {
+        if (isTextFromVariable()) {
             context.add(new Write.UnknownText(code.tokens(), context.writeScope()));
         }
         return 0;
     }
 
     /**
-     * Whether the statement comes from a variable: psql's {@code :statement;}, or {@code ${…}} in place of the verb.
+     * Whether the statement's text comes from a variable and is therefore unknown: psql's {@code :statement;}, or a
+     * <code>${…}</code> placeholder in place of the first keyword.
      */
-    private boolean isVariable() {
+    private boolean isTextFromVariable() {
         if (context.level() > 0 || !code.isKind(0, TokenKind.PARAMETER)) {
             return false;
         }
@@ -154,7 +163,10 @@ final class StatementDispatcher {
         };
     }
 
-    /** Whether the leading placeholders are followed by something other than a SQL verb. */
+    /**
+     * Whether no keyword such as SELECT or UPDATE follows the <code>${…}</code> placeholders at the start of the
+     * statement. The placeholders may then contain any statement.
+     */
     private boolean hasUnknownVerb() {
         int i = 0;
         while (isTextPlaceholder(i)) {
@@ -167,14 +179,14 @@ final class StatementDispatcher {
      * Parses the statement that begins at the word {@code i}, if any. Returns the index to skip to, or {@code i} to
      * continue with the next token.
      */
-    private int word(int i) {
-        dynamic.call(i);
-        if (context.procedural() && i >= statementEnd && dynamic.at(i)) {
+    private int parseAtWord(int i) {
+        dynamic.parseCall(i);
+        if (context.procedural() && i >= statementEnd && dynamic.parseEmbeddedExecute(i)) {
             return i;
         }
         if (i < statementEnd) {
             if (code.is(i - 1, "(")) {
-                nested(i);
+                parseInParentheses(i);
             }
             return i;
         }
@@ -182,12 +194,12 @@ final class StatementDispatcher {
             return i;
         }
         boolean first = i == 0 || !code.isKind(i - 1, TokenKind.SYMBOL) || code.is(i - 1, ";");
-        control |= first && CONTROL.contains(upper(i));
+        afterControlKeyword |= first && CONTROL_KEYWORDS.contains(upper(i));
         if (code.is(i, "FORALL")) {
             forAllVerb = forAllBody(i);
-            return statement(forAllVerb);
+            return parseStatement(forAllVerb);
         }
-        return statement(i);
+        return parseStatement(i);
     }
 
     /** Returns the start of the statement in Oracle's {@code FORALL i IN … UPDATE …}, or {@code i} if there is none. */
@@ -196,9 +208,9 @@ final class StatementDispatcher {
         return verb < code.size() && !code.isAny(verb, ";", "FORALL") ? verb : i;
     }
 
-    private void nested(int i) {
+    private void parseInParentheses(int i) {
         int end = statementEnd;
-        statement(i);
+        parseStatement(i);
         statementEnd = end;
     }
 
@@ -227,19 +239,20 @@ final class StatementDispatcher {
     }
 
     private boolean mayFollowWithoutSemicolon(int i) {
-        return code.dialect().semicolonsAreOptional() || (control && Clauses.unambiguouslyBegins(code, i));
+        return code.dialect().semicolonsAreOptional()
+                || (afterControlKeyword && StatementStarts.unambiguouslyBegins(code, i));
     }
 
     /**
      * Parses the statement at {@code i}. Returns the index to skip to, or {@code i} if its tokens must still be
      * scanned.
      */
-    private int statement(int i) {
+    private int parseStatement(int i) {
         Token verb = code.get(i);
         char first = Character.toUpperCase(verb.value().charAt(0));
         switch (first) {
             case 'U', 'D', 'I', 'M', 'R', 'T', 'C', 'L', 'B' -> {
-                if (write(i)) {
+                if (parseWrite(i)) {
                     return i;
                 }
             }
@@ -253,8 +266,8 @@ final class StatementDispatcher {
                             return main;
                         }
                         if (code.isKind(main, TokenKind.WORD)) {
-                            context.with(code.part(i, context.endOf(main)));
-                            statement(main);
+                            context.enterWithStatement(code.part(i, context.endOf(main)));
+                            parseStatement(main);
                         } else {
                             statementEnd = context.endOf(i);
                         }
@@ -271,15 +284,16 @@ final class StatementDispatcher {
             }
             default -> {}
         }
-        return other(i);
+        return parseOtherStatement(i);
     }
 
-    private boolean write(int i) {
+    private boolean parseWrite(int i) {
         if (!WRITES.contains(upper(i))) {
             return false;
         }
         int end = context.endOf(i);
-        // Discard a limit exceeded by an earlier query, because it hid no write.
+        // Clear any limit that an earlier statement exceeded. That statement was not a write, so there is nothing to
+        // report.
         context.takeExceeded();
         boolean found = switch (upper(i)) {
             case "UPDATE" -> UpdateParser.parse(context, i, end);
@@ -308,24 +322,27 @@ final class StatementDispatcher {
         int exec = code.find(insert, end, "EXEC", "EXECUTE");
         boolean text = code.dialect().semicolonsAreOptional() || code.isAny(exec + 1, "(", "SP_EXECUTESQL");
         if (exec < end && text) {
-            dynamic.statement(exec);
+            dynamic.parseStatement(exec);
         }
     }
 
-    /** Whether the word is certainly the verb of a statement. After DECLARE, for example, it may be a variable name. */
+    /**
+     * Whether the word at {@code i} certainly starts a statement. After DECLARE, for example, {@code merge} may be the
+     * name of a variable.
+     */
     private boolean isCertainlyVerb(int i) {
         return i == 0
                 || i == forAllVerb
-                || (code.dialect().semicolonsAreOptional() && Clauses.unambiguouslyBegins(code, i))
+                || (code.dialect().semicolonsAreOptional() && StatementStarts.unambiguouslyBegins(code, i))
                 || code.is(i - 1, ";")
                 || (code.isKind(i - 1, TokenKind.WORD)
                         && BEFORE_STATEMENT.contains(upper(i - 1))
                         && !code.is(i - 1, "DECLARE"));
     }
 
-    private int other(int i) {
+    private int parseOtherStatement(int i) {
         return switch (upper(i)) {
-            case "EXPLAIN", "DESCRIBE", "DESC", "ANALYZE", "ANALYSE" -> explain(i);
+            case "EXPLAIN", "DESCRIBE", "DESC", "ANALYZE", "ANALYSE" -> parseExplain(i);
             case "CREATE", "ALTER" ->
                 routines.parse(i)
                         .map(r -> {
@@ -334,25 +351,25 @@ final class StatementDispatcher {
                         })
                         .orElse(i);
             case "PROCEDURE", "FUNCTION" -> {
-                routines.nestedRoutine(i);
+                routines.enterNestedRoutine(i);
                 yield i;
             }
-            case "DO" -> routines.block(i);
+            case "DO" -> routines.parseDoBlock(i);
             case "FOR" -> {
-                LoopRows.parse(context, i);
+                LoopVariables.parse(context, i);
                 yield i;
             }
             case "DECLARE", "BEGIN" -> {
-                routines.anonymous(i);
+                routines.enterAnonymousBlock(i);
                 yield i;
             }
             case "GRANT", "REVOKE", "DENY", "COMMENT", "LOCK", "DROP", "VACUUM" -> context.endOf(i);
             case "PREPARE", "EXECUTE", "EXEC" -> {
-                dynamic.statement(i);
+                dynamic.parseStatement(i);
                 yield i;
             }
             case "SET" -> {
-                withSettings(i);
+                parseSetStatement(i);
                 yield i;
             }
             case "FLASHBACK" -> {
@@ -360,7 +377,7 @@ final class StatementDispatcher {
                 yield i;
             }
             case "WRITETEXT", "UPDATETEXT" -> {
-                BulkWriteParser.text(context, i, context.endOf(i));
+                BulkWriteParser.writeText(context, i, context.endOf(i));
                 yield i;
             }
             default -> i;
@@ -368,28 +385,29 @@ final class StatementDispatcher {
     }
 
     /** Parses MariaDB's {@code SET STATEMENT setting = value FOR DELETE …}. */
-    private void withSettings(int i) {
+    private void parseSetStatement(int i) {
         int verb = code.is(i + 1, "STATEMENT") ? code.find(i, code.size(), "FOR", ";") + 1 : code.size();
         if (verb < code.size() && code.isKind(verb, TokenKind.WORD)) {
             if (code.is(verb, "EXECUTE")) {
-                dynamic.statement(verb);
+                dynamic.parseStatement(verb);
             } else {
-                write(verb);
+                parseWrite(verb);
             }
         }
     }
 
     /**
-     * Skips the statement after EXPLAIN, unless it is executed: by {@code EXPLAIN ANALYZE} or by MariaDB's
-     * {@code ANALYZE}.
+     * Handles EXPLAIN and its synonyms, and returns the index at which to continue. The explained statement is skipped
+     * because it does not run. The exceptions are {@code EXPLAIN ANALYZE} and MariaDB's {@code ANALYZE}, which do run
+     * it.
      */
-    private int explain(int i) {
+    private int parseExplain(int i) {
         boolean analyses = code.is(i, "ANALYZE") || code.is(i, "ANALYSE");
         boolean explains = code.is(i, "EXPLAIN");
         int at = i + 1;
         while (at < code.size() && !code.is(at, ";")) {
             if (code.closing(at) > 0) {
-                analyses |= explains && analyses(at);
+                analyses |= explains && enablesAnalyze(at);
                 at = code.closing(at) + 1;
                 continue;
             }
@@ -424,7 +442,7 @@ final class StatementDispatcher {
             return at;
         }
         if (code.isKind(at, TokenKind.WORD)) {
-            statement(at);
+            parseStatement(at);
         }
         return i;
     }
@@ -435,8 +453,11 @@ final class StatementDispatcher {
                 WithClause.at(code, at, code.size()).map(WithClause::end).orElse(Math.min(at, code.size())));
     }
 
-    /** Whether the options enable ANALYZE, as {@code (ANALYZE, BUFFERS)} does and {@code (ANALYZE false)} does not. */
-    private boolean analyses(int open) {
+    /**
+     * Whether the options of EXPLAIN that open at {@code open} enable ANALYZE, as {@code (ANALYZE, BUFFERS)} does and
+     * {@code (ANALYZE false)} does not.
+     */
+    private boolean enablesAnalyze(int open) {
         for (int i = open + 1; i < code.closing(open); i++) {
             if (code.isAny(i, "ANALYZE", "ANALYSE") && (code.is(i - 1, ",") || i == open + 1)) {
                 String value = code.has(i + 1) ? code.lowerCase(i + 1) : "";
@@ -446,7 +467,10 @@ final class StatementDispatcher {
         return false;
     }
 
-    /** Whether the token is <code>${x}</code>, which is replaced by text and not bound. */
+    /**
+     * Whether the token is a placeholder such as <code>${x}</code>. Unlike a bind parameter, it is replaced by
+     * arbitrary text before the SQL runs.
+     */
     private boolean isTextPlaceholder(int i) {
         return code.isKind(i, TokenKind.PARAMETER)
                 && code.tokens().text().chars().startsWith("${", code.get(i).start());

@@ -7,8 +7,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Finds where statements end. Scanned ranges are cached, because input with many apparent verbs or unclosed parentheses
- * would otherwise take quadratic time.
+ * Finds where statements end. Results are cached: if many words such as UPDATE precede one distant end, scanning again
+ * from each of them would take quadratic time.
  */
 final class StatementEnds {
 
@@ -20,21 +20,22 @@ final class StatementEnds {
     }
 
     /**
-     * Identifies verbs whose statements end at the same tokens.
+     * The cache key. Statements with the same first keyword, inside the same brackets, are ended by the same tokens.
      *
      * @param enclosing the index of the enclosing bracket
-     * @param verb the keyword, which determines what the statement may contain
+     * @param verb the statement's first keyword, which determines what the statement may contain
      */
     private record Key(int enclosing, String verb) {}
 
     /**
-     * A range that has been scanned.
+     * The result of scanning the statement that begins at {@code from} and ends at {@code end}.
      *
-     * @param reusableUntil a verb with the same key before this index has the same end
+     * @param reusableUntil any statement with the same key that begins between {@code from} and this index also ends at
+     *     {@code end}
      */
     private record Scanned(int from, int reusableUntil, int end) {}
 
-    /** Returns the end of the statement whose verb is at {@code verb}. */
+    /** Returns the index after the last token of the statement whose first keyword is at {@code verb}. */
     int of(int verb) {
         Key key = new Key(
                 code.enclosing(verb), code.has(verb) ? code.get(verb).value().toUpperCase(Locale.ROOT) : "");
@@ -50,7 +51,8 @@ final class StatementEnds {
         int reusableUntil = -1;
         int open = code.enclosing(verb);
         int limit = open < 0 ? code.size() : code.groupEnd(open);
-        // A dynamic part may hold the END of a CASE. After that, ELSE and other keywords end nothing.
+        // A CASE may have no visible END, because the END is in text that is computed at run time. After such a CASE,
+        // keywords like ELSE may belong to it, so they do not end the statement.
         boolean inOpenCase = false;
         int i = verb;
         for (; i < limit; i = code.next(i)) {
@@ -62,10 +64,10 @@ final class StatementEnds {
                 continue;
             }
             inOpenCase |= token.is("CASE") && code.groupEnd(i) < 0;
-            if (!inOpenCase && (token.is("END") || Clauses.endsBefore(code, verb, i))) {
+            if (!inOpenCase && (token.is("END") || StatementStarts.endsBefore(code, verb, i))) {
                 break;
             }
-            if (reusableUntil < 0 && (inOpenCase || isSource(verb, i))) {
+            if (reusableUntil < 0 && (inOpenCase || changesHowInsertEnds(verb, i))) {
                 reusableUntil = i;
             }
         }
@@ -73,8 +75,12 @@ final class StatementEnds {
         return new Scanned(verb, reusableUntil < 0 ? end : reusableUntil, end);
     }
 
-    /** Whether the word begins an INSERT's source or makes it a multi-table insert. Both change which words end it. */
-    private boolean isSource(int verb, int i) {
+    /**
+     * Whether the word at {@code i} begins the rows of an INSERT (SELECT, VALUES, EXEC) or makes it a multi-table
+     * insert (ALL, FIRST). Different keywords end the INSERT after that word, so the cached end is not valid for a
+     * statement that begins later.
+     */
+    private boolean changesHowInsertEnds(int verb, int i) {
         return code.is(verb, "INSERT") && code.isAny(i, "SELECT", "VALUES", "EXEC", "EXECUTE", "ALL", "FIRST");
     }
 }

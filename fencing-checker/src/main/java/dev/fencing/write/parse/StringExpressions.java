@@ -16,7 +16,8 @@ import java.util.Optional;
 
 /**
  * Evaluates a string expression in a routine to its possible values. It handles literals, {@code ||}, {@code +},
- * {@code CONCAT}, {@code format} and variables. Each unknown part becomes a hole.
+ * {@code CONCAT}, {@code format} and variables. Each part that is unknown until run time becomes a hole, which is a
+ * marker for unknown text.
  */
 final class StringExpressions {
 
@@ -24,38 +25,49 @@ final class StringExpressions {
     private static final int MAX_ALTERNATIVES = Limit.DYNAMIC_ALTERNATIVES.value();
     private static final int MAX_DEPTH = Limit.DYNAMIC_DEPTH.value();
 
-    /** The value of {@code alternative} while no variable's alternatives are being enumerated. */
+    /** The value of {@code alternative} outside a call of {@link #enumerate}. */
     private static final int NOT_ENUMERATING = -1;
 
     private final TokenCursor code;
     private final int before;
-    private Optional<AssignedValues> own;
+
+    /** The assignments to variables in the enclosing routine or block; computed on first use. */
+    private Optional<AssignedValues> localValues;
+
+    /** How many concatenated operands have been evaluated, counted against {@link #MAX_PIECES}. */
     private int pieces;
+
     private UnreadParts unread = new UnreadParts();
     private int alternative = NOT_ENUMERATING;
     private int alternatives = 1;
-    private Optional<String> varying = Optional.empty();
+
+    /**
+     * The variable whose possible values {@link #enumerate} is trying in turn. {@code alternatives} is their number,
+     * and {@code alternative} the index of the current one.
+     */
+    private Optional<String> enumeratedVariable = Optional.empty();
 
     StringExpressions(TokenCursor code) {
         this(code, Integer.MAX_VALUE, Optional.empty(), 0);
     }
 
     /**
-     * Creates an evaluator for the right-hand side of an assignment. It sees only assignments before {@code before}.
+     * Creates an evaluator for the right-hand side of an assignment. Its variables take their values only from
+     * assignments before the text offset {@code before}.
      */
-    private StringExpressions(TokenCursor code, int before, Optional<AssignedValues> own, int pieces) {
+    private StringExpressions(TokenCursor code, int before, Optional<AssignedValues> localValues, int pieces) {
         this.code = code;
         this.before = before;
-        this.own = own;
+        this.localValues = localValues;
         this.pieces = pieces;
     }
 
     /**
      * The possible values of an expression.
      *
-     * @param known the values whose beginning, at least, is known
-     * @param complete whether there are no other values
-     * @param unread what was skipped at a limit
+     * @param known the possible strings that begin with known text; later parts may be holes
+     * @param complete whether {@code known} covers every possible value
+     * @param unread the parts of the expression that were not evaluated because of a limit
      */
     record Texts(List<SqlText> known, boolean complete, UnreadParts unread) {
 
@@ -83,7 +95,7 @@ final class StringExpressions {
 
     private void collect(ParseContext context, Range expression, int depth, List<SqlText> into) {
         for (Range choice : StringAlternatives.of(code, expression, limit -> skip(context, limit, expression))) {
-            Optional<List<AssignedValues.Text>> variable = variable(context, choice);
+            Optional<List<AssignedValues.Text>> variable = valuesOfVariable(context, choice);
             if (into.size() > MAX_ALTERNATIVES || depth > MAX_DEPTH) {
                 skip(context, depth > MAX_DEPTH ? Limit.DYNAMIC_DEPTH : Limit.DYNAMIC_ALTERNATIVES, choice);
                 into.add(SqlText.builder().hole(offset(choice)).build());
@@ -96,11 +108,12 @@ final class StringExpressions {
     }
 
     /**
-     * Evaluates the expression once per possible value of its first multi-valued variable. Other multi-valued variables
-     * become holes.
+     * Adds the values of a concatenation such as {@code 'DELETE FROM ' || v_table}. The first variable that has several
+     * possible values yields one string for each. Further such variables become holes, so that the combinations do not
+     * multiply.
      */
     private void enumerate(ParseContext context, Range expression, int depth, List<SqlText> into) {
-        varying = Optional.empty();
+        enumeratedVariable = Optional.empty();
         alternatives = 1;
         for (alternative = 0; alternative < alternatives; alternative++) {
             SqlText.Builder text = SqlText.builder();
@@ -110,29 +123,35 @@ final class StringExpressions {
         alternative = NOT_ENUMERATING;
     }
 
-    /** Returns the current value of a multi-valued variable, if it is the one being enumerated. */
+    /**
+     * Returns the value that {@link #enumerate} is currently trying for a variable with several possible values.
+     * Returns empty if it is enumerating another variable, or there are too many values.
+     */
     private Optional<AssignedValues.Text> currentAlternative(String name, List<AssignedValues.Text> assigned) {
         if (alternative == NOT_ENUMERATING
                 || assigned.size() > MAX_ALTERNATIVES
-                || !varying.orElse(name).equals(name)) {
+                || !enumeratedVariable.orElse(name).equals(name)) {
             return Optional.empty();
         }
-        if (varying.isPresent() && assigned.size() != alternatives) {
+        if (enumeratedVariable.isPresent() && assigned.size() != alternatives) {
             return Optional.empty();
         }
-        varying = Optional.of(name);
+        enumeratedVariable = Optional.of(name);
         alternatives = assigned.size();
         return Optional.of(assigned.get(alternative));
     }
 
-    /** Adds the values of a variable. If nothing is appended to it, its expression may have alternatives of its own. */
+    /**
+     * Adds the strings that one value of a variable can be. A value from a single assignment may yield several, as
+     * {@code v := CASE … END} does. A value that is built by appending yields one.
+     */
     private void collect(
             ParseContext context, AssignedValues.Text assigned, int offset, int depth, List<SqlText> into) {
         AssignedValues.Value first = assigned.parts().get(0);
         if (assigned.parts().size() == 1
                 && !assigned.mayGoOn()
                 && first.expression().isPresent()) {
-            StringExpressions evaluator = at(first, first.expression().get());
+            StringExpressions evaluator = evaluatorFor(first, first.expression().get());
             evaluator.collect(context, new Range(0, evaluator.code.size()), depth, into);
             pieces = evaluator.pieces;
         } else {
@@ -142,9 +161,9 @@ final class StringExpressions {
         }
     }
 
-    private StringExpressions at(AssignedValues.Value value, Tokens expression) {
+    private StringExpressions evaluatorFor(AssignedValues.Value value, Tokens expression) {
         StringExpressions evaluator = new StringExpressions(
-                TokenCursor.of(expression, code.dialect()), value.at(), Optional.of(own()), pieces);
+                TokenCursor.of(expression, code.dialect()), value.at(), Optional.of(localValues()), pieces);
         evaluator.unread = unread;
         return evaluator;
     }
@@ -153,19 +172,22 @@ final class StringExpressions {
         skip(context, limit, code.part(range));
     }
 
-    /** Records an expression as unread. A variable in it may lead to any assigned value. */
+    /**
+     * Records that an expression was not evaluated because of a limit. If it uses a variable, the right-hand sides of
+     * all assignments are recorded too, because any of them may flow into that variable.
+     */
     private void skip(ParseContext context, Limit limit, Tokens expression) {
         unread.add(limit, List.of(expression));
-        for (AssignedValues values : List.of(own(), context.batch().values())) {
+        for (AssignedValues values : List.of(localValues(), context.batch().values())) {
             if (expression.list().stream().anyMatch(token -> values.has(expression.nameOf(token)))) {
                 unread.add(limit, values.expressions());
             }
         }
     }
 
-    private AssignedValues own() {
-        AssignedValues known = own.orElseGet(() -> Variables.valuesIn(code.tokens()));
-        own = Optional.of(known);
+    private AssignedValues localValues() {
+        AssignedValues known = localValues.orElseGet(() -> Variables.valuesIn(code.tokens()));
+        localValues = Optional.of(known);
         return known;
     }
 
@@ -194,13 +216,13 @@ final class StringExpressions {
                     into.hole(offset(rest));
                     return;
                 }
-                piece(context, new Range(start, i), into, depth);
+                appendOperand(context, new Range(start, i), into, depth);
                 start = i + 1;
             }
         }
     }
 
-    private void piece(ParseContext context, Range range, SqlText.Builder into, int depth) {
+    private void appendOperand(ParseContext context, Range range, SqlText.Builder into, int depth) {
         int from = range.from();
         if (from >= range.to()) {
             return;
@@ -212,7 +234,7 @@ final class StringExpressions {
             into.hole(offset);
             return;
         }
-        if (isStrings(range)) {
+        if (isStringLiterals(range)) {
             for (int i = from; i < range.to(); i++) {
                 into.append(content(i));
             }
@@ -221,7 +243,7 @@ final class StringExpressions {
         int close = code.closing(from + 1);
         int cast = code.indexOf(from, range.to(), "::");
         if (cast > from) {
-            piece(context, new Range(from, cast), into, depth + 1);
+            appendOperand(context, new Range(from, cast), into, depth + 1);
         } else if (code.is(from, "CAST") && close == range.to() - 1) {
             append(context, new Range(from + 2, code.find(from + 2, close, "AS")), into, depth + 1);
         } else if (code.is(from, "(") && code.closing(from) == range.to() - 1) {
@@ -238,18 +260,21 @@ final class StringExpressions {
         } else if (code.isAny(from, "QUOTE_IDENT", "QUOTENAME") && close == range.to() - 1) {
             append(context, new Range(from + 2, close), into, depth + 1);
         } else if (code.isAny(from, "QUOTE_LITERAL", "QUOTE_NULLABLE") && close == range.to() - 1) {
-            literal(context, new Range(from + 2, close), into, offset);
+            appendQuoted(context, new Range(from + 2, close), into, offset);
         } else {
-            variable(context, range, into, depth, offset);
+            appendVariable(context, range, into, depth, offset);
         }
     }
 
-    /** Appends a quoted value: the variable's name if it holds an epoch, otherwise a hole. */
-    void literal(ParseContext context, Range argument, SqlText.Builder into, int offset) {
-        boolean token = argument.to() - argument.from() == 1
+    /**
+     * Appends the result of {@code quote_literal(x)} or of {@code %L} in a format string. If {@code x} is a variable
+     * that holds the epoch, its name is appended so that the proofs recognise it. Any other value becomes a hole.
+     */
+    void appendQuoted(ParseContext context, Range argument, SqlText.Builder into, int offset) {
+        boolean isEpoch = argument.to() - argument.from() == 1
                 && code.isKind(argument.from(), TokenKind.WORD)
                 && context.writeScope().variables().epochs().contains(name(argument.from()));
-        if (token) {
+        if (isEpoch) {
             into.appendAt(code.get(argument.from()).value(), offset);
         } else {
             into.hole(offset);
@@ -257,7 +282,7 @@ final class StringExpressions {
     }
 
     /** Whether the range consists of adjacent string literals, which SQL concatenates. */
-    private boolean isStrings(Range range) {
+    private boolean isStringLiterals(Range range) {
         for (int i = range.from(); i < range.to(); i++) {
             boolean doubleQuoted =
                     code.isKind(i, TokenKind.QUOTED_NAME) && code.dialect().doubleQuotesAreStrings();
@@ -269,21 +294,21 @@ final class StringExpressions {
     }
 
     boolean isConstant(Range range) {
-        return isStrings(code.withoutParentheses(range));
+        return isStringLiterals(code.withoutParentheses(range));
     }
 
     SqlText content(int i) {
         return StringContents.of(code.tokens().text(), code.get(i), code.dialect());
     }
 
-    private void variable(ParseContext context, Range range, SqlText.Builder into, int depth, int offset) {
-        Optional<List<AssignedValues.Text>> assigned = variable(context, range);
+    private void appendVariable(ParseContext context, Range range, SqlText.Builder into, int depth, int offset) {
+        Optional<List<AssignedValues.Text>> assigned = valuesOfVariable(context, range);
         Optional<AssignedValues.Text> one = assigned.filter(texts -> !texts.isEmpty())
                 .flatMap(texts ->
                         texts.size() == 1 ? Optional.of(texts.get(0)) : currentAlternative(name(range.from()), texts));
         if (one.isPresent()) {
             append(context, one.get(), into, depth + 1, offset);
-        } else if (assigned.isEmpty() && isPlaceholder(context, range)) {
+        } else if (assigned.isEmpty() && isPsqlEpochVariable(context, range)) {
             into.appendAt(code.part(range).asWritten(), offset);
         } else {
             into.hole(offset);
@@ -298,7 +323,7 @@ final class StringExpressions {
                 into.hole(offset);
                 continue;
             }
-            StringExpressions evaluator = at(part, part.expression().get());
+            StringExpressions evaluator = evaluatorFor(part, part.expression().get());
             evaluator.append(context, new Range(0, evaluator.code.size()), into, depth);
             pieces = evaluator.pieces;
         }
@@ -308,10 +333,10 @@ final class StringExpressions {
     }
 
     /**
-     * Whether the range is a psql variable such as {@code :'epoch'}, which is substituted before the SQL runs. In a
-     * table name it is later parsed as a placeholder.
+     * Whether the range is a psql variable that may hold the epoch, such as {@code :'epoch'}. It is copied into the SQL
+     * unchanged, where it is later parsed as a parameter, or as a placeholder if it is part of a table name.
      */
-    private boolean isPlaceholder(ParseContext context, Range range) {
+    private boolean isPsqlEpochVariable(ParseContext context, Range range) {
         return range.to() - range.from() == 1
                 && code.isKind(range.from(), TokenKind.PARAMETER)
                 && code.firstCharacter(range.from()) == ':'
@@ -319,10 +344,10 @@ final class StringExpressions {
     }
 
     /**
-     * Returns the possible values of the variable that makes up the range; an empty list means they are unknown.
-     * Returns no list if the range is not an assigned variable.
+     * If the range is a single variable that the code assigns, returns its possible values, or an empty list if they
+     * are unknown. Returns {@code Optional.empty()} for anything else.
      */
-    private Optional<List<AssignedValues.Text>> variable(ParseContext context, Range range) {
+    private Optional<List<AssignedValues.Text>> valuesOfVariable(ParseContext context, Range range) {
         if (range.to() - range.from() != 1 || isOverwritten(context, range)) {
             return Optional.empty();
         }
@@ -337,8 +362,8 @@ final class StringExpressions {
         if (isShared && isTopLevel(context)) {
             return Optional.of(shared.reaching(name, offset, unread::add));
         }
-        if (own().has(name)) {
-            return Optional.of(own().reaching(name, offset, unread::add));
+        if (localValues().has(name)) {
+            return Optional.of(localValues().reaching(name, offset, unread::add));
         }
         return isShared ? Optional.of(shared.anywhere(name, unread::add)) : Optional.empty();
     }
@@ -348,7 +373,10 @@ final class StringExpressions {
         return context.level() == 0;
     }
 
-    /** Whether the variable is a reassigned parameter, which may still hold the caller's unknown value. */
+    /**
+     * Whether the variable is a parameter that the routine also assigns. Its assignments do not give all its values,
+     * because it may still hold the caller's argument.
+     */
     private boolean isOverwritten(ParseContext context, Range range) {
         return context.writeScope().variables().overwritten().contains(name(range.from()));
     }

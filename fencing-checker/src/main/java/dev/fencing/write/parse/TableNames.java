@@ -7,7 +7,10 @@ import dev.fencing.table.TableName;
 import dev.fencing.write.Target;
 import java.util.Optional;
 
-/** Parses the name of a written table, which may be remote or completed at run time. */
+/**
+ * Parses the name of the table that a statement writes. The table may be on another server, and the name may contain
+ * placeholders.
+ */
 final class TableNames {
 
     private TableNames() {}
@@ -15,7 +18,8 @@ final class TableNames {
     /**
      * A table name and its range of tokens.
      *
-     * @param simple the name in lower case if it is a single identifier, which may be an alias or a CTE
+     * @param simple the name in lower case if it is a single identifier, because it may then refer to an alias or a
+     *     common table expression instead of a table
      */
     record Found(Target.Name name, Optional<String> simple, int start, int end) {
 

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Collects what the parser skips in one statement when it reaches a limit. */
+/** Collects the parts of a statement's dynamic SQL that were not evaluated because a limit was reached. */
 final class UnreadParts {
 
     private final Set<List<Tokens>> parts = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -21,7 +21,7 @@ final class UnreadParts {
     }
 
     /**
-     * Reports the parts at a statement and returns whether there were any.
+     * If anything was skipped, adds a {@link Write.Unread} for the statement and returns true.
      *
      * @param executed see {@link Write.Unread#executed()}
      */

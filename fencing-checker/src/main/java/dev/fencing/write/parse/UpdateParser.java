@@ -41,11 +41,11 @@ final class UpdateParser {
         if (set == at) {
             return false;
         }
-        if (named.isPresent() && context.isUnterminated(verb, end, named.get())) {
+        if (named.isPresent() && context.reportIfUnterminated(verb, end, named.get())) {
             return true;
         }
         int afterSet = endOfSet(set + 1);
-        if (!assigns(set + 1, afterSet)) {
+        if (!hasAssignment(set + 1, afterSet)) {
             return false;
         }
         JoinedTables targets = context.from(at, set);
@@ -66,11 +66,11 @@ final class UpdateParser {
         Optional<Tokens> condition = where < 0
                 ? Optional.empty()
                 : Optional.of(code.part(where + 1, Keywords.endOfCondition(code, where + 1, end)));
-        List<Assignment> assignments = Assignments.parse(code, set + 1, afterSet);
+        List<Assignment> assignments = AssignmentParser.parse(code, set + 1, afterSet);
         for (WriteTarget written : WriteTarget.ofUpdate(context, targets, joined, assignments)) {
             addWrite(written, assignments, condition, replaces);
         }
-        Outputs.parse(context, verb, afterSet, end);
+        OutputIntoParser.parse(context, verb, afterSet, end);
         return true;
     }
 
@@ -143,11 +143,11 @@ final class UpdateParser {
                 || (code.is(i, "SET") && code.dialect().semicolonsAreOptional());
     }
 
-    private boolean assigns(int from, int to) {
+    private boolean hasAssignment(int from, int to) {
         for (int i = from; i < to; i++) {
             if (code.isAny(i, "=", ":=", "+=", "-=", "*=", "/=", "%=", "&=", "|=", "^=")
                     || code.isKind(i, TokenKind.HOLE)
-                    || Assignments.isPartialWrite(code, i)) {
+                    || AssignmentParser.isPartialWrite(code, i)) {
                 return true;
             }
         }
@@ -155,10 +155,11 @@ final class UpdateParser {
     }
 
     /**
-     * Handles an UPDATE without SET. It is an English sentence unless a hole or an unterminated string hides the rest.
+     * Parses an UPDATE that has no SET. It counts as a write only if the SET may be hidden in a hole (text computed at
+     * run time) or an unterminated string. Otherwise it is taken for an English sentence.
      */
     private boolean parseWithoutSet(TableNames.Found table, int nameAt) {
-        if (context.isUnterminated(verb, end, table)) {
+        if (context.reportIfUnterminated(verb, end, table)) {
             return true;
         }
         boolean hole = context.hasHole(nameAt, end);

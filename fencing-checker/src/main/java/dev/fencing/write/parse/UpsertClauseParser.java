@@ -16,10 +16,11 @@ final class UpsertClauseParser {
     private UpsertClauseParser() {}
 
     /**
-     * Returns the action on an existing row for each clause. SQLite allows several clauses.
+     * Returns what the INSERT does if the row already exists. There is one result per clause, because SQLite allows
+     * several ON CONFLICT clauses.
      *
-     * @param whole the insert's source and everything after it
-     * @param from the index of the first clause
+     * @param whole the INSERT from its VALUES or query to its end
+     * @param from the index at which ON CONFLICT or ON DUPLICATE KEY would begin
      */
     static List<Write.OnExisting> parse(ParseContext context, Range whole, int from, boolean ignores) {
         TokenCursor code = context.code();
@@ -31,7 +32,7 @@ final class UpsertClauseParser {
                 int update = code.find(i, next, "UPDATE");
                 int end = code.find(update, next, "RETURNING");
                 Optional<Write.RowAlias> incoming = rowAlias(code, whole.from(), from);
-                found.add(new Write.OnExisting.Assigns(incoming, Assignments.parse(code, update + 1, end)));
+                found.add(new Write.OnExisting.Assigns(incoming, AssignmentParser.parse(code, update + 1, end)));
             } else if (code.is(i + 1, "CONFLICT")) {
                 found.add(conflict(code, i, next));
             } else {
@@ -61,14 +62,14 @@ final class UpsertClauseParser {
         }
         int set = code.find(action, to, "SET");
         int where = code.find(set, to, "WHERE");
-        List<Assignment> assignments = Assignments.parse(code, Math.min(set + 1, where), where);
+        List<Assignment> assignments = AssignmentParser.parse(code, Math.min(set + 1, where), where);
         Condition condition = where < to
                 ? new Condition(List.of(code.part(where + 1, Keywords.endOfCondition(code, where + 1, to))))
                 : Condition.none();
         return new Write.OnExisting.Updates("excluded", assignments, condition);
     }
 
-    /** Parses MySQL's alias for the incoming row: {@code VALUES (…) AS new ON DUPLICATE KEY …}. */
+    /** Parses MySQL's alias for the row being inserted: {@code VALUES (…) AS new ON DUPLICATE KEY …}. */
     private static Optional<Write.RowAlias> rowAlias(TokenCursor code, int from, int to) {
         int as = -1;
         for (int i = from; i < to; i = code.next(i)) {

@@ -21,20 +21,22 @@ import java.util.stream.Collectors;
  * One table that an UPDATE or DELETE writes, with the join conditions that apply to it.
  *
  * @param conditions the conditions other than the statement's WHERE that hold for each written row
- * @param others the tables that are read
- * @param hidden names that do not refer to this table's columns, because an intermediate query redefines them
- * @param outer whether the statement's WHERE can refer to this table's columns
- * @param only the qualifiers of the assignments to this table; empty if all assignments apply
- * @param query the alias of the query through which the table is written
+ * @param others the other tables that the statement reads
+ * @param hidden if the table is written through a query, the column names that mean something else outside that query,
+ *     such as {@code epoch} after {@code SELECT created AS epoch}
+ * @param whereApplies whether the statement's WHERE can refer to this table's columns
+ * @param qualifiers in a multi-table UPDATE, the alias and name that mark an assignment as this table's, as in
+ *     {@code SET i.quantity = 0}; empty if all assignments apply
+ * @param queryAlias if the table is written through a CTE or inline view, the alias of that query
  */
 record WriteTarget(
         Target target,
         List<Tokens> conditions,
         List<TableReference> others,
         Set<String> hidden,
-        boolean outer,
-        Set<String> only,
-        Optional<String> query) {
+        boolean whereApplies,
+        Set<String> qualifiers,
+        Optional<String> queryAlias) {
 
     /** Creates a target that is written directly, not through a query. */
     WriteTarget(
@@ -42,16 +44,16 @@ record WriteTarget(
             List<Tokens> conditions,
             List<TableReference> others,
             Set<String> hidden,
-            boolean outer,
-            Set<String> only) {
-        this(target, conditions, others, hidden, outer, only, Optional.empty());
+            boolean whereApplies,
+            Set<String> qualifiers) {
+        this(target, conditions, others, hidden, whereApplies, qualifiers, Optional.empty());
     }
 
     WriteTarget {
         conditions = List.copyOf(conditions);
         others = List.copyOf(others);
         hidden = Set.copyOf(hidden);
-        only = Set.copyOf(only);
+        qualifiers = Set.copyOf(qualifiers);
     }
 
     /**
@@ -59,7 +61,7 @@ record WriteTarget(
      */
     Condition condition(Optional<Tokens> where) {
         List<Tokens> parts = new ArrayList<>(conditions);
-        if (outer && where.isPresent()) {
+        if (whereApplies && where.isPresent()) {
             if (hidden.isEmpty()) {
                 parts.add(withoutQueryAlias(where.get()));
             } else {
@@ -79,15 +81,18 @@ record WriteTarget(
 
     private Assignment withoutQueryAlias(Assignment assignment) {
         return new Assignment(
-                assignment.qualifier().filter(q -> !query.equals(Optional.of(q))),
+                assignment.qualifier().filter(q -> !queryAlias.equals(Optional.of(q))),
                 assignment.column(),
                 withoutQueryAlias(assignment.value()),
                 assignment.added().map(this::withoutQueryAlias));
     }
 
-    /** Removes the query's alias from qualified columns, because it is not in scope inside the query. */
+    /**
+     * Rewrites {@code q.column} as {@code column}, where {@code q} is {@link #queryAlias}. The proofs know the table
+     * only by the name that it has inside the query.
+     */
     private Tokens withoutQueryAlias(Tokens expression) {
-        if (query.isEmpty()) {
+        if (queryAlias.isEmpty()) {
             return expression;
         }
         List<Token> own = new ArrayList<>();
@@ -103,33 +108,36 @@ record WriteTarget(
     }
 
     private boolean isQuery(Token token) {
-        return token.isName() && query.equals(Optional.of(token.value().toLowerCase(Locale.ROOT)));
+        return token.isName() && queryAlias.equals(Optional.of(token.value().toLowerCase(Locale.ROOT)));
     }
 
     /** Returns the assignments that may apply to this table. */
     List<Assignment> assignments(List<Assignment> all) {
-        if (query.isPresent()) {
+        if (queryAlias.isPresent()) {
             return all.stream().map(this::withoutQueryAlias).toList();
         }
-        if (only.isEmpty()) {
+        if (qualifiers.isEmpty()) {
             return all;
         }
         return all.stream()
-                .filter(a -> a.qualifier().map(only::contains).orElse(true))
+                .filter(a -> a.qualifier().map(qualifiers::contains).orElse(true))
                 .toList();
     }
 
-    /** Returns the tables that an UPDATE writes: the listed tables that have an assignment. */
+    /**
+     * Returns the tables that an UPDATE writes. In MySQL's {@code UPDATE a JOIN b … SET …}, these are the tables to
+     * which an assignment may apply.
+     */
     static List<WriteTarget> ofUpdate(
             ParseContext context, JoinedTables targets, JoinedTables joined, List<Assignment> assignments) {
         List<Item> tables = targets.tables();
         List<WriteTarget> written = new ArrayList<>();
         if (tables.size() == 1) {
             Set<String> assigned = assignments.stream().map(Assignment::column).collect(Collectors.toSet());
-            single(context, tables.get(0), joined, assigned, written);
+            resolveSingle(context, tables.get(0), joined, assigned, written);
             return written;
         }
-        // No database with multi-table UPDATE can write through a derived table.
+        // Skip subqueries and CTEs that are joined to a real table: a multi-table UPDATE can only read them.
         boolean anyTable = tables.stream().anyMatch(item -> isTable(context, item));
         for (Item item : tables) {
             if (anyTable && !isTable(context, item)) {
@@ -158,12 +166,12 @@ record WriteTarget(
      *
      * @param assigned the assigned columns; none for a DELETE
      */
-    static void single(
+    static void resolveSingle(
             ParseContext context, Item target, JoinedTables joined, Set<String> assigned, List<WriteTarget> into) {
         Optional<String> simple = target.table().flatMap(TableNames.Found::simple);
         Optional<Item> source = simple.filter(s -> target.alias().isEmpty())
                 .flatMap(joined::named)
-                .or(() -> byTable(context, target, joined));
+                .or(() -> findByTableName(context, target, joined));
         if (source.isPresent()) {
             Item item = source.get();
             resolve(context, item, assigned, joined.conditionsFor(item), joined.referencesExcept(item), Set.of(), into);
@@ -176,7 +184,7 @@ record WriteTarget(
      * Finds the target in the FROM clause by table name. In SQL Server, {@code UPDATE dbo.t … FROM dbo.t AS a} writes
      * the rows of {@code a}.
      */
-    private static Optional<Item> byTable(ParseContext context, Item target, JoinedTables joined) {
+    private static Optional<Item> findByTableName(ParseContext context, Item target, JoinedTables joined) {
         if (!context.dialect().fromExplainsTarget()
                 || target.alias().isPresent()
                 || target.table().isEmpty()) {
@@ -214,7 +222,8 @@ record WriteTarget(
     }
 
     /**
-     * Adds the item's table to {@code into}. If the item is a query, adds its base tables that have assigned columns.
+     * Adds the table of a FROM item to {@code into}. If the item is a subquery or CTE, adds the tables that are written
+     * through it instead.
      */
     static void resolve(
             ParseContext context,
@@ -222,7 +231,7 @@ record WriteTarget(
             Set<String> assigned,
             List<Tokens> conditions,
             List<TableReference> others,
-            Set<String> only,
+            Set<String> qualifiers,
             List<WriteTarget> into) {
         if (item.table().isEmpty()) {
             item.subquery()
@@ -240,6 +249,6 @@ record WriteTarget(
                 return;
             }
         }
-        into.add(new WriteTarget(context.target(table, item.alias()), conditions, others, Set.of(), true, only));
+        into.add(new WriteTarget(context.target(table, item.alias()), conditions, others, Set.of(), true, qualifiers));
     }
 }

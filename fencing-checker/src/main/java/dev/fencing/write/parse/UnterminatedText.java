@@ -13,10 +13,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Searches the text after an unterminated string, quoted name or comment. That text may contain statements, so each
- * write verb followed by a name is reported as an unparsable write.
+ * Searches the text after an unterminated string, quoted name or comment. The lexer returns that text as one token, but
+ * it may contain statements. So anything in it that looks like {@code UPDATE t} or {@code DELETE FROM t} is reported as
+ * an unparsable write.
  */
-final class Unterminated {
+final class UnterminatedText {
 
     private static final Pattern VERB = Pattern.compile(
             "\\b(?:UPDATE(?:\\s{1,40}ONLY)?|DELETE\\s{1,40}FROM(?:\\s{1,40}ONLY)?|(?:INSERT|MERGE|REPLACE)\\s{1,40}INTO|TRUNCATE(?:\\s{1,40}TABLE)?)"
@@ -24,14 +25,14 @@ final class Unterminated {
             Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CHARACTER_CLASS);
 
     /**
-     * The most tokens that a verb and qualifier take before a table name, as in {@code DELETE FROM ONLY schema .
-     * "table}.
+     * The most tokens that can precede the table name in a write. {@code DELETE FROM ONLY app.inventory} has five,
+     * counting the dot.
      */
     private static final int WORDS_BEFORE_NAME = 5;
 
     private static final int MAX_NAME_LENGTH = 130;
 
-    private Unterminated() {}
+    private UnterminatedText() {}
 
     static void parse(ParseContext context) {
         TokenCursor code = context.code();
@@ -41,7 +42,8 @@ final class Unterminated {
         }
         search(context, code.get(last));
         searchBeforeName(context, last);
-        // After a missing quote, the lexer takes SQL for strings and strings for SQL, so search the strings too.
+        // A missing quote makes the lexer mistake the SQL after it for a string, up to the next quote. So search the
+        // earlier strings too.
         for (int i = 0; i < last; i++) {
             if (code.isKind(i, TokenKind.STRING)) {
                 search(context, code.get(i));

@@ -15,15 +15,15 @@ import java.util.Optional;
  * Finds writes in a shell command started by psql's {@code \!}, SQL*Plus's {@code HOST} or {@code xp_cmdshell}. The
  * command may pass quoted SQL to a database client, as in {@code \! psql -c "UPDATE …"}.
  */
-final class ShellLine {
+final class ShellCommandParser {
 
     /** The prefixes by which database clients mark a shell command, in lower case. */
     private static final String[] PREFIXES = {"\\!", "!", ":!!", ".shell ", ".system ", "host ", "ho ", "system "};
 
-    private ShellLine() {}
+    private ShellCommandParser() {}
 
     /** Whether the statement is a shell command. */
-    static boolean is(TokenCursor code) {
+    static boolean isCommand(TokenCursor code) {
         if (code.size() < 2 || code.isKind(0, TokenKind.STRING)) {
             return false;
         }
@@ -43,16 +43,16 @@ final class ShellLine {
         for (int i = 0; i < line.size(); i++) {
             TokenKind kind = line.get(i).kind();
             if (kind == TokenKind.STRING || kind == TokenKind.QUOTED_NAME) {
-                quoted(context, StringContents.of(line.text(), line.get(i), context.dialect()));
+                parseArgument(context, StringContents.of(line.text(), line.get(i), context.dialect()));
             }
         }
     }
 
-    private static void quoted(ParseContext context, SqlText content) {
+    private static void parseArgument(ParseContext context, SqlText content) {
         context.nested(content, context.writeScope().inExecutedText(), Batch.alone(content))
                 .ifPresent(inner -> {
                     Tokens tokens = inner.code().tokens();
-                    // Quoted text that is not SQL may be another shell command.
+                    // Quoted text that is not SQL may be another shell command, as in sh -c "psql -c '…'".
                     if (StatementDispatcher.VERBS.stream().anyMatch(verb -> tokens.is(0, verb))) {
                         StatementDispatcher.parse(inner);
                     } else {

@@ -9,11 +9,14 @@ import dev.fencing.sql.script.Batch;
 /**
  * Finds writes in a routine written in another language, such as PL/Python or PL/Perl, whose SQL is in string literals.
  */
-final class ForeignBody {
+final class ForeignRoutineParser {
 
-    private ForeignBody() {}
+    private ForeignRoutineParser() {}
 
-    /** Parses each string literal of the body as SQL. */
+    /**
+     * Parses each string literal of the routine's body as SQL. The SQL lexer takes a string in double quotes for a
+     * quoted name, so those are parsed too.
+     */
     static void parse(ParseContext context) {
         Tokens body = context.code().tokens();
         for (int i = 0; i < body.size(); i++) {

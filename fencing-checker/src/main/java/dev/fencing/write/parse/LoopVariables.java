@@ -11,12 +11,15 @@ import java.util.Optional;
  * Finds the values of loop variables, as in {@code FOR r IN SELECT id, epoch FROM unnest(ids, epochs) t (id, epoch)
  * LOOP}.
  */
-final class LoopRows {
+final class LoopVariables {
 
-    /** The token limit for a loop's query. Real queries that only unpack parameters are shorter. */
+    /**
+     * The most tokens that are searched for the end of a loop's query. Only queries that unpack parameters matter here,
+     * and those are shorter.
+     */
     private static final int MAX_TOKENS = 400;
 
-    private LoopRows() {}
+    private LoopVariables() {}
 
     /**
      * Adds the variables of the FOR loop at {@code at} to the scope, if it iterates over a query with known columns.

@@ -16,9 +16,9 @@ import java.util.List;
 import java.util.Optional;
 
 /** Parses the source of the rows of an INSERT. */
-final class InsertSources {
+final class InsertSourceParser {
 
-    private InsertSources() {}
+    private InsertSourceParser() {}
 
     static Write.Source parse(ParseContext context, Range source) {
         TokenCursor code = context.code();
@@ -26,7 +26,7 @@ final class InsertSources {
         int from = bare.from();
         if (code.isAny(from, "VALUES", "VALUE")) {
             if (code.isName(from + 1) && !code.is(from + 1, "ROW")) {
-                // In PL/SQL's VALUES record, the values are assigned elsewhere.
+                // PL/SQL's INSERT INTO t VALUES my_record inserts a record variable, whose values are unknown here.
                 return new Write.Source.Query(code.part(bare), List.of(), List.of());
             }
             ValueRows values = ValueRows.at(code, from + 1, bare.to());
@@ -43,7 +43,7 @@ final class InsertSources {
         List<Select> branches = query.branches();
         if (branches.stream().allMatch(branch -> branch.kind() == Select.Kind.SELECT && readsNoTable(branch))) {
             return new Write.Source.Values(
-                    branches.stream().map(InsertSources::values).toList(), Optional.of(source));
+                    branches.stream().map(InsertSourceParser::values).toList(), Optional.of(source));
         }
         List<TableReference> tables = new ArrayList<>();
         branches.forEach(branch -> tables.addAll(tables(context, branch)));
@@ -68,7 +68,10 @@ final class InsertSources {
         return select.items().stream().map(SelectItem::value).toList();
     }
 
-    /** Returns the select list if all branches have the same one and it has no star. */
+    /**
+     * Returns the selected expressions if every branch of the query selects the same ones and none uses {@code *};
+     * otherwise an empty list.
+     */
     private static List<Tokens> commonValues(List<Select> branches) {
         List<Tokens> first = values(branches.get(0));
         boolean common = branches.stream()

@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Optional;
 
 /** Parses the assignments of a SET clause. */
-final class Assignments {
+final class AssignmentParser {
 
-    private Assignments() {}
+    private AssignmentParser() {}
 
     /** Parses the assignments in a range. An assignment that cannot be parsed has the column name {@code ""}. */
     static List<Assignment> parse(TokenCursor code, int from, int to) {
@@ -50,7 +50,7 @@ final class Assignments {
         int value = equals + 1;
         boolean variable = code.isKind(from, TokenKind.PARAMETER) && code.firstCharacter(from) == '@';
         if (variable) {
-            // SQL Server: @variable = column = value
+            // SQL Server can assign a variable and a column at once: SET @variable = column = value.
             int second = equalsSign(code, equals + 1, to);
             if (second < 0) {
                 return;
@@ -60,7 +60,7 @@ final class Assignments {
         } else if (code.isKind(value, TokenKind.PARAMETER)
                 && code.firstCharacter(value) == '@'
                 && code.is(value + 1, "=")) {
-            // SQL Server: column = @variable = value
+            // SQL Server's chained form with the column first: SET column = @variable = value.
             value += 2;
         }
         parseColumn(code, name, value, to, equals, into);
@@ -80,12 +80,13 @@ final class Assignments {
             last += 2;
             column = last;
         }
-        boolean readable = code.isName(column) || code.isKind(column, TokenKind.STRING);
-        // With a subscript, a field or a compound operator, the column's new value is not just the right-hand side.
-        boolean whole = !isCompoundOperator(code, equals) && (code.is(column + 1, "=") || code.is(column + 1, ":="));
+        boolean hasName = code.isName(column) || code.isKind(column, TokenKind.STRING);
+        // In SET tags[1] = x or SET quantity += x, the column's new value is not simply x, so leave it unknown.
+        boolean replacesColumn =
+                !isCompoundOperator(code, equals) && (code.is(column + 1, "=") || code.is(column + 1, ":="));
         Optional<Tokens> added = code.is(equals, "+=") ? Optional.of(code.part(value, to)) : Optional.empty();
         into.add(new Assignment(
-                qualifier, readable ? code.lowerCase(column) : "", code.part(whole ? value : to, to), added));
+                qualifier, hasName ? code.lowerCase(column) : "", code.part(replacesColumn ? value : to, to), added));
     }
 
     /** Parses {@code (a, b) = (x, y)}, {@code (a, b) = ROW (x, y)} or {@code (a, b) = (SELECT …)}. */
@@ -94,7 +95,7 @@ final class Assignments {
         int row = code.is(value, "ROW") ? value + 1 : value;
         int rowClose = code.closing(row);
         List<Tokens> values =
-                rowClose > row && rowClose == to - 1 ? members(code, new Range(row + 1, rowClose)) : List.of();
+                rowClose > row && rowClose == to - 1 ? rowValues(code, new Range(row + 1, rowClose)) : List.of();
         List<Range> columns = code.ranges(open + 1, close);
         for (int i = 0; i < columns.size(); i++) {
             Range column = columns.get(i);
@@ -109,8 +110,11 @@ final class Assignments {
         }
     }
 
-    /** Returns the members of a row constructor, or the select list of a row subquery; none if they are unknown. */
-    private static List<Tokens> members(TokenCursor code, Range row) {
+    /**
+     * Returns the values on the right of {@code (a, b) = (x, y)} or {@code (a, b) = (SELECT x, y …)}; an empty list if
+     * they are unknown.
+     */
+    private static List<Tokens> rowValues(TokenCursor code, Range row) {
         return Query.startsAt(code, row.from())
                 ? Query.of(code.part(row)).plainSelect().map(Select::values).orElse(List.of())
                 : code.split(row.from(), row.to());

@@ -15,14 +15,16 @@ import java.util.stream.Collectors;
  * A built-in function or procedure that executes SQL passed as an argument.
  *
  * @param owner the schema or package that must qualify the name; empty if the name alone identifies it
- * @param name in lower case
+ * @param name the routine's name, in lower case
  * @param position the index of the SQL argument, from 0
- * @param hasOptionalPrefix whether the preceding argument, a connection or job name, is optional
+ * @param hasOptionalPrefix whether the first argument, a connection or job name, may be left out, which moves the SQL
+ *     one position to the left
  * @param names the parameter names under which SQL can be passed
- * @param kinds the values of the preceding type argument that mean SQL; empty if there is no such argument
+ * @param kinds if another argument gives the type of the action, as {@code job_type} does, the types for which the
+ *     action is SQL; otherwise empty
  * @param onlyConstant whether only a string literal counts as SQL
  */
-record SqlRunner(
+record SqlExecutingRoutine(
         Optional<String> owner,
         String name,
         int position,
@@ -31,11 +33,12 @@ record SqlRunner(
         Set<String> kinds,
         boolean onlyConstant) {
 
-    /** The parameters that specify whether another argument is SQL. */
+    /** The names of the {@code DBMS_SCHEDULER} parameters whose value decides whether another argument is SQL. */
     private static final Set<String> KINDS = Set.of("job_type", "program_type", "attribute");
 
-    private static final Map<String, List<SqlRunner>> FUNCTIONS = byName(
-            // PostgreSQL's dblink and pg_cron. query_to_xml is not listed because it is read-only.
+    private static final Map<String, List<SqlExecutingRoutine>> FUNCTIONS = byName(
+            // PostgreSQL's dblink and pg_cron. The function query_to_xml also executes SQL, but is left out because it
+            // cannot write.
             of("", "dblink", 1, "sql").withOptionalPrefix(),
             of("", "dblink_exec", 1, "sql").withOptionalPrefix(),
             of("", "dblink_open", 2, "sql").withOptionalPrefix(),
@@ -43,7 +46,7 @@ record SqlRunner(
             of("cron", "schedule", 2, "command").withOptionalPrefix(),
             of("cron", "schedule_in_database", 2, "command"),
             of("cron", "alter_job", 2, "command"),
-            // Oracle, from the "PL/SQL Packages and Types Reference".
+            // Oracle's packages, as documented in its "PL/SQL Packages and Types Reference".
             of("dbms_sql", "parse", 1, "statement"),
             of("dbms_utility", "exec_ddl_statement", 0, "parse_string"),
             of("dbms_job", "submit", 1, "what"),
@@ -54,11 +57,11 @@ record SqlRunner(
             of("dbms_scheduler", "create_job", 2, "job_action").onlyFor("plsql_block", "sql_script"),
             of("dbms_scheduler", "create_program", 2, "program_action").onlyFor("plsql_block", "sql_script"),
             of("dbms_scheduler", "set_attribute", 2, "value").onlyFor("job_action", "program_action"),
-            // SQL Server's queries on a linked server.
+            // SQL Server's functions that run a query on another server.
             of("", "openquery", 1, "query"),
             of("", "openrowset", 2, "query").withConstant());
 
-    private static final Map<String, List<SqlRunner>> PROCEDURES = byName(
+    private static final Map<String, List<SqlExecutingRoutine>> PROCEDURES = byName(
             of("", "sp_add_jobstep", 4, "@command"),
             of("", "sp_update_jobstep", 4, "@command"),
             of("", "sp_msforeachtable", 0, "@command1", "@command2", "@command3", "@precommand", "@postcommand"),
@@ -66,34 +69,37 @@ record SqlRunner(
             of("", "sp_prepare", 2, "@stmt"),
             of("", "sp_prepexec", 2, "@stmt"));
 
-    private static SqlRunner of(String owner, String name, int position, String... names) {
-        return new SqlRunner(
+    private static SqlExecutingRoutine of(String owner, String name, int position, String... names) {
+        return new SqlExecutingRoutine(
                 Optional.of(owner).filter(o -> !o.isEmpty()), name, position, false, Set.of(names), Set.of(), false);
     }
 
-    private SqlRunner withOptionalPrefix() {
-        return new SqlRunner(owner, name, position, true, names, kinds, onlyConstant);
+    private SqlExecutingRoutine withOptionalPrefix() {
+        return new SqlExecutingRoutine(owner, name, position, true, names, kinds, onlyConstant);
     }
 
-    private SqlRunner onlyFor(String... sql) {
-        return new SqlRunner(owner, name, position, hasOptionalPrefix, names, Set.of(sql), onlyConstant);
+    private SqlExecutingRoutine onlyFor(String... sql) {
+        return new SqlExecutingRoutine(owner, name, position, hasOptionalPrefix, names, Set.of(sql), onlyConstant);
     }
 
-    private SqlRunner withConstant() {
-        return new SqlRunner(owner, name, position, hasOptionalPrefix, names, kinds, true);
+    private SqlExecutingRoutine withConstant() {
+        return new SqlExecutingRoutine(owner, name, position, hasOptionalPrefix, names, kinds, true);
     }
 
-    private static Map<String, List<SqlRunner>> byName(SqlRunner... all) {
-        return List.of(all).stream().collect(Collectors.groupingBy(SqlRunner::name));
+    private static Map<String, List<SqlExecutingRoutine>> byName(SqlExecutingRoutine... all) {
+        return List.of(all).stream().collect(Collectors.groupingBy(SqlExecutingRoutine::name));
     }
 
-    /** Returns the function that is called at {@code at}. A definition of the function is not a call. */
-    static Optional<SqlRunner> called(TokenCursor code, int at) {
+    /**
+     * Returns the SQL-executing function that is called at {@code at}, if any. A declaration such as {@code CREATE
+     * FUNCTION dblink(…)} is not a call.
+     */
+    static Optional<SqlExecutingRoutine> called(TokenCursor code, int at) {
         if (!code.is(at + 1, "(") || code.closing(at + 1) < 0 || !code.isName(at)) {
             return Optional.empty();
         }
-        List<SqlRunner> runners = FUNCTIONS.getOrDefault(code.lowerCase(at), List.of());
-        for (SqlRunner runner : runners) {
+        List<SqlExecutingRoutine> runners = FUNCTIONS.getOrDefault(code.lowerCase(at), List.of());
+        for (SqlExecutingRoutine runner : runners) {
             boolean qualified = code.is(at - 1, ".") && code.isName(at - 2);
             boolean owned =
                     runner.owner.isEmpty() || (qualified && runner.owner.get().equals(code.lowerCase(at - 2)));
@@ -104,8 +110,8 @@ record SqlRunner(
         return Optional.empty();
     }
 
-    /** Returns the SQL Server procedure with the given name. */
-    static Optional<SqlRunner> procedure(Target.Name name) {
+    /** Returns the SQL-executing procedure of SQL Server that has this name, such as {@code sp_add_jobstep}, if any. */
+    static Optional<SqlExecutingRoutine> procedure(Target.Name name) {
         return name instanceof Target.Name.Known known
                 ? PROCEDURES.getOrDefault(known.table().name(), List.of()).stream()
                         .findFirst()
@@ -139,7 +145,10 @@ record SqlRunner(
         return !onlyConstant || code.isKind(argument.from(), TokenKind.STRING);
     }
 
-    /** Whether the type argument specifies SQL or is only known at run time. */
+    /**
+     * Whether the argument that gives the action's type, such as {@code job_type}, is one of {@link #kinds} or is only
+     * known at run time.
+     */
     private boolean mayBeSql(List<Range> arguments, TokenCursor code) {
         Optional<Range> kind = arguments.stream()
                 .filter(a -> isNamed(a, code) && KINDS.contains(code.tokens().nameOf(code.get(a.from()))))

@@ -16,9 +16,9 @@ import java.util.Optional;
  * Finds the columns of table functions that unpack a value, such as {@code unnest(:a, :b) s (x, y)},
  * {@code jsonb_to_recordset(:rows) s (x bigint, y bigint)} and {@code JSON_TABLE(:rows, '$[*]' COLUMNS (…)) s}.
  */
-final class RowFunctions {
+final class TableFunctions {
 
-    /** The default column names of the functions that unpack their first argument. */
+    /** Maps each function that splits its first argument into rows to the default names of its result columns. */
     private static final Map<String, List<String>> DEFAULT_COLUMNS = Map.ofEntries(
             Map.entry("json_array_elements", List.of("value")),
             Map.entry("json_array_elements_text", List.of("value")),
@@ -39,7 +39,7 @@ final class RowFunctions {
     private static final List<String> TYPED_RECORDS = List.of(
             "json_populate_recordset", "jsonb_populate_recordset", "json_populate_record", "jsonb_populate_record");
 
-    private RowFunctions() {}
+    private TableFunctions() {}
 
     /** Returns the columns of a table function; none if they are unknown. */
     static List<TableReference.Column> columns(TableSource call) {
@@ -52,16 +52,16 @@ final class RowFunctions {
         List<String> names = call.columns();
         Optional<String> alias = call.alias();
         if (function.equals("unnest")) {
-            return names.isEmpty() ? elements(arguments, alias) : parallelArrays(arguments, names);
+            return names.isEmpty() ? unnestedColumns(arguments, alias) : parallelArrays(arguments, names);
         }
         if (function.equals("table") || TYPED_RECORDS.contains(function)) {
-            return List.of(every(arguments.get(arguments.size() - 1)));
+            return List.of(wildcardColumn(arguments.get(arguments.size() - 1)));
         }
         if (function.equals("json_table")) {
-            return parts(arguments.get(0), declaredColumns(code));
+            return memberColumns(arguments.get(0), declaredColumns(code));
         }
         if (RECORDS.contains(function) || (function.equals("openjson") && !names.isEmpty())) {
-            return parts(arguments.get(0), names);
+            return memberColumns(arguments.get(0), names);
         }
         List<String> defaults = DEFAULT_COLUMNS.getOrDefault(function, List.of());
         List<TableReference.Column> found = new ArrayList<>();
@@ -69,15 +69,19 @@ final class RowFunctions {
             Tokens part = Parts.of(arguments.get(0), defaults.get(i));
             found.add(new TableReference.Column(i < names.size() ? names.get(i) : defaults.get(i), List.of(part)));
             if (defaults.size() == 1 && names.isEmpty()) {
-                // The alias of a single-column function also names that column.
+                // If a function returns one column, its table alias also names that column: SELECT e FROM
+                // json_array_elements(:rows) e.
                 alias.ifPresent(name -> found.add(new TableReference.Column(name, List.of(part))));
             }
         }
         return found;
     }
 
-    /** Returns a wildcard column for rows whose column names are unknown, such as those of a table parameter. */
-    static TableReference.Column every(Tokens whole) {
+    /**
+     * Returns a column that matches every column name, for rows whose columns are unknown, such as those of a table
+     * parameter. Each name then refers to that member of {@code whole}.
+     */
+    static TableReference.Column wildcardColumn(Tokens whole) {
         return new TableReference.Column(Parts.EVERY, List.of(whole));
     }
 
@@ -85,37 +89,40 @@ final class RowFunctions {
     private static List<TableReference.Column> parallelArrays(List<Tokens> arrays, List<String> names) {
         List<TableReference.Column> found = new ArrayList<>();
         for (int i = 0; i < Math.min(arrays.size(), names.size()); i++) {
-            found.add(new TableReference.Column(names.get(i), members(arrays.get(i))));
+            found.add(new TableReference.Column(names.get(i), arrayElements(arrays.get(i))));
         }
         return found;
     }
 
-    /** Returns the elements of {@code ARRAY[:a, :b]}. Any other array expression represents its own elements. */
-    private static List<Tokens> members(Tokens array) {
+    /**
+     * Returns the elements of {@code ARRAY[:a, :b]}. Any other array, such as the parameter {@code :epochs}, is
+     * returned whole and stands for each of its elements.
+     */
+    private static List<Tokens> arrayElements(Tokens array) {
         TokenCursor code = TokenCursor.of(array);
         List<Tokens> listed = code.is(0, "ARRAY") && code.is(1, "[") ? code.split(2, code.closing(1)) : List.of();
         return listed.isEmpty() ? List.of(array) : listed;
     }
 
     /** Returns the columns of {@code unnest(a)} without a column list. The elements may be scalars or rows. */
-    private static List<TableReference.Column> elements(List<Tokens> arrays, Optional<String> alias) {
+    private static List<TableReference.Column> unnestedColumns(List<Tokens> arrays, Optional<String> alias) {
         if (arrays.size() > 1) {
             return List.of();
         }
-        List<TableReference.Column> found = new ArrayList<>(List.of(every(arrays.get(0))));
+        List<TableReference.Column> found = new ArrayList<>(List.of(wildcardColumn(arrays.get(0))));
         found.add(new TableReference.Column(alias.orElse("unnest"), arrays));
         return found;
     }
 
-    private static List<TableReference.Column> parts(Tokens whole, List<String> names) {
+    private static List<TableReference.Column> memberColumns(Tokens whole, List<String> names) {
         return names.stream()
                 .map(name -> new TableReference.Column(name, List.of(Parts.of(whole, name))))
                 .toList();
     }
 
     /**
-     * Returns the names in {@code COLUMNS (id bigint PATH '$.id', NESTED PATH '$.a' COLUMNS (…))}, except ordinality
-     * columns.
+     * Returns the names in {@code COLUMNS (id bigint PATH '$.id', NESTED PATH '$.a' COLUMNS (…))}, except for
+     * {@code FOR ORDINALITY} columns, which only number the rows.
      */
     private static List<String> declaredColumns(TokenCursor code) {
         List<String> names = new ArrayList<>();

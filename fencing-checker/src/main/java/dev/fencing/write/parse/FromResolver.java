@@ -22,9 +22,12 @@ import java.util.Optional;
  *
  * @param depth the number of enclosing derived tables
  */
-record TableResolver(ParseContext context, Map<String, CommonTable> ctes, int depth) {
+record FromResolver(ParseContext context, Map<String, CommonTable> ctes, int depth) {
 
-    /** Resolves the sources up to the first unknown syntax, where a write's next clause may begin. */
+    /**
+     * Resolves the tables of the clause, stopping at the first syntax that the FROM parser does not know. That may be
+     * the next clause of the write, such as SQL Server's OUTPUT.
+     */
     JoinedTables resolve(FromClause clause) {
         Tokens unknown = clause.items().stream()
                 .filter(source -> source.kind() == TableSource.Kind.OPAQUE)
@@ -49,7 +52,8 @@ record TableResolver(ParseContext context, Map<String, CommonTable> ctes, int de
             }
             List<Tokens> conditions =
                     new ArrayList<>(source.join().on().stream().toList());
-            // After a longer chain of joins, it is unknown which table a USING column belongs to.
+            // Rewrite USING only for the first join. In a JOIN b ON … JOIN c USING (id), the column id may belong to a
+            // or to b.
             if (!source.join().using().isEmpty()
                     && i > 0
                     && sources.get(i - 1).join().type() == Join.Type.NONE) {
@@ -72,7 +76,10 @@ record TableResolver(ParseContext context, Map<String, CommonTable> ctes, int de
                 .map(name -> TableNames.of(code, name));
     }
 
-    /** Rewrites {@code a JOIN b USING (id)} as the condition {@code a.id = b.id}, positioned at the column. */
+    /**
+     * Rewrites {@code a JOIN b USING (id)} as the condition {@code a.id = b.id}, whose tokens have the source position
+     * of {@code id}.
+     */
     private List<Tokens> equalities(TableSource left, TableSource right) {
         if (left.exposedName().isEmpty() || right.exposedName().isEmpty()) {
             return List.of();
@@ -118,11 +125,12 @@ record TableResolver(ParseContext context, Map<String, CommonTable> ctes, int de
             return new TableReference(table.get().known(), source.alias(), Optional.empty(), List.of());
         }
         List<TableReference.Column> columns = switch (source.kind()) {
-            case FUNCTION -> RowFunctions.columns(source);
-            case VARIABLE -> List.of(RowFunctions.every(source.tokens().part(0, 1)));
+            case FUNCTION -> TableFunctions.columns(source);
+            case VARIABLE ->
+                List.of(TableFunctions.wildcardColumn(source.tokens().part(0, 1)));
             default -> List.of();
         };
-        // Without an alias, a function's name qualifies its columns.
+        // A table function without an alias is referred to by its own name, as in json_each.value.
         Optional<String> function = source.name().map(ObjectName::name).filter(name -> !columns.isEmpty());
         return new TableReference(Optional.empty(), source.alias().or(() -> function), Optional.empty(), columns);
     }

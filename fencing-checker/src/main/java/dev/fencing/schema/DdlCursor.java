@@ -11,13 +11,13 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** A cursor over the tokens of a DDL statement. A {@code take} method consumes nothing unless it matches. */
-final class Reader {
+final class DdlCursor {
 
     private final TokenCursor code;
     private final Tokens tokens;
     private int at;
 
-    Reader(Tokens tokens) {
+    DdlCursor(Tokens tokens) {
         this.code = TokenCursor.of(tokens);
         this.tokens = code.tokens();
     }
@@ -81,8 +81,8 @@ final class Reader {
     }
 
     /**
-     * Consumes a table name with any number of qualifiers, the last of which is the schema. A qualifier that is
-     * computed at run time is ignored. If the name itself is computed, the result is empty.
+     * Consumes a table name such as {@code inventory} or {@code shop.dbo.inventory}. Of the qualifiers, only the schema
+     * ({@code dbo}) is kept, unless it is computed at run time. Returns empty if the table's own name is computed.
      */
     Optional<TableName> takeName() {
         int i = at;
@@ -131,7 +131,7 @@ final class Reader {
         return takeParentheses().map(inside -> {
             List<String> columns = new ArrayList<>();
             for (Tokens part : splitAtCommas(inside)) {
-                new Reader(part).takeColumn().ifPresent(columns::add);
+                new DdlCursor(part).takeColumn().ifPresent(columns::add);
             }
             return columns;
         });

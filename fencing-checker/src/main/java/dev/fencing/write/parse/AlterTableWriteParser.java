@@ -7,10 +7,10 @@ import java.util.Optional;
  * Parses the ALTER TABLE actions that remove or replace rows: truncating, dropping or exchanging a partition, and
  * discarding or importing a tablespace.
  *
- * <p>PostgreSQL's ATTACH and DETACH and MariaDB's CONVERT are not writes. The rows stay in their table, which only
- * becomes or stops being a partition.
+ * <p>PostgreSQL's ATTACH and DETACH and MariaDB's CONVERT PARTITION and CONVERT TABLE are not writes. The rows stay in
+ * their table, which only becomes or stops being a partition.
  */
-final class AlteredRows {
+final class AlterTableWriteParser {
 
     private final ParseContext context;
     private final TokenCursor code;
@@ -18,7 +18,7 @@ final class AlteredRows {
     private final int end;
     private final TableNames.Found table;
 
-    private AlteredRows(ParseContext context, int verb, int end, TableNames.Found table) {
+    private AlterTableWriteParser(ParseContext context, int verb, int end, TableNames.Found table) {
         this.context = context;
         this.code = context.code();
         this.verb = verb;
@@ -34,15 +34,15 @@ final class AlteredRows {
         if (table.isEmpty()) {
             return;
         }
-        AlteredRows rows = new AlteredRows(context, verb, end, table.get());
+        AlterTableWriteParser parser = new AlterTableWriteParser(context, verb, end, table.get());
         for (int i = table.get().end(); i < end; i = code.next(i)) {
             if (i == table.get().end() || code.is(i - 1, ",")) {
-                rows.action(i);
+                parser.parseAction(i);
             }
         }
     }
 
-    private void action(int at) {
+    private void parseAction(int at) {
         if (code.is(at, "TRUNCATE") && isPartition(at + 1)) {
             addNeverFenced(table, "TRUNCATE");
         } else if (code.is(at, "DROP") && isPartition(at + 1)) {
@@ -63,12 +63,15 @@ final class AlteredRows {
                 && !code.isAny(at + 1, ",", ";", "CASCADE", "RESTRICT");
     }
 
-    /** Adds a write for both tables of an action that swaps their rows or moves rows from one to the other. */
-    private void addBothTables(int before, String kind) {
-        if (before < 0) {
+    /**
+     * Adds a write for the altered table, and one for the table that is named after the keyword at {@code keyword}.
+     * EXCHANGE PARTITION and SQL Server's SWITCH move rows between these two tables.
+     */
+    private void addBothTables(int keyword, String kind) {
+        if (keyword < 0) {
             return;
         }
-        int name = code.is(before + 1, "TABLE") ? before + 2 : before + 1;
+        int name = code.is(keyword + 1, "TABLE") ? keyword + 2 : keyword + 1;
         addNeverFenced(table, kind);
         TableNames.at(code, name).ifPresent(other -> addNeverFenced(other, kind));
     }

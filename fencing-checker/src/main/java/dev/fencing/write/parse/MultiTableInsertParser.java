@@ -15,15 +15,18 @@ import java.util.Optional;
  * Parses Oracle's {@code INSERT ALL WHEN … THEN INTO a … INTO b … SELECT …} as one insert per table. All inserts share
  * the source query.
  */
-final class MultiTableInsert {
+final class MultiTableInsertParser {
 
     private final ParseContext context;
     private final TokenCursor code;
     private final Range query;
+
+    /** Maps each column name of the source query to the expression that it selects. */
     private final Map<String, Tokens> selected = new HashMap<>();
+
     private final Query parsed;
 
-    private MultiTableInsert(ParseContext context, Range query) {
+    private MultiTableInsertParser(ParseContext context, Range query) {
         this.context = context;
         this.code = context.code();
         this.query = query;
@@ -34,22 +37,22 @@ final class MultiTableInsert {
     /** Adds the writes of the INSERT at {@code verb}. Returns false if it names no table. */
     static boolean parse(ParseContext context, int verb, int end) {
         Range query = new Range(context.code().find(verb, end, "SELECT"), end);
-        return new MultiTableInsert(context, query).branches(verb + 1);
+        return new MultiTableInsertParser(context, query).parseIntoClauses(verb + 1);
     }
 
-    private boolean branches(int from) {
+    private boolean parseIntoClauses(int from) {
         boolean found = false;
         for (int i = from; i < query.from(); i = code.next(i)) {
             Optional<TableNames.Found> table = code.is(i, "INTO") ? TableNames.at(code, i + 1) : Optional.empty();
             if (table.isPresent()) {
-                branch(i, table.get());
+                parseIntoClause(i, table.get());
                 found = true;
             }
         }
         return found;
     }
 
-    private void branch(int into, TableNames.Found table) {
+    private void parseIntoClause(int into, TableNames.Found table) {
         int at = table.end();
         Optional<List<String>> columns = Optional.empty();
         if (code.is(at, "(") && code.closing(at) > 0) {
@@ -59,10 +62,10 @@ final class MultiTableInsert {
         Write.Source source = code.is(at, "VALUES") && code.closing(at + 1) > 0
                 ? new Write.Source.Query(
                         code.part(query),
-                        fromQuery(code.split(at + 2, code.closing(at + 1))),
-                        InsertSources.tables(context, parsed.first()),
+                        resolveColumns(code.split(at + 2, code.closing(at + 1))),
+                        InsertSourceParser.tables(context, parsed.first()),
                         true)
-                : InsertSources.parse(context, query);
+                : InsertSourceParser.parse(context, query);
         context.add(new Write.Insert(
                 code.part(into, query.to()),
                 context.writeScope(),
@@ -73,14 +76,14 @@ final class MultiTableInsert {
     }
 
     /** Replaces each value that names a column of the source query with that column's expression. */
-    private List<Tokens> fromQuery(List<Tokens> values) {
+    private List<Tokens> resolveColumns(List<Tokens> values) {
         return values.stream()
                 .map(value -> {
                     if (value.size() != 1 || !value.get(0).isName()) {
                         return value;
                     }
-                    // The branches of a set operation may select different values, so the whole query represents the
-                    // value.
+                    // In a UNION, each branch may select a different value for the column. Use the whole query as the
+                    // value, which the proofs do not accept as an epoch.
                     return parsed.hasSetOperator()
                             ? code.part(query)
                             : selected.getOrDefault(value.get(0).value().toLowerCase(Locale.ROOT), value);

@@ -7,12 +7,17 @@ import dev.fencing.write.Write;
 import java.util.List;
 import java.util.Optional;
 
-/** Parses SQL Server's {@code OUTPUT … INTO table}, which adds an insert to another write. */
-final class Outputs {
+/**
+ * Parses SQL Server's {@code OUTPUT … INTO table}, with which an INSERT, UPDATE, DELETE or MERGE also inserts the rows
+ * that it changed into a second table.
+ */
+final class OutputIntoParser {
 
-    private Outputs() {}
+    private OutputIntoParser() {}
 
-    /** Adds the insert of the statement at {@code verb} if it has an OUTPUT … INTO clause in the range. */
+    /**
+     * If there is an {@code OUTPUT … INTO t} clause between {@code from} and {@code to}, adds an insert into {@code t}.
+     */
     static void parse(ParseContext context, int verb, int from, int to) {
         TokenCursor code = context.code();
         int output = code.indexOf(from, to, "OUTPUT");

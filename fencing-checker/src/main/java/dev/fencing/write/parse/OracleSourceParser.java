@@ -11,9 +11,9 @@ import java.util.Optional;
  * Finds writes in Oracle's stored Java and JavaScript sources. Their SQL is in string literals and in SQLJ's <code>
  * #sql { … }</code>. An SQL lexer cannot find those, because a comment such as {@code // it's} would open a string.
  */
-final class OracleSourceBody {
+final class OracleSourceParser {
 
-    private OracleSourceBody() {}
+    private OracleSourceParser() {}
 
     static void parse(ParseContext context, Token source) {
         SqlText body = context.code().tokens().text().slice(source.start(), source.end());
@@ -36,7 +36,7 @@ final class OracleSourceBody {
         }
     }
 
-    /** Parses a range as SQL, and returns the position after its closing delimiter. */
+    /** Parses the text between two offsets as SQL, and returns the offset after the quote or brace that ends it. */
     private static int parseSql(ParseContext context, SqlText body, int from, int to) {
         if (from < to) {
             SqlText sql = body.slice(from, to);

@@ -7,11 +7,11 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** Detects the start of a new statement where no semicolon precedes it. */
-final class Clauses {
+/** Detects where a new statement begins without a semicolon before it, as SQL Server allows. */
+final class StatementStarts {
 
     /** The keywords that always begin a statement, for databases in which semicolons are optional. */
-    private static final Set<String> STARTS = Set.of(
+    private static final Set<String> STATEMENT_KEYWORDS = Set.of(
             "SELECT",
             "INSERT",
             "UPDATE",
@@ -51,25 +51,31 @@ final class Clauses {
             "WRITETEXT",
             "UPDATETEXT");
 
-    private Clauses() {}
+    private StatementStarts() {}
 
-    /** Whether the statement at {@code verb} ends before the word at {@code i}, which is outside any CASE. */
+    /**
+     * Whether the statement that begins at {@code verb} ends before the word at {@code i}. The word must be outside any
+     * CASE expression, so that an ELSE can be taken for part of an enclosing IF.
+     */
     static boolean endsBefore(TokenCursor code, int verb, int i) {
         if (code.isAny(i, "ELSE", "ELSIF", "ELSEIF")) {
-            return !isMultiTable(code, verb);
+            return !isMultiTableInsert(code, verb);
         }
         return i > verb
-                && (code.dialect().semicolonsAreOptional() ? begins(code, verb, i) : unambiguouslyBegins(code, i));
+                && (code.dialect().semicolonsAreOptional()
+                        ? beginsNewStatement(code, verb, i)
+                        : unambiguouslyBegins(code, i));
     }
 
     /** Whether the verb is Oracle's {@code INSERT ALL} or {@code INSERT FIRST}, which may contain an ELSE. */
-    static boolean isMultiTable(TokenCursor code, int verb) {
+    static boolean isMultiTableInsert(TokenCursor code, int verb) {
         return code.is(verb, "INSERT") && code.isAny(verb + 1, "ALL", "FIRST") && code.isAny(verb + 2, "INTO", "WHEN");
     }
 
     /**
-     * Whether a write or an EXEC unambiguously begins at {@code i}, even without a semicolon before it. A database that
-     * requires semicolons would reject such text, so it must be meant for one that does not.
+     * Whether the tokens at {@code i} can only be the start of a write or an EXEC, such as {@code DELETE FROM t} or
+     * {@code EXEC ('…')}. They count as a new statement in every dialect: a database that requires semicolons would
+     * reject the text, so it must be meant for one that does not.
      */
     static boolean unambiguouslyBegins(TokenCursor code, int i) {
         if (code.isAny(i - 1, "FOR", "THEN", "ON", ",", "OF", "AFTER", "OR", "EXPLAIN")) {
@@ -91,7 +97,7 @@ final class Clauses {
     }
 
     /** Whether the word at {@code i} begins a new statement instead of continuing the one at {@code verb}. */
-    private static boolean begins(TokenCursor code, int verb, int i) {
+    private static boolean beginsNewStatement(TokenCursor code, int verb, int i) {
         String word = code.get(i).value().toUpperCase(Locale.ROOT);
         boolean merge = code.is(verb, "MERGE");
         return switch (word) {
@@ -108,7 +114,7 @@ final class Clauses {
             case "ENABLE", "DISABLE" -> code.is(i + 1, "TRIGGER") && !code.is(verb, "ALTER");
             case "BULK" -> !code.is(i - 1, "INSERT");
             case "WITH" -> code.is(i + 2, "AS") || code.is(i + 2, "(");
-            default -> STARTS.contains(word);
+            default -> STATEMENT_KEYWORDS.contains(word);
         };
     }
 
