@@ -26,14 +26,18 @@ sealed interface Catalogue permits PostgreSqlCatalogue, MySqlCatalogue, H2Catalo
     /** Returns the SQL dialect in which this database prints its definitions. */
     Dialect dialect();
 
-    /** Returns the DDL of the objects through which a table may be written, such as triggers, routines and views. */
+    /**
+     * Returns the DDL of the objects that can write a table, such as triggers and routines, and of the views through
+     * which it can be written.
+     */
     List<Definition> definitions(Connection connection) throws SQLException;
 
     /** Returns a message for each object that may write a table but has no readable SQL, such as an H2 Java trigger. */
     List<String> unread(Connection connection) throws SQLException;
 
     /**
-     * Returns what the connected user lacks the privileges to read, such as a database's triggers.
+     * Returns the groups of database objects, such as all triggers, that the connected user lacks the privileges to
+     * read.
      *
      * @param schemas the schemas that contain the declared tables
      */

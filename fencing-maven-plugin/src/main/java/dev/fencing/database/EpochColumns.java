@@ -19,8 +19,8 @@ public final class EpochColumns {
     private EpochColumns() {}
 
     /**
-     * Returns a finding for each declared table that is missing, and for each epoch column that is too narrow. The
-     * epoch column of a claim table must also exist and be {@code NOT NULL}.
+     * Returns a finding for each declared table that is missing, and for each epoch column whose type is too narrow for
+     * a 64-bit value. The epoch column of a claim table must also exist and be {@code NOT NULL}.
      *
      * @param schema the result of parsing the DDL in {@code live}, which gives the column types
      */
@@ -28,7 +28,7 @@ public final class EpochColumns {
         List<Finding> findings = new ArrayList<>();
         live.tables().forEach((declared, found) -> {
             if (found.isEmpty()) {
-                findings.add(missing(declared));
+                findings.add(missingTable(declared));
             }
             found.forEach(table -> findings.addAll(check(declared, table, schema)));
         });
@@ -37,10 +37,11 @@ public final class EpochColumns {
 
     private static List<Finding> check(GuardedTable declared, LiveTable table, Schema schema) {
         Optional<LiveColumn> column = table.column(declared.epoch());
-        boolean isCounter = declared.order() == GuardedTable.Order.COUNTER;
+        boolean isClaimTable = declared.order() == GuardedTable.Order.COUNTER;
         if (column.isEmpty()) {
-            // Only claim tables are reported here. For a fenced table, the migration rules report the missing column.
-            return isCounter ? List.of(withoutCounter(declared, table)) : List.of();
+            // A missing epoch column is reported here only for a claim table. For a fenced table,
+            // the rules for migrations report it.
+            return isClaimTable ? List.of(missingClaimEpoch(declared, table)) : List.of();
         }
         List<Finding> findings = new ArrayList<>();
         DataType type = schema.tables(table.tableName()).stream()
@@ -49,15 +50,15 @@ public final class EpochColumns {
                 .findFirst()
                 .orElse(DataType.UNKNOWN);
         if (!type.holds(DataType.BIGINT)) {
-            findings.add(narrow(declared, table, column.get()));
+            findings.add(tooNarrow(declared, table, column.get()));
         }
-        if (isCounter && column.get().nullable()) {
-            findings.add(nullableCounter(declared, table, column.get()));
+        if (isClaimTable && column.get().nullable()) {
+            findings.add(nullableClaimEpoch(declared, table, column.get()));
         }
         return findings;
     }
 
-    private static Finding missing(GuardedTable declared) {
+    private static Finding missingTable(GuardedTable declared) {
         return new Finding(
                 Rule.EpochColumnMissing,
                 "database/" + declared.name() + ".sql",
@@ -68,8 +69,8 @@ public final class EpochColumns {
                 Optional.of("Connect to the database that has it, as a user with access to it."));
     }
 
-    private static Finding withoutCounter(GuardedTable declared, LiveTable table) {
-        return at(
+    private static Finding missingClaimEpoch(GuardedTable declared, LiveTable table) {
+        return finding(
                 Rule.EpochColumnMissing,
                 declared,
                 table,
@@ -80,8 +81,8 @@ public final class EpochColumns {
                 "ALTER TABLE " + table.tableName() + " ADD COLUMN " + declared.epoch() + " bigint NOT NULL DEFAULT 0;");
     }
 
-    private static Finding narrow(GuardedTable declared, LiveTable table, LiveColumn column) {
-        return at(
+    private static Finding tooNarrow(GuardedTable declared, LiveTable table, LiveColumn column) {
+        return finding(
                 Rule.EpochColumnChanged,
                 declared,
                 table,
@@ -90,8 +91,8 @@ public final class EpochColumns {
                         + ", which cannot hold every 64-bit epoch.");
     }
 
-    private static Finding nullableCounter(GuardedTable declared, LiveTable table, LiveColumn column) {
-        return at(
+    private static Finding nullableClaimEpoch(GuardedTable declared, LiveTable table, LiveColumn column) {
+        return finding(
                 Rule.EpochColumnNullable,
                 declared,
                 table,
@@ -100,9 +101,10 @@ public final class EpochColumns {
                         + " may be NULL, and a claim cannot increment a NULL epoch.");
     }
 
-    private static Finding at(Rule rule, GuardedTable declared, LiveTable table, LiveColumn column, String message) {
+    private static Finding finding(
+            Rule rule, GuardedTable declared, LiveTable table, LiveColumn column, String message) {
         int start = table.offsetOf(column);
-        return at(
+        return finding(
                 rule,
                 declared,
                 table,
@@ -112,7 +114,7 @@ public final class EpochColumns {
                 "Declare it as " + declared.epoch() + " bigint NOT NULL DEFAULT 0");
     }
 
-    private static Finding at(
+    private static Finding finding(
             Rule rule, GuardedTable declared, LiveTable table, int start, int end, String message, String remedy) {
         return new Finding(
                 rule,

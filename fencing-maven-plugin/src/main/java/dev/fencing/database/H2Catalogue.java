@@ -23,7 +23,7 @@ final class H2Catalogue implements Catalogue {
              ORDER BY 1, 2
             """;
 
-    private static final String IN_JAVA = """
+    private static final String JAVA_OBJECTS = """
             SELECT trigger_schema || '.' || trigger_name || ': a trigger'
               FROM information_schema.triggers
              WHERE LOWER(trigger_name) NOT LIKE 'fencing_guard_%'
@@ -33,7 +33,7 @@ final class H2Catalogue implements Catalogue {
              WHERE routine_schema <> 'INFORMATION_SCHEMA'
             """;
 
-    private static final String TRIGGERS_OF = """
+    private static final String TABLE_TRIGGERS = """
             SELECT trigger_name, action_timing || ' ' || event_manipulation, 'FOR EACH ' || action_orientation,
                    DB_OBJECT_SQL('TRIGGER', trigger_schema, trigger_name)
               FROM information_schema.triggers
@@ -56,7 +56,7 @@ final class H2Catalogue implements Catalogue {
 
     @Override
     public List<String> unread(Connection connection) throws SQLException {
-        return new TreeSet<>(Query.names(connection, IN_JAVA))
+        return new TreeSet<>(Query.names(connection, JAVA_OBJECTS))
                 .stream()
                         .map(name -> name + " is implemented in Java and may write fenced tables: check its source")
                         .toList();
@@ -67,7 +67,7 @@ final class H2Catalogue implements Catalogue {
         try {
             return Optional.of(Query.rows(
                     connection,
-                    TRIGGERS_OF,
+                    TABLE_TRIGGERS,
                     row -> new GuardTrigger(
                             row.getString(1).toLowerCase(Locale.ROOT),
                             row.getString(2),

@@ -22,8 +22,8 @@ final class InstalledGuards {
     private final List<Finding> findings = new ArrayList<>();
 
     /**
-     * Returns a note for each table whose guards are absent, cannot be verified, or are intact but from an earlier
-     * release. These are not findings, because guards are optional.
+     * Returns an informational message for each table whose guards are absent, cannot be verified, or are intact but
+     * from an earlier release. These are not findings, because guards are optional.
      */
     List<String> notes() {
         return List.copyOf(notes);

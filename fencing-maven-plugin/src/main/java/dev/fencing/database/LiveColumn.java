@@ -20,13 +20,13 @@ record LiveColumn(String name, String type, boolean nullable, String defaultValu
     }
 
     /**
-     * Returns this column's line in {@code CREATE TABLE}. Only an integer default is included, because no other default
-     * matters for an epoch column.
+     * Returns this column's line in {@code CREATE TABLE}, such as {@code "epoch" bigint DEFAULT 0 NOT NULL}. A default
+     * that is not an integer is omitted, because only epoch columns are checked.
      */
     String ddl(String quote) {
-        Matcher whole = INTEGER.matcher(defaultValue);
-        String start = whole.matches() ? " DEFAULT " + whole.group(1) : "";
-        return quoted(name, quote) + " " + type + start + (nullable ? "" : " NOT NULL");
+        Matcher integer = INTEGER.matcher(defaultValue);
+        String defaultClause = integer.matches() ? " DEFAULT " + integer.group(1) : "";
+        return quoted(name, quote) + " " + type + defaultClause + (nullable ? "" : " NOT NULL");
     }
 
     static String quoted(String name, String quote) {

@@ -99,7 +99,10 @@ public final class LiveSchema {
         return texts;
     }
 
-    /** Returns the tables that match each declaration. There may be none, or one in each of several schemas. */
+    /**
+     * Returns the live tables that match each declared table. A declared table may have no match, or one in each of
+     * several schemas.
+     */
     Map<GuardedTable, List<LiveTable>> tables() {
         return tables;
     }
@@ -111,7 +114,7 @@ public final class LiveSchema {
                 .toList();
     }
 
-    /** Returns the text of each definition by its path in reports. */
+    /** Returns the DDL of each database object, keyed by the made-up file path under which reports show it. */
     public Map<String, String> texts() {
         return Map.copyOf(texts);
     }

@@ -23,17 +23,17 @@ record LiveTable(String schema, String name, String quote, List<LiveColumn> colu
         return schema.isEmpty() ? TableName.of(name) : TableName.of(schema, name);
     }
 
-    Optional<LiveColumn> column(String sought) {
-        return columns.stream().filter(c -> c.hasName(sought)).findFirst();
+    Optional<LiveColumn> column(String columnName) {
+        return columns.stream().filter(c -> c.hasName(columnName)).findFirst();
     }
 
     Definition definition() {
         List<String> lines = new ArrayList<>();
         columns.forEach(column -> lines.add("    " + column.ddl(quote)));
         keys.forEach(key -> lines.add("    " + key.ddl(quote)));
-        String where = schema.isEmpty() ? "" : LiveColumn.quoted(schema, quote) + ".";
-        String sql =
-                "CREATE TABLE " + where + LiveColumn.quoted(name, quote) + " (\n" + String.join(",\n", lines) + "\n)";
+        String schemaPrefix = schema.isEmpty() ? "" : LiveColumn.quoted(schema, quote) + ".";
+        String sql = "CREATE TABLE " + schemaPrefix + LiveColumn.quoted(name, quote) + " (\n"
+                + String.join(",\n", lines) + "\n)";
         return new Definition("table", schema, name, sql);
     }
 

@@ -47,7 +47,7 @@ final class MySqlCatalogue implements Catalogue {
              ORDER BY 2
             """;
 
-    private static final String TRIGGERS_OF = """
+    private static final String TABLE_TRIGGERS = """
             SELECT trigger_name, CONCAT(action_timing, ' ', event_manipulation), action_statement
               FROM information_schema.triggers
              WHERE event_object_schema = ? AND event_object_table = ? AND action_statement IS NOT NULL
@@ -81,9 +81,9 @@ final class MySqlCatalogue implements Catalogue {
     public List<Definition> definitions(Connection connection) throws SQLException {
         List<Definition> all = new ArrayList<>();
         all.addAll(Query.definitions(connection, "view", VIEWS));
-        for (Definition listed : listed(connection)) {
-            created(connection, listed)
-                    .ifPresent(sql -> all.add(new Definition(listed.kind(), listed.schema(), listed.name(), sql)));
+        for (Definition object : routinesAndEvents(connection)) {
+            showCreate(connection, object)
+                    .ifPresent(sql -> all.add(new Definition(object.kind(), object.schema(), object.name(), sql)));
         }
         all.addAll(Query.definitions(connection, "trigger", TRIGGERS));
         return all;
@@ -131,9 +131,9 @@ final class MySqlCatalogue implements Catalogue {
         if (!listsRoutines) {
             unreadable.add(unreadableDefinitions(database, "routines", remedy));
         }
-        for (Definition listed : listed(connection)) {
-            if (created(connection, listed).isEmpty()) {
-                unreadable.add(new UnreadableDefinitions(listed.path(), "the body of " + listed.name(), remedy));
+        for (Definition object : routinesAndEvents(connection)) {
+            if (showCreate(connection, object).isEmpty()) {
+                unreadable.add(new UnreadableDefinitions(object.path(), "the body of " + object.name(), remedy));
             }
         }
         return unreadable;
@@ -145,25 +145,25 @@ final class MySqlCatalogue implements Catalogue {
     }
 
     /**
-     * Lists the routines and enabled events. The {@code sql} of each result holds only the object's type, such as
-     * {@code PROCEDURE}; {@link #created} fetches the DDL.
+     * Lists the routines and enabled events without their DDL, which {@link #showCreate} fetches. In each result,
+     * {@code sql} holds only the object's type, such as {@code PROCEDURE}.
      */
-    private static List<Definition> listed(Connection connection) throws SQLException {
-        List<Definition> listed = new ArrayList<>(Query.definitions(connection, "routine", ROUTINES));
+    private static List<Definition> routinesAndEvents(Connection connection) throws SQLException {
+        List<Definition> objects = new ArrayList<>(Query.definitions(connection, "routine", ROUTINES));
         try {
-            listed.addAll(Query.definitions(connection, "event", EVENTS));
+            objects.addAll(Query.definitions(connection, "event", EVENTS));
         } catch (SQLException e) {
             if (e.getErrorCode() != EVENTS_DISABLED) {
                 throw e;
             }
         }
-        return listed;
+        return objects;
     }
 
     /** Returns the definition of a routine or event, or empty if the user may not see it. */
-    private static Optional<String> created(Connection connection, Definition listed) throws SQLException {
-        String what = listed.sql();
-        String sql = "SHOW CREATE " + what + " " + LiveColumn.quoted(listed.name(), "`");
+    private static Optional<String> showCreate(Connection connection, Definition object) throws SQLException {
+        String what = object.sql();
+        String sql = "SHOW CREATE " + what + " " + LiveColumn.quoted(object.name(), "`");
         try (PreparedStatement statement = connection.prepareStatement(sql);
                 ResultSet rows = statement.executeQuery()) {
             return rows.next() ? Optional.ofNullable(rows.getString("Create " + capitalized(what))) : Optional.empty();
@@ -185,7 +185,7 @@ final class MySqlCatalogue implements Catalogue {
     public Optional<List<GuardTrigger>> triggers(Connection connection, LiveTable table) throws SQLException {
         List<GuardTrigger> triggers = Query.rows(
                 connection,
-                TRIGGERS_OF,
+                TABLE_TRIGGERS,
                 row -> new GuardTrigger(
                         row.getString(1).toLowerCase(Locale.ROOT), row.getString(2), "FOR EACH ROW", row.getString(3)),
                 table.schema(),

@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The session's privileges from {@code SHOW GRANTS}, which includes active roles, unlike the information schema. */
+/**
+ * The privileges of the current MySQL or MariaDB session, parsed from {@code SHOW GRANTS}. {@code information_schema}
+ * is not used, because it omits privileges that come from active roles.
+ */
 final class MySqlGrants {
 
     private static final String NAME = "(\\*|`(?:[^`]|``)*`|\"[^\"]*\"|[\\w$]+)";
@@ -15,8 +18,8 @@ final class MySqlGrants {
             Pattern.compile("(GRANT|REVOKE) (.+?) ON " + NAME + "\\." + NAME + " (?:TO|FROM) ");
 
     /**
-     * The error code of {@code SHOW GRANTS} on a server started with {@code --skip-grant-tables}, which allows
-     * everything.
+     * The error code with which {@code SHOW GRANTS} fails on a server started with {@code --skip-grant-tables}. On such
+     * a server, every user has all privileges.
      */
     private static final int SKIP_GRANT_TABLES = 1290;
 
@@ -49,7 +52,8 @@ final class MySqlGrants {
     }
 
     /**
-     * Whether the session has a privilege on a table. Pass {@code *} as the table or database to ask about all of them.
+     * Whether the session has a privilege, such as {@code TRIGGER}, on a table. Pass {@code *} as the table to ask
+     * about a whole database, and as the database to ask about the whole server.
      */
     boolean has(String privilege, String database, String table) {
         List<Grant> matching = grants.stream()
@@ -63,8 +67,8 @@ final class MySqlGrants {
 
     /**
      * Converts the database name in a grant, which is a {@code LIKE} pattern such as {@code shop_%}, to a regular
-     * expression. {@link #has} passes the name {@code *} to ask for a privilege on all databases, so only a grant
-     * {@code ON *.*} may match that name.
+     * expression. Callers of {@link #has} pass the name {@code *} to ask about the whole server, so only a grant
+     * {@code ON *.*} matches that name; the pattern {@code %} does not.
      */
     private static Pattern databases(String written) {
         if (written.equals("*")) {

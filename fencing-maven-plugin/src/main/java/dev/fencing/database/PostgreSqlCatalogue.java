@@ -74,7 +74,7 @@ final class PostgreSqlCatalogue implements Catalogue {
      * Lists the triggers of one table. A trigger fires in ordinary sessions only if {@code tgenabled} is {@code O}
      * (origin) or {@code A} (always).
      */
-    private static final String TRIGGERS_OF = """
+    private static final String TABLE_TRIGGERS = """
             SELECT t.tgname, pg_get_triggerdef(t.oid, true), p.prosrc || COALESCE(p.proconfig::text, ''),
                    t.tgenabled IN ('O', 'A')
               FROM pg_trigger t
@@ -111,7 +111,7 @@ final class PostgreSqlCatalogue implements Catalogue {
     @Override
     public Optional<List<GuardTrigger>> triggers(Connection connection, LiveTable table) throws SQLException {
         return Optional.of(
-                Query.rows(connection, TRIGGERS_OF, PostgreSqlCatalogue::trigger, table.schema(), table.name()));
+                Query.rows(connection, TABLE_TRIGGERS, PostgreSqlCatalogue::trigger, table.schema(), table.name()));
     }
 
     private static GuardTrigger trigger(ResultSet row) throws SQLException {

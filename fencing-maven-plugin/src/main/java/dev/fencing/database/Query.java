@@ -14,7 +14,10 @@ final class Query {
 
     private Query() {}
 
-    /** Runs a query that returns a schema, an object name and non-null DDL, and converts each row to a definition. */
+    /**
+     * Runs a query whose three columns are a schema, an object name and the object's DDL, and returns one
+     * {@link Definition} for each row. No column may be {@code NULL}.
+     */
     static List<Definition> definitions(Connection connection, String kind, String sql) throws SQLException {
         return rows(connection, sql, row -> new Definition(kind, row.getString(1), row.getString(2), row.getString(3)));
     }

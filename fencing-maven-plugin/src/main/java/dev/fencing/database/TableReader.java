@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
 /** Reads the columns and foreign keys of declared tables from JDBC metadata. */
 final class TableReader {
 
-    private static final Set<String> OF_THE_SYSTEM = Set.of("pg_catalog", "information_schema", "sys", "mysql");
+    private static final Set<String> SYSTEM_SCHEMAS = Set.of("pg_catalog", "information_schema", "sys", "mysql");
 
-    private static final Set<String> WITH_PRECISION = Set.of("NUMERIC", "DECIMAL", "NUMBER", "DEC");
+    private static final Set<String> DECIMAL_TYPES = Set.of("NUMERIC", "DECIMAL", "NUMBER", "DEC");
 
     private final Connection connection;
     private final DatabaseMetaData metaData;
@@ -32,19 +32,19 @@ final class TableReader {
         this.connection = connection;
         this.metaData = connection.getMetaData();
         this.hasSchemas = metaData.supportsSchemasInTableDefinitions();
-        String given = metaData.getIdentifierQuoteString();
-        this.quote = given == null || given.isBlank() ? "\"" : given.strip();
+        String driverQuote = metaData.getIdentifierQuoteString();
+        this.quote = driverQuote == null || driverQuote.isBlank() ? "\"" : driverQuote.strip();
     }
 
     /** Returns the live tables that have the declared table's name. There may be one in each of several schemas. */
     List<LiveTable> tables(GuardedTable declared) throws SQLException {
-        List<Found> found = new ArrayList<>();
+        List<JdbcTable> found = new ArrayList<>();
         // MySQL has no schemas: there, "shop" in shop.stock names a database, which JDBC calls a catalog.
         String catalog =
                 hasSchemas ? connection.getCatalog() : declared.exactSchema().orElse(connection.getCatalog());
         try (ResultSet tables = metaData.getTables(catalog, null, "%", null)) {
             while (tables.next()) {
-                Found table = new Found(
+                JdbcTable table = new JdbcTable(
                         tables.getString("TABLE_CAT"), tables.getString("TABLE_SCHEM"), tables.getString("TABLE_NAME"));
                 String type = String.valueOf(tables.getString("TABLE_TYPE")).toUpperCase(Locale.ROOT);
                 if (type.contains("TABLE")
@@ -55,15 +55,15 @@ final class TableReader {
             }
         }
         List<LiveTable> read = new ArrayList<>();
-        for (Found table : found) {
-            if (!OF_THE_SYSTEM.contains(table.namespace().toLowerCase(Locale.ROOT))) {
+        for (JdbcTable table : found) {
+            if (!SYSTEM_SCHEMAS.contains(table.namespace().toLowerCase(Locale.ROOT))) {
                 read.add(new LiveTable(table.namespace(), table.name(), quote, columns(table), keys(table)));
             }
         }
         return read;
     }
 
-    private List<LiveColumn> columns(Found table) throws SQLException {
+    private List<LiveColumn> columns(JdbcTable table) throws SQLException {
         List<LiveColumn> read = new ArrayList<>();
         try (ResultSet columns =
                 metaData.getColumns(table.catalog(), pattern(table.schema()), pattern(table.name()), "%")) {
@@ -79,7 +79,7 @@ final class TableReader {
 
     private static LiveColumn column(ResultSet columns) throws SQLException {
         String type = columns.getString("TYPE_NAME");
-        if (WITH_PRECISION.contains(type.toUpperCase(Locale.ROOT)) && columns.getInt("COLUMN_SIZE") > 0) {
+        if (DECIMAL_TYPES.contains(type.toUpperCase(Locale.ROOT)) && columns.getInt("COLUMN_SIZE") > 0) {
             type += "(" + columns.getInt("COLUMN_SIZE") + ", " + columns.getInt("DECIMAL_DIGITS") + ")";
         }
         return new LiveColumn(
@@ -89,7 +89,7 @@ final class TableReader {
                 Optional.ofNullable(columns.getString("COLUMN_DEF")).orElse(""));
     }
 
-    private List<LiveKey> keys(Found table) throws SQLException {
+    private List<LiveKey> keys(JdbcTable table) throws SQLException {
         Map<String, LiveKey> read = new LinkedHashMap<>();
         try (ResultSet keys = metaData.getImportedKeys(table.catalog(), table.schema(), table.name())) {
             while (keys.next()) {
@@ -101,13 +101,13 @@ final class TableReader {
     }
 
     private LiveKey key(ResultSet keys) throws SQLException {
-        Found parent = new Found(
+        JdbcTable parent = new JdbcTable(
                 keys.getString("PKTABLE_CAT"), keys.getString("PKTABLE_SCHEM"), keys.getString("PKTABLE_NAME"));
-        String where = parent.namespace().isEmpty() ? "" : LiveColumn.quoted(parent.namespace(), quote) + ".";
+        String schemaPrefix = parent.namespace().isEmpty() ? "" : LiveColumn.quoted(parent.namespace(), quote) + ".";
         return new LiveKey(
                 Optional.ofNullable(keys.getString("FK_NAME")).orElse("unnamed"),
                 List.of(keys.getString("FKCOLUMN_NAME")),
-                where + LiveColumn.quoted(parent.name(), quote),
+                schemaPrefix + LiveColumn.quoted(parent.name(), quote),
                 List.of(keys.getString("PKCOLUMN_NAME")),
                 action(keys.getShort("DELETE_RULE")),
                 action(keys.getShort("UPDATE_RULE")));
@@ -150,8 +150,9 @@ final class TableReader {
         return name.replace(escape, escape + escape).replace("_", escape + "_").replace("%", escape + "%");
     }
 
-    /** A table, with the catalogue and schema that the driver reports. */
-    private record Found(@Nullable String catalog, @Nullable String schema, String name) {
+    /** The name of a table, with the catalog and schema that the JDBC driver reports for it. */
+    private record JdbcTable(
+            @Nullable String catalog, @Nullable String schema, String name) {
 
         String namespace() {
             return schema == null ? Objects.requireNonNullElse(catalog, "") : schema;

@@ -12,12 +12,13 @@ final class Comparison {
     /**
      * The SQL expressions that differ between databases.
      *
-     * @param presented reads the session variable in which a job states its epoch; {@code NULL} if it is not set
+     * @param quoted quotes a column name
+     * @param sessionEpoch reads the session variable in which a job states its epoch; {@code NULL} if it is not set
      * @param nonJob true if the session has declared itself a non-job writer; otherwise false or {@code NULL}
-     * @param changed a format string that takes a column name and gives a null-safe test of whether an update changes
-     *     it
+     * @param changed a format string for a column name, such as {@code NEW.%1$s IS DISTINCT FROM OLD.%1$s}, that is
+     *     true if an update changes the column, even from or to {@code NULL}
      */
-    record Syntax(UnaryOperator<String> quoted, String presented, String nonJob, String changed) {}
+    record Syntax(UnaryOperator<String> quoted, String sessionEpoch, String nonJob, String changed) {}
 
     private final GuardedTable table;
     private final Syntax syntax;
@@ -34,25 +35,28 @@ final class Comparison {
     }
 
     String refused(RowEvent event) {
-        String absent = syntax.presented() + " IS NULL";
+        String absent = syntax.sessionEpoch() + " IS NULL";
         if (table.order() == Order.TRANSACTION) {
-            return byWriter("false", absent);
+            return caseByWriterKind("false", absent);
         }
         if (event == RowEvent.DELETE) {
-            return byWriter(
+            return caseByWriterKind(
                     "false",
-                    absent + " OR " + syntax.presented() + (table.order() == Order.STRICT ? " <= " : " < ") + "OLD."
+                    absent + " OR " + syntax.sessionEpoch() + (table.order() == Order.STRICT ? " <= " : " < ") + "OLD."
                             + epoch);
         }
         String changed = Stream.concat(Stream.of(epoch), sequence.stream())
                 .map(column -> syntax.changed().formatted(column))
                 .collect(Collectors.joining(" OR "));
-        return byWriter(changed, staleUpdate());
+        return caseByWriterKind(changed, staleUpdate());
     }
 
-    /** Returns an SQL condition that is true if an update leaves the epoch unchanged and is not by a non-job writer. */
+    /**
+     * Returns an SQL condition that is true if an update leaves the epoch unchanged ({@code NEW.epoch = OLD.epoch}).
+     * The condition is false for non-job writers, which never change the epoch.
+     */
     String sameEpoch() {
-        return byWriter("false", compare(epoch, "="));
+        return caseByWriterKind("false", compare(epoch, "="));
     }
 
     private String staleUpdate() {
@@ -68,7 +72,7 @@ final class Comparison {
                 + sequence.map(column -> equal + " AND " + compare(column, "<")).orElse("");
     }
 
-    private String byWriter(String nonJob, String job) {
+    private String caseByWriterKind(String nonJob, String job) {
         return version == GuardVersion.JOBS_ONLY || !table.isFenced()
                 ? job
                 : "CASE WHEN " + syntax.nonJob() + " THEN " + nonJob + "\n        ELSE " + job + " END";

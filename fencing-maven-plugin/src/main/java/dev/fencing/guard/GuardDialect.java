@@ -32,8 +32,8 @@ public sealed interface GuardDialect permits PostgreSqlGuards, MySqlGuards, H2Gu
     GuardScript scripts(List<GuardedTable> tables);
 
     /**
-     * Returns the statements that create a table's guards and drop any existing ones. Each ends with
-     * {@link #delimiter()}.
+     * Returns the statements that replace a table's guards: they drop any existing guard triggers and create new ones.
+     * Each statement ends with {@link #delimiter()}.
      */
     String install(GuardedTable table, GuardVersion version);
 

@@ -12,14 +12,14 @@ final class GuardName {
     /**
      * Returns the name of a guard's trigger or function, such as {@code fencing_guard_stock_update}.
      *
-     * @param longest the maximum length; a longer name is shortened and ends in a hash, to keep it unique
+     * @param maxLength the maximum length; a longer name is shortened and ends in a hash, to keep it unique
      */
-    static String of(TableName table, String suffix, int longest) {
+    static String of(TableName table, String suffix, int maxLength) {
         String name = PREFIX + table.name() + suffix;
-        if (name.length() <= longest) {
+        if (name.length() <= maxLength) {
             return name;
         }
-        String number = "_" + Integer.toHexString(name.hashCode());
-        return name.substring(0, longest - number.length()) + number;
+        String hash = "_" + Integer.toHexString(name.hashCode());
+        return name.substring(0, maxLength - hash.length()) + hash;
     }
 }

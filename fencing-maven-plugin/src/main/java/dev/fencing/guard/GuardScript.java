@@ -10,7 +10,9 @@ import dev.fencing.rule.Rule;
  */
 public record GuardScript(String install, String undo) {
 
-    /** The command that prints the guide to guards. */
+    /**
+     * The command that prints the documentation page about guards. Messages and generated scripts refer users to it.
+     */
     public static final String PAGE = Rule.EXPLAIN + "guards";
 
     static String header(String database) {

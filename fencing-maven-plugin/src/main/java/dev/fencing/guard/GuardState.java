@@ -27,19 +27,20 @@ import java.util.regex.Pattern;
 public final class GuardState {
 
     /** Captures the trigger name and the table name of a generated {@code CREATE TRIGGER}, with any quotes. */
-    private static final Pattern NAMES = Pattern.compile(
+    private static final Pattern TRIGGER_AND_TABLE = Pattern.compile(
             "(?is)TRIGGER\\s++(.{1,600}?)\\s++(?:BEFORE|AFTER)\\s.{0,300}?\\sON\\s++(.{1,600}?)\\s++FOR\\s");
 
     /**
      * Matches what is removed before two definitions are compared: whitespace, quotes, semicolons and {@code OR
      * REPLACE}. These differ between releases and migration tools.
      */
-    private static final Pattern LAYOUT = Pattern.compile("(?i)\\$\\w*+\\$|[\\s'\"`;]++|\\bOR\\s++REPLACE\\b");
+    private static final Pattern IGNORED_FORMATTING =
+            Pattern.compile("(?i)\\$\\w*+\\$|[\\s'\"`;]++|\\bOR\\s++REPLACE\\b");
 
     /**
      * A PostgreSQL function that guard triggers call.
      *
-     * @param replacedBy the statement that created this definition, if an existing guard already called the function
+     * @param replacedBy the statement that redefined the function while an existing guard was calling it, if any
      */
     private record GuardFunction(TableName name, String definition, Optional<Cause> replacedBy) {}
 
@@ -50,7 +51,8 @@ public final class GuardState {
     private GuardState() {}
 
     /**
-     * Returns the state after these scripts, in order. Scripts before the first that mentions a guard are not parsed.
+     * Returns the guards that a database has after running these scripts in order. To save time, parsing starts at the
+     * first script that mentions a guard.
      */
     public static GuardState after(List<SqlSource> scripts) {
         GuardState state = new GuardState();
@@ -58,7 +60,7 @@ public final class GuardState {
         return state;
     }
 
-    /** Returns the state after running only the generated guard script for a table: the guards that it should have. */
+    /** Returns the guards that a table should have: those that exist after running only its generated guard script. */
     public static GuardState generated(GuardedTable table, String dialect, GuardVersion version) {
         GuardDialect generator = GuardDialect.named(dialect);
         SqlText script = SqlText.of(generator.asScript(generator.install(table, version)));
@@ -79,7 +81,7 @@ public final class GuardState {
         return removedTables.stream().anyMatch(table::matches);
     }
 
-    /** Whether every guard in {@code expected} also exists in this state, enabled and with the same definition. */
+    /** Whether this state has all the guards of {@code expected}, each of them enabled and with the same definition. */
     public boolean includes(GuardState expected) {
         return expected.guards.stream()
                 .allMatch(wanted -> guards.stream()
@@ -95,7 +97,7 @@ public final class GuardState {
         return function(guard).map(GuardFunction::definition);
     }
 
-    /** Returns the statement that last redefined the function of a guard. */
+    /** Returns the statement that redefined the PostgreSQL function of a guard after the guard was created, if any. */
     public Optional<Cause> functionReplacedBy(ScriptedGuard guard) {
         return function(guard).flatMap(GuardFunction::replacedBy);
     }
@@ -119,12 +121,12 @@ public final class GuardState {
         if (change instanceof SchemaChange.Define define) {
             define(define, cause);
         } else if (change instanceof SchemaChange.Undefine drop && drop.kind() == Definition.Kind.TRIGGER) {
-            lose(
+            markRemoved(
                     guard -> guard.name().matches(drop.name())
                             && drop.on().map(guard.table()::matches).orElse(true),
                     cause.apply("drops"));
         } else if (change instanceof SchemaChange.Undefine drop && drop.kind() == Definition.Kind.ROUTINE) {
-            lose(guard -> calls(guard, drop.name()), cause.apply("drops the function of"));
+            markRemoved(guard -> calls(guard, drop.name()), cause.apply("drops the function of"));
         } else if (change instanceof SchemaChange.SwitchTrigger toggle) {
             guards.replaceAll(guard -> guard.table().matches(toggle.table())
                             && toggle.trigger().map(guard.name().name()::equals).orElse(true)
@@ -145,7 +147,7 @@ public final class GuardState {
             return;
         }
         String written = define.at().asWritten();
-        String text = LAYOUT.matcher(written).replaceAll("").toLowerCase(Locale.ROOT);
+        String text = IGNORED_FORMATTING.matcher(written).replaceAll("").toLowerCase(Locale.ROOT);
         if (definition.kind() == Definition.Kind.ROUTINE) {
             functions.removeIf(function -> function.name().matches(definition.name()));
             boolean isCalled = guards.stream().anyMatch(guard -> guard.exists() && calls(guard, definition.name()));
@@ -171,11 +173,11 @@ public final class GuardState {
     }
 
     /**
-     * Builds the {@code DROP TRIGGER} statement for a trigger. Only PostgreSQL needs {@code ON table}; its triggers are
-     * recognised by the fact that they call a function.
+     * Builds the {@code DROP TRIGGER} statement for a trigger. Only PostgreSQL needs {@code ON table} in it, and only
+     * PostgreSQL triggers call a function, so the clause is added if the trigger calls one.
      */
     private static String drop(Definition trigger, String written) {
-        Matcher names = NAMES.matcher(written);
+        Matcher names = TRIGGER_AND_TABLE.matcher(written);
         boolean found = names.find();
         String table = found ? names.group(2) : trigger.on().orElseThrow().toString();
         return "DROP TRIGGER IF EXISTS " + (found ? names.group(1) : trigger.name())
@@ -194,11 +196,11 @@ public final class GuardState {
     }
 
     private void remove(TableName table, Cause cause) {
-        lose(guard -> guard.table().matches(table), cause);
+        markRemoved(guard -> guard.table().matches(table), cause);
         removedTables.add(table);
     }
 
-    private void lose(Predicate<ScriptedGuard> affected, Cause cause) {
+    private void markRemoved(Predicate<ScriptedGuard> affected, Cause cause) {
         guards.replaceAll(guard -> affected.test(guard) ? guard.lost(cause) : guard);
     }
 

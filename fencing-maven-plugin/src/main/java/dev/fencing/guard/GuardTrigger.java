@@ -18,7 +18,7 @@ public record GuardTrigger(String name, String event, String condition, String b
      * Matches the parts of a {@code WHEN} condition that PostgreSQL prints differently from how they were written:
      * quotes, implicit casts, and {@code NEW.} and {@code OLD.} in lower case.
      */
-    private static final Pattern REPRINTED = Pattern.compile("\"|::text|::numeric|\\b(?:new|old)\\.");
+    private static final Pattern POSTGRESQL_FORMATTING = Pattern.compile("\"|::text|::numeric|\\b(?:new|old)\\.");
 
     /** Creates a trigger that is enabled. */
     public GuardTrigger(String name, String event, String condition, String body) {
@@ -31,7 +31,7 @@ public record GuardTrigger(String name, String event, String condition, String b
     }
 
     private String normalized() {
-        String head = REPRINTED
+        String head = POSTGRESQL_FORMATTING
                 .matcher(event + " " + condition)
                 .replaceAll(match -> match.group().endsWith(".") ? match.group().toUpperCase(Locale.ROOT) : "");
         return (name + " " + head + " " + body.strip()).replaceAll("\\s+", " ").replace("( ", "(");

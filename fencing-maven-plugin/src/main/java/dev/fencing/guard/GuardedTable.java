@@ -32,7 +32,9 @@ public record GuardedTable(TableName name, String epoch, Optional<String> sequen
         TRANSACTION
     }
 
-    /** Returns all declared tables. One that is both a fenced table and a claim table is guarded as a fenced table. */
+    /**
+     * Returns the fenced tables and the claim tables. A table that is declared as both appears once, as a fenced table.
+     */
     public static List<GuardedTable> of(Declarations declarations) {
         List<GuardedTable> tables = new ArrayList<>();
         declarations.fenced().forEach(table -> tables.add(of(table, declarations.spelling(table.name()))));
@@ -76,7 +78,10 @@ public record GuardedTable(TableName name, String epoch, Optional<String> sequen
         return sequence.map(spelling.sequenceColumn()::orElse);
     }
 
-    /** Returns the operations for which this table needs a row trigger. */
+    /**
+     * Returns the operations, such as {@code UPDATE} and {@code DELETE}, for which this table needs a {@code FOR EACH
+     * ROW} trigger.
+     */
     List<RowEvent> events() {
         return switch (order) {
             case COUNTER -> List.of(RowEvent.UPDATE);

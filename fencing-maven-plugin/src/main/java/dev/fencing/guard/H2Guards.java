@@ -14,9 +14,9 @@ import java.util.regex.Pattern;
  */
 final class H2Guards implements GuardDialect {
 
-    private static final RowTriggers TRIGGERS = new RowTriggers(256, H2Guards::quoted, H2Guards::plain);
+    private static final RowTriggers TRIGGERS = new RowTriggers(256, H2Guards::quoted, H2Guards::quotedIfNeeded);
 
-    private static final Pattern PLAIN = Pattern.compile("[a-z_][a-z0-9_]*");
+    private static final Pattern SIMPLE_NAME = Pattern.compile("[a-z_][a-z0-9_]*");
 
     private static final String SOURCE = """
             import java.sql.*;
@@ -30,7 +30,7 @@ final class H2Guards implements GuardDialect {
             }
             """;
 
-    private static final String NON_JOB = """
+    private static final String NON_JOB_CHECK = """
             try (Statement query = session.createStatement();
                     ResultSet nonJob = query.executeQuery("SELECT @fencing_non_job = 1")) {
                 if (nonJob.next() && nonJob.getBoolean(1)) {
@@ -39,7 +39,7 @@ final class H2Guards implements GuardDialect {
             }
             """;
 
-    private static final String UNCHANGED = """
+    private static final String UNCHANGED_COLUMN_CHECK = """
             if (!java.util.Objects.equals(old.getObject("{column}"), now.getObject("{column}"))) {
                 throw new SQLException("Fenced out: a non-job writer must not change {column}", "{state}");
             }
@@ -53,7 +53,7 @@ final class H2Guards implements GuardDialect {
             }
             """;
 
-    private static final String PRESENTED = """
+    private static final String SESSION_EPOCH_CHECK = """
             try (Statement query = session.createStatement();
                     ResultSet presented = query.executeQuery("SELECT CAST(@fencing_epoch AS BIGINT)")) {
                 presented.next();
@@ -65,14 +65,14 @@ final class H2Guards implements GuardDialect {
             """;
 
     /**
-     * Java source for the trigger: true if an update does not increase the sequence column. An update that keeps the
-     * epoch is then refused.
+     * A Java condition for the generated trigger: true if an update does not increase the sequence column, which orders
+     * the writes of one claim. Such an update is refused unless it increases the epoch.
      */
-    private static final String NOT_LATER =
+    private static final String SEQUENCE_NOT_INCREASED =
             "now.getObject(\"{sequence}\") == null || old.getObject(\"{sequence}\") != null"
                     + " && now.getLong(\"{sequence}\") <= old.getLong(\"{sequence}\")";
 
-    private static final String EARLIER = "old.getObject(\"{sequence}\") != null"
+    private static final String SEQUENCE_DECREASED = "old.getObject(\"{sequence}\") != null"
             + " && now.getObject(\"{sequence}\") != null"
             + " && now.getLong(\"{sequence}\") < old.getLong(\"{sequence}\")";
 
@@ -100,7 +100,7 @@ final class H2Guards implements GuardDialect {
 
     @Override
     public String columnName(String column, Optional<String> exact) {
-        return exact.map(H2Guards::quoted).orElseGet(() -> plain(column));
+        return exact.map(H2Guards::quoted).orElseGet(() -> quotedIfNeeded(column));
     }
 
     @Override
@@ -113,32 +113,32 @@ final class H2Guards implements GuardDialect {
     private static String source(GuardedTable table, RowEvent event, GuardVersion version) {
         String nonJob = version == GuardVersion.CURRENT && table.isFenced() ? nonJobChecks(table, event) : "";
         return SOURCE.replace("{checks}", (nonJob + jobChecks(table, event)).indent(12))
-                .replace("{epoch}", inJava(table.exactEpoch()))
+                .replace("{epoch}", escapeJava(table.exactEpoch()))
                 .replace(
                         "{sequence}",
-                        table.exactSequence().map(H2Guards::inJava).orElse(""))
-                .replace("{message}", inJava(new GuardMessage(table).of(event)))
+                        table.exactSequence().map(H2Guards::escapeJava).orElse(""))
+                .replace("{message}", escapeJava(new GuardMessage(table).of(event)))
                 .replace("{state}", SQL_STATE);
     }
 
     private static String nonJobChecks(GuardedTable table, RowEvent event) {
         String checks = "";
         if (event == RowEvent.UPDATE && table.order() != Order.TRANSACTION) {
-            checks = UNCHANGED.replace("{column}", "{epoch}")
-                    + (table.sequence().isPresent() ? UNCHANGED.replace("{column}", "{sequence}") : "");
+            checks = UNCHANGED_COLUMN_CHECK.replace("{column}", "{epoch}")
+                    + (table.sequence().isPresent() ? UNCHANGED_COLUMN_CHECK.replace("{column}", "{sequence}") : "");
         }
-        return NON_JOB.replace("{checks}", checks.indent(8));
+        return NON_JOB_CHECK.replace("{checks}", checks.indent(8));
     }
 
     private static String jobChecks(GuardedTable table, RowEvent event) {
         if (table.order() == Order.TRANSACTION) {
-            return PRESENTED.replace("{stale}", "");
+            return SESSION_EPOCH_CHECK.replace("{stale}", "");
         }
         if (event == RowEvent.UPDATE) {
             return UPDATE.replace("{refused}", refusedUpdate(table));
         }
         return "Long before = old.getObject(\"{epoch}\", Long.class);\n"
-                + PRESENTED.replace(
+                + SESSION_EPOCH_CHECK.replace(
                         "{stale}",
                         " || before != null && epoch " + (table.order() == Order.STRICT ? "<=" : "<") + " before");
     }
@@ -146,14 +146,19 @@ final class H2Guards implements GuardDialect {
     private static String refusedUpdate(GuardedTable table) {
         boolean isSequenced = table.sequence().isPresent();
         if (table.order() == Order.STRICT) {
-            return isSequenced ? "after < before || after.equals(before) && (" + NOT_LATER + ")" : "after <= before";
+            return isSequenced
+                    ? "after < before || after.equals(before) && (" + SEQUENCE_NOT_INCREASED + ")"
+                    : "after <= before";
         }
-        return isSequenced ? "after < before || after.equals(before) && " + EARLIER : "after < before";
+        return isSequenced ? "after < before || after.equals(before) && " + SEQUENCE_DECREASED : "after < before";
     }
 
-    /** Leaves a simple name unquoted, so that it matches whichever case the database stores names in. */
-    private static String plain(String name) {
-        return PLAIN.matcher(name).matches() ? name : quoted(name);
+    /**
+     * Quotes a name only if it has special characters. An unquoted name works whether H2 is set to store names in upper
+     * case or in lower case.
+     */
+    private static String quotedIfNeeded(String name) {
+        return SIMPLE_NAME.matcher(name).matches() ? name : quoted(name);
     }
 
     private static String quoted(String name) {
@@ -161,7 +166,7 @@ final class H2Guards implements GuardDialect {
     }
 
     /** Escapes text for a Java string literal. */
-    private static String inJava(String text) {
+    private static String escapeJava(String text) {
         return text.replace("\\", "\\\\").replace("\"", "\\\"");
     }
 }

@@ -20,7 +20,7 @@ final class MySqlGuards implements GuardDialect {
      * The maximum length of {@code MESSAGE_TEXT} in {@code SIGNAL}. With a longer message, MySQL would raise its own
      * error instead of the guard's.
      */
-    private static final int LONGEST_MESSAGE = 128;
+    private static final int MAX_MESSAGE_LENGTH = 128;
 
     private static final Comparison.Syntax SYNTAX = new Comparison.Syntax(
             MySqlGuards::quoted,
@@ -77,7 +77,7 @@ final class MySqlGuards implements GuardDialect {
                         table,
                         event,
                         BODY.replace("{refused}", comparison.refused(event))
-                                .replace("{message}", text(new GuardMessage(table).of(event)))
+                                .replace("{message}", messageLiteral(new GuardMessage(table).of(event)))
                                 .replace("{state}", SQL_STATE)))
                 .toList();
     }
@@ -87,8 +87,8 @@ final class MySqlGuards implements GuardDialect {
     }
 
     /** Shortens and escapes a message for a string literal. */
-    private static String text(String message) {
-        String cut = message.length() > LONGEST_MESSAGE ? message.substring(0, LONGEST_MESSAGE) : message;
+    private static String messageLiteral(String message) {
+        String cut = message.length() > MAX_MESSAGE_LENGTH ? message.substring(0, MAX_MESSAGE_LENGTH) : message;
         return cut.replace("\\", "\\\\").replace("'", "''");
     }
 }

@@ -15,7 +15,7 @@ import java.util.Optional;
  */
 final class PostgreSqlGuards implements GuardDialect {
 
-    private static final int LONGEST_NAME = 63;
+    private static final int MAX_NAME_LENGTH = 63;
 
     private static final String PREFIX = "zz_fencing_guard";
 
@@ -98,8 +98,9 @@ final class PostgreSqlGuards implements GuardDialect {
                     message.of(event)));
         }
         if (table.order() == Order.REENTRANT) {
-            // An unchanged epoch is valid only if the UPDATE assigned the epoch column. The "_stored" trigger fires
-            // only in that case and sets a flag; "_unstored" fires next and refuses the row unless the flag is set.
+            // Here one claim may write a row twice, so an update may keep the epoch, but only if it
+            // assigns the epoch column. An UPDATE OF trigger ("_stored") detects the assignment and
+            // sets a flag. The next trigger ("_unstored") refuses the row if the flag is not set.
             String same = when(comparison.sameEpoch());
             triggers.add(
                     new Trigger("_stored", "BEFORE UPDATE OF " + quoted(table.exactEpoch()), same, Routine.STORED, ""));
@@ -132,7 +133,8 @@ final class PostgreSqlGuards implements GuardDialect {
             sql.append("\nCREATE OR REPLACE FUNCTION " + function(table, routine)
                     + "() RETURNS trigger LANGUAGE plpgsql AS $guard$\n" + routine.body + "$guard$;\n");
         }
-        // Drop every possible guard trigger, because an earlier declaration of the table may have needed other ones.
+        // Drop the guard triggers of every kind, even those that are not created again: they may
+        // remain from a time when the table was declared differently.
         for (String suffix : SUFFIXES) {
             sql.append('\n').append(drop(table, suffix));
             triggers.stream()
@@ -159,7 +161,7 @@ final class PostgreSqlGuards implements GuardDialect {
     }
 
     private static String function(GuardedTable table, Routine routine) {
-        return inSchema(table, GuardName.of(table.name(), routine.suffix, LONGEST_NAME));
+        return inSchema(table, GuardName.of(table.name(), routine.suffix, MAX_NAME_LENGTH));
     }
 
     private static String inSchema(GuardedTable table, String name) {

@@ -6,11 +6,11 @@ import java.util.function.UnaryOperator;
 /**
  * Builds the guard names and scripts for MySQL and H2, where a trigger's name must be unique in its whole schema.
  *
- * @param longestName the maximum length of a trigger name
+ * @param maxNameLength the maximum length of a trigger name
  * @param exact converts a name that the user declared in quotes to SQL
  * @param plain converts any other name to SQL
  */
-record RowTriggers(int longestName, UnaryOperator<String> exact, UnaryOperator<String> plain) {
+record RowTriggers(int maxNameLength, UnaryOperator<String> exact, UnaryOperator<String> plain) {
 
     GuardTrigger trigger(GuardedTable table, RowEvent event, String body) {
         // An update is checked in an AFTER trigger, when no other trigger can change the row any more.
@@ -19,8 +19,8 @@ record RowTriggers(int longestName, UnaryOperator<String> exact, UnaryOperator<S
     }
 
     /**
-     * Returns the statements that create a table's guards. They also drop its existing guards, including those that
-     * only an earlier declaration of the table needed.
+     * Returns the statements that create a table's guard triggers. The statements also drop its existing guard
+     * triggers, including any that remain from a time when the table was declared differently.
      *
      * @param body formats a trigger's body for {@code CREATE TRIGGER}
      */
@@ -57,7 +57,7 @@ record RowTriggers(int longestName, UnaryOperator<String> exact, UnaryOperator<S
     }
 
     private String name(GuardedTable table, RowEvent event) {
-        return GuardName.of(table.name(), event.suffix(), longestName);
+        return GuardName.of(table.name(), event.suffix(), maxNameLength);
     }
 
     private String drop(GuardedTable table, String trigger) {

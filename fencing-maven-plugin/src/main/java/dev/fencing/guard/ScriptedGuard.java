@@ -44,8 +44,8 @@ public record ScriptedGuard(
     }
 
     /**
-     * Returns this guard marked as removed by a statement. If it was already removed, the earlier statement is kept,
-     * because that is the one the user must correct.
+     * Returns a copy of this guard that is marked as removed by the statement {@code cause}. If the guard was already
+     * removed, the earlier statement stays recorded, because the user must correct that statement.
      */
     ScriptedGuard lost(Cause cause) {
         return new ScriptedGuard(

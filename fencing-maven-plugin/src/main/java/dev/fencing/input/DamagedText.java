@@ -9,7 +9,7 @@ import dev.fencing.sql.dialect.Dialects;
 import dev.fencing.sql.lex.Lexer;
 import java.util.Optional;
 
-/** Finds what makes the analysis of a text unreliable: undecodable bytes and merge conflict markers. */
+/** Detects damage that makes the analysis of a file unreliable: undecodable bytes and Git merge conflict markers. */
 final class DamagedText {
 
     private DamagedText() {}
@@ -39,7 +39,8 @@ final class DamagedText {
     }
 
     /**
-     * Reports an unresolved merge conflict, if the file has one, as unread from the first conflict marker to the last.
+     * Reports an unresolved Git merge conflict, if the file has one. The text from the first conflict marker to the
+     * last is reported as not analysed.
      */
     static Optional<UnreadPart> conflict(TextFile file, UnreadPart.Kind kind) {
         Chars text = file.chars();

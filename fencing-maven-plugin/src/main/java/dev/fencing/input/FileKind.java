@@ -34,7 +34,10 @@ enum FileKind {
     MAPPER,
     /** A JPA or Hibernate XML mapping. It maps classes to tables, and may hold SQL that the ORM runs. */
     MAPPING,
-    /** A properties, YAML, JSON, XML or StringTemplate file whose values may be SQL that a program looks up by name. */
+    /**
+     * A properties, YAML, JSON, XML or StringTemplate file that may hold SQL in its values, such as
+     * {@code stock.reset=UPDATE stock …}. A program looks such SQL up by its key.
+     */
     VALUES,
     /** A Python, Ruby or Perl script. Only its string literals are analysed. */
     SCRIPT_CODE,
@@ -43,7 +46,7 @@ enum FileKind {
     /** A file that runs no SQL. */
     OTHER;
 
-    private static final Map<String, FileKind> CODE = Map.ofEntries(
+    private static final Map<String, FileKind> CODE_EXTENSIONS = Map.ofEntries(
             entry("java", JAVA),
             entry("kt", JVM_CODE),
             entry("kts", JVM_CODE),
@@ -62,7 +65,7 @@ enum FileKind {
             entry("dockerfile", SHELL));
 
     /** The extensions of documentation, translations, data and backup files, which may quote SQL but never run it. */
-    private static final Set<String> INERT = Set.of("""
+    private static final Set<String> NON_EXECUTABLE_EXTENSIONS = Set.of("""
     md txt adoc rst html htm css map csv tsv lock log svg pdf puml iml po pot xlf xliff bak orig disabled
     xsd sarif license readme notice changelog""".split("\\s"));
 
@@ -72,7 +75,7 @@ enum FileKind {
             Pattern.compile("(?i)\\s*+(?:--|(?:update|delete|insert|merge|truncate|create|alter|begin)\\b)");
     private static final int HEAD_BYTES = 4_096;
 
-    private static final Set<String> DATA = Set.of("xml", "yaml", "yml", "json", "properties", "stg");
+    private static final Set<String> DATA_EXTENSIONS = Set.of("xml", "yaml", "yml", "json", "properties", "stg");
 
     private static final Pattern ROOT_ELEMENT = Pattern.compile("<([A-Za-z_][A-Za-z0-9_.:-]*)");
     private static final Pattern CHANGELOG_KEY =
@@ -84,23 +87,27 @@ enum FileKind {
     static boolean isSupported(Path file) {
         String name = String.valueOf(file.getFileName());
         String extension = extension(name);
-        return CODE.containsKey(extension)
+        return CODE_EXTENSIONS.containsKey(extension)
                 || SqlFiles.isOne(name)
-                || DATA.contains(extension)
-                || (!INERT.contains(extension)
+                || DATA_EXTENSIONS.contains(extension)
+                || (!NON_EXECUTABLE_EXTENSIONS.contains(extension)
                         && SHEBANG.matcher(head(file).orElse("")).lookingAt());
     }
 
-    /** Whether a file in an unsupported format is known to run no SQL, as documentation and binary files are. */
-    static boolean isInert(Path file) {
+    /**
+     * Whether a file in an unsupported format is known to run no SQL, for example because it is documentation or a
+     * binary file.
+     */
+    static boolean runsNoSql(Path file) {
         if (extension(String.valueOf(file.getFileName())).equals("txt")) {
-            // A .txt file that starts with SQL may be a script. Notes may quote SQL, but do not start with it.
+            // A .txt file counts as a script only if it starts with SQL. A document may quote SQL,
+            // but rarely starts with it.
             return head(file)
                     .filter(head -> !STARTS_WITH_SQL.matcher(head).lookingAt())
                     .isPresent();
         }
         // A zero byte marks a binary file, unless the file starts with a UTF-16 byte order mark.
-        return INERT.contains(extension(String.valueOf(file.getFileName())))
+        return NON_EXECUTABLE_EXTENSIONS.contains(extension(String.valueOf(file.getFileName())))
                 || !Files.exists(file)
                 || head(file)
                         .filter(head -> head.indexOf('\0') >= 0 && !head.startsWith("ÿþ") && !head.startsWith("þÿ"))
@@ -119,17 +126,17 @@ enum FileKind {
     }
 
     /**
-     * Returns the kind of a file. A file in no other known format counts as SQL, so callers pass only supported files
-     * and files that must be read as SQL whatever their name.
+     * Returns the kind of a file. A file in an unknown format is classified as SQL, so callers should pass only
+     * supported files, and files that the user or Flyway names as SQL.
      */
     static FileKind of(TextFile file) {
         String extension = extension(file.name());
-        FileKind code = CODE.get(extension);
+        FileKind code = CODE_EXTENSIONS.get(extension);
         if (code != null) {
             return code;
         }
-        if (DATA.contains(extension)) {
-            return data(extension, file.chars());
+        if (DATA_EXTENSIONS.contains(extension)) {
+            return dataKind(extension, file.chars());
         }
         Matcher shebang = SHEBANG.matcher(file.chars());
         if (shebang.lookingAt()) {
@@ -138,13 +145,13 @@ enum FileKind {
         return FormattedSql.hasHeader(file.chars()) ? CHANGELOG : SQL;
     }
 
-    private static FileKind data(String extension, Chars text) {
+    private static FileKind dataKind(String extension, Chars text) {
         FileKind other = StatementText.mayWrite(text) ? VALUES : OTHER;
         if (!extension.equals("xml")) {
-            boolean runs = extension.startsWith("y")
+            boolean isDeployment = extension.startsWith("y")
                     && other != OTHER
                     && DEPLOYMENT_KEY.matcher(text).find();
-            return CHANGELOG_KEY.matcher(text).find() ? CHANGELOG : runs ? DEPLOYMENT : other;
+            return CHANGELOG_KEY.matcher(text).find() ? CHANGELOG : isDeployment ? DEPLOYMENT : other;
         }
         return rootElement(text)
                 .map(root -> switch (root) {

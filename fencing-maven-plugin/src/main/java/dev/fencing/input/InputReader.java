@@ -45,8 +45,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds the files of a project and passes each to the reader for its format. Any other file is recorded as excluded or
- * unread.
+ * Finds the files of a project and passes each to the reader for its format. A file that no reader handles is recorded
+ * as excluded (it runs no SQL) or as unread (it may run SQL that was not analysed).
  */
 public final class InputReader {
 
@@ -69,7 +69,7 @@ public final class InputReader {
     private final Map<FileKind, List<TextFile>> files = new EnumMap<>(FileKind.class);
     private final List<Path> unsupported = new ArrayList<>();
 
-    /** The paths of the files that are known to hold SQL that the database runs, such as migrations and mappers. */
+    /** The paths of the files whose SQL is known to be executed, such as migrations and MyBatis mappers. */
     private final Set<String> executed = new HashSet<>();
 
     private InputReader(InputLedger ledger, DialectChoice dialects) {
@@ -259,8 +259,8 @@ public final class InputReader {
     }
 
     /**
-     * Reports undecodable bytes and merge conflict markers. This must run after all readers, because a Liquibase
-     * changelog or Flyway's configuration may specify another encoding for a file.
+     * Reports undecodable bytes and merge conflict markers. This must run after all files have been read, because a
+     * Liquibase changelog or Flyway's configuration may cause a file to be decoded again in another encoding.
      */
     private void checkForDamage(Set<String> corrupt) {
         for (TextFile file : ledger.analysedFiles()) {

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Everything that one check reads, grouped by how it is run.
+ * The contents of all files that were read for one run of the check, grouped by how their SQL is executed.
  *
  * @param histories sequences of migrations, each in execution order
  * @param scripts SQL outside migrations, whose execution order is unknown

@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Where a module keeps its Flyway and Liquibase migrations. Maven goals that generate a migration use this to place it.
+ * Where a module keeps its Flyway and Liquibase migrations. Maven goals that generate a migration use this to choose
+ * its folder and name.
  *
  * @param leaseTable the setting {@code fencing.runtime.lease-table}
  */

@@ -11,14 +11,17 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Records files whose format cannot be analysed, or only in part, as either excluded or unread. */
+/**
+ * Handles files whose format cannot be analysed, or only in part. Each is recorded as unread if it may write to the
+ * database, and otherwise as excluded.
+ */
 final class UnsupportedFiles {
 
     private static final Set<String> SCRIPT_LANGUAGES = Set.of("ps1", "bat", "cmd", "php", "lua", "vbs");
 
     /**
-     * JavaScript and TypeScript. Most such files are front-end code, so being in a configured folder is not enough to
-     * treat one as a database script.
+     * The extensions of JavaScript and TypeScript. Most such files are front-end code, so unlike other scripts they are
+     * not assumed to access the database just because they are in a scanned folder.
      */
     private static final Set<String> JAVASCRIPT = Set.of("js", "mjs", "cjs", "ts");
 
@@ -61,18 +64,18 @@ final class UnsupportedFiles {
                     UnreadPart.Kind.EXECUTED,
                     "Compressed SQL is not analysed.",
                     "Unpack it, or review it and add it to the baseline.");
-        } else if (FileKind.isInert(path)) {
+        } else if (FileKind.runsNoSql(path)) {
             ledger.exclude(ledger.path(path), "documentation, data or a binary file");
         } else {
             ledger.load(path).ifPresent(file -> {
-                boolean runs = isScript(path)
+                boolean isExecuted = isScript(path)
                         && ((inNamedLocation && !JAVASCRIPT.contains(file.extension()) && !isBuildScript(path))
                                 || namedAsMigration
                                 || CLIENT.matcher(file.chars()).find());
-                if (runs || StatementText.mayWrite(file.chars())) {
+                if (isExecuted || StatementText.mayWrite(file.chars())) {
                     ledger.unread(Region.of(file)
                             .unread(
-                                    runs ? UnreadPart.Kind.EXECUTED : UnreadPart.Kind.UNKNOWN,
+                                    isExecuted ? UnreadPart.Kind.EXECUTED : UnreadPart.Kind.UNKNOWN,
                                     "This type of file is not analysed.",
                                     REMEDY));
                 } else {

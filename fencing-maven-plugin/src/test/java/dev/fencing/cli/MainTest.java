@@ -20,7 +20,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The commands, their exit codes and their messages. The consumer project in test-fixtures runs the jar itself. */
+/**
+ * Tests the commands of the command line, their exit codes and their messages. The built jar itself is tested by the
+ * consumer project in test-fixtures.
+ */
 final class MainTest {
 
     private static final String CHECK = "check --tables inventory ";

@@ -40,7 +40,7 @@ class InputReaderTest {
     }
 
     @Test
-    void foldersWithTheSameVersionsAreHistoriesOfTheirOwn() throws IOException {
+    void foldersWithTheSameVersionsFormSeparateHistories() throws IOException {
         write("db/mysql/a/V1__t.sql", "db/mysql/b/V2__u.sql", "db/h2/a/V1__t.sql", "db/h2/b/V2__u.sql");
         write("db/common/V3__v.sql");
 
@@ -60,7 +60,7 @@ class InputReaderTest {
     }
 
     @Test
-    void filesOutsideFlywaysOrderArePlainScripts() throws IOException {
+    void filesThatAreNotFlywayMigrationsArePlainScripts() throws IOException {
         write("db/V1__a.sql", "db/U1__a.sql", "db/repair.sql", "db/afterMigrate.sql", "db/V2_x.sql", "db/notes.txt");
 
         assertThat(read("db").scripts())
@@ -126,7 +126,7 @@ class InputReaderTest {
     }
 
     @Test
-    void aFileInALanguageThatIsNotReadIsCounted() throws IOException {
+    void aFileInAnUnsupportedLanguageIsRecorded() throws IOException {
         write("Jobs.kt");
 
         assertThat(read("").unread()).hasSize(1);

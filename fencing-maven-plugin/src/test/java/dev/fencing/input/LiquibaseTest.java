@@ -237,7 +237,7 @@ class LiquibaseTest {
     }
 
     @Test
-    void nothingOutsideTheFileIsOpened() throws IOException {
+    void externalEntitiesAreNotOpened() throws IOException {
         Path secret = root.resolve("secret.txt");
         Files.writeString(secret, "SELECT 42");
         write(

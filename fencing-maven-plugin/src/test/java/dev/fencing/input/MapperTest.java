@@ -207,7 +207,7 @@ class MapperTest {
         assertThat(read().unread()).extracting(UnreadPart::path).containsExactly("a.xml");
     }
 
-    /** Returns that many dynamic parts, each with its own condition. */
+    /** Returns MyBatis XML with {@code count} dynamic elements, each with a different condition. */
     private static String parts(int count) {
         return IntStream.range(0, count)
                 .mapToObj(i -> "<if test='x" + i + "'>AND a = 1</if>")

@@ -46,14 +46,15 @@ final class ConfigFile {
                 default -> reader.properties();
             }
         } catch (SyntaxException e) {
-            reader.broken(e.offset(), String.valueOf(e.getMessage()));
+            reader.recordSyntaxError(e.offset(), String.valueOf(e.getMessage()));
         } catch (JsonProcessingException e) {
-            reader.broken(e.getLocation() == null ? 0 : (int) e.getLocation().getCharOffset(), e.getOriginalMessage());
+            reader.recordSyntaxError(
+                    e.getLocation() == null ? 0 : (int) e.getLocation().getCharOffset(), e.getOriginalMessage());
         }
         return reader.documents;
     }
 
-    private void broken(int offset, String why) {
+    private void recordSyntaxError(int offset, String why) {
         if (Stream.of("flyway", "liquibase")
                 .anyMatch(tool -> file.text().contains(tool) || file.name().contains(tool))) {
             ledger.unread(Region.line(

@@ -21,8 +21,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Collects a project's settings for Flyway and Liquibase from Spring Boot's configuration, the tools' own files and the
- * POM. Each file, YAML document or plugin configuration gives one map of settings, called a document.
+ * Collects a project's settings for Flyway and Liquibase from Spring Boot's configuration, from files such as
+ * {@code flyway.conf}, and from the POM. Each file, YAML document or Maven plugin configuration gives one map of
+ * settings, called a document.
  */
 public final class ConfigSources {
 
@@ -76,9 +77,9 @@ public final class ConfigSources {
     /**
      * Reads the settings in a configuration file, unless it was read before.
      *
-     * @param ofLiquibase whether it is Liquibase's own file, whose keys may omit the prefix {@code liquibase.}
+     * @param isLiquibaseFile whether it is Liquibase's own file, whose keys may omit the prefix {@code liquibase.}
      */
-    private void add(Path path, boolean ofLiquibase) {
+    private void add(Path path, boolean isLiquibaseFile) {
         if (!seen.add(path)) {
             return;
         }
@@ -87,7 +88,7 @@ public final class ConfigSources {
             for (Map<String, Setting> document : ConfigFile.read(file, ledger)) {
                 Map<String, Setting> prefixed = new HashMap<>();
                 document.forEach((key, value) ->
-                        prefixed.put(ofLiquibase && !key.contains("liquibase.") ? "liquibase." + key : key, value));
+                        prefixed.put(isLiquibaseFile && !key.contains("liquibase.") ? "liquibase." + key : key, value));
                 documents.add(prefixed);
             }
         });

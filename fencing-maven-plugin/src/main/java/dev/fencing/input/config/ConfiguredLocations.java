@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 public final class ConfiguredLocations {
 
     /**
-     * A variable below a fixed folder, as in <code>db/${database}/schema.sql</code>. Every script that it can select is
-     * read.
+     * Matches a variable that follows a folder name in a path, as in <code>db/${database}/schema.sql</code>. Its value
+     * is unknown, so it is replaced by the wildcard {@code *} and all matching scripts are read.
      */
     private static final Pattern VARIABLE_IN_FOLDER = Pattern.compile("(?<=\\w/)\\$\\{[^{}]*+}");
 

@@ -22,8 +22,8 @@ public record Setting(String value, Region origin, boolean inherited) {
     }
 
     /**
-     * Records that a file or folder that this setting names does not exist. That is reported as unread input, unless a
-     * parent POM sets the value for all modules.
+     * Records that a file or folder named by this setting does not exist. That is a finding, unless the setting comes
+     * from a parent POM: the file may then belong to another module.
      */
     public void recordMissing(String what, InputLedger ledger) {
         if (inherited) {

@@ -10,7 +10,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * One configuration of a migration tool, taken from a Spring profile, a Maven plugin execution or a configuration file.
+ * One configuration of Flyway or Liquibase, taken from a Spring profile, a Maven plugin execution or a configuration
+ * file.
  */
 public final class Settings {
 
@@ -23,9 +24,9 @@ public final class Settings {
     private Settings() {}
 
     /**
-     * Returns one configuration for each document that has settings for a tool, or a single empty one if none has. A
-     * setting that a document lacks is taken from the first document that has it, as a Spring profile inherits from
-     * {@code application.properties}.
+     * Returns one configuration for each document (such as a properties file) that has settings for a tool, or a single
+     * empty configuration if no document has any. A setting that a document lacks is inherited from the first document
+     * that has it, as a Spring profile inherits from {@code application.properties}.
      *
      * @param tool the prefix of the tool's keys, such as {@code flyway}
      */
@@ -50,7 +51,10 @@ public final class Settings {
         return all.isEmpty() ? List.of(defaults) : all;
     }
 
-    /** Returns an option, in whichever of camel, kebab or snake case it was written. */
+    /**
+     * Returns the value of an option under any spelling of its name: {@code outOfOrder}, {@code out-of-order} or
+     * {@code out_of_order}.
+     */
     public Optional<Setting> option(String name) {
         return Optional.ofNullable(options.get(normalized(name)));
     }

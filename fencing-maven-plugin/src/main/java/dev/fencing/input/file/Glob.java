@@ -25,7 +25,7 @@ public final class Glob {
                 .collect(Collectors.joining()));
     }
 
-    /** Whether a relative path with forward slashes matches. */
+    /** Whether this pattern matches a relative path with forward slashes, such as {@code db/V1__init.sql}. */
     public boolean matches(String path) {
         return pattern.matcher(path).matches();
     }

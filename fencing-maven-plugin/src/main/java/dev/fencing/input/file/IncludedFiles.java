@@ -69,7 +69,7 @@ public final class IncludedFiles {
             return List.of();
         }
         if (relative) {
-            return existing(from.file().resolveSibling(""), bare(path)).toList();
+            return existing(from.file().resolveSibling(""), withoutPrefix(path)).toList();
         }
         List<Path> found = project.exists() ? configured(path) : List.of();
         return found.isEmpty() ? near(from, path).stream().toList() : found;
@@ -81,7 +81,7 @@ public final class IncludedFiles {
      */
     public Optional<Path> near(TextFile from, String path) {
         for (Path folder = from.file().getParent(); folder != null; folder = folder.getParent()) {
-            Optional<Path> found = existing(folder, bare(path)).findFirst();
+            Optional<Path> found = existing(folder, withoutPrefix(path)).findFirst();
             if (found.isPresent() || ledger.root().startsWith(folder)) {
                 return found;
             }
@@ -104,7 +104,7 @@ public final class IncludedFiles {
                 .toList();
     }
 
-    private static String bare(String path) {
+    private static String withoutPrefix(String path) {
         return CLASSPATH
                 .matcher(path.strip().replace('\\', '/'))
                 .replaceFirst("")

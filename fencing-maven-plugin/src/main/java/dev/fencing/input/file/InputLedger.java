@@ -102,7 +102,10 @@ public final class InputLedger {
         }
     }
 
-    /** Records a file as analysed. The caller must separately record any part of the file that it skips. */
+    /**
+     * Records a file as analysed. If the caller cannot analyse part of the file, it must also report that part with
+     * {@link #unread}.
+     */
     public void analysed(TextFile file) {
         analysed.put(file.path(), file);
         loaded.put(file.path(), file);
@@ -125,8 +128,8 @@ public final class InputLedger {
     }
 
     /**
-     * Records a part of a file that could not be analysed. Of two parts that start at the same position, the one whose
-     * kind is declared later in {@link UnreadPart.Kind} is kept.
+     * Records a part of a file that could not be analysed. Only one part is kept for each start position: the one whose
+     * {@link UnreadPart.Kind} comes last in that enum.
      */
     public void unread(UnreadPart part) {
         unread.merge(
@@ -145,7 +148,8 @@ public final class InputLedger {
     }
 
     /**
-     * Records a file that may hold SQL as unread from the offset {@code from} to its end, because of a syntax error.
+     * Records that a syntax error prevented the analysis of a file from the offset {@code from} to its end. It is used
+     * for files that may or may not hold SQL, such as general YAML or XML files.
      */
     public void unparsed(TextFile file, int from, SyntaxException error) {
         unread(new Region(
@@ -170,8 +174,8 @@ public final class InputLedger {
     }
 
     /**
-     * Records a file as unread without loading its text. Its size and a checksum of its first megabyte stand in for the
-     * text, so that a baseline entry stops matching when they change.
+     * Records a file as not analysed, without loading its text. Its size and a checksum of its first megabyte are used
+     * as its content, so that a baseline entry for the file stops matching when either changes.
      */
     public void unopened(Path file, UnreadPart.Kind kind, String reason, String remedy) {
         String content;
@@ -188,7 +192,10 @@ public final class InputLedger {
         return xml(file, XmlEntities.expand(file.text()));
     }
 
-    /** Like {@link #xml(TextFile)}, but parses {@code text}, so that the caller decides which entities are expanded. */
+    /**
+     * Like {@link #xml(TextFile)}, but parses {@code text}, in which the caller has already expanded the file's XML
+     * entities.
+     */
     public Optional<XmlNode.Element> xml(TextFile file, SqlText text) {
         try {
             XmlNode.Element element = XmlFile.read(text);
@@ -220,8 +227,8 @@ public final class InputLedger {
     }
 
     /**
-     * Returns the reason for each excluded file or part. A file that was excluded in one place, but analysed or
-     * recorded as unread in another, is not listed.
+     * Maps each file or part that was skipped on purpose to the reason. A file that one reader skipped is not listed if
+     * another reader analysed it or recorded it as unread.
      */
     public Map<String, String> exclusions() {
         Map<String, String> remaining = new TreeMap<>(excluded);

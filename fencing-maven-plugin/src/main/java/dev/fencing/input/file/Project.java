@@ -41,15 +41,16 @@ public record Project(
     }
 
     /**
-     * Whether this is a real Maven module, as opposed to {@link #none}. Every Maven module has a resource directory.
+     * Whether this describes a real Maven module, as opposed to the placeholder from {@link #none}. The test relies on
+     * every Maven module having a resource directory.
      */
     public boolean exists() {
         return !resources.isEmpty();
     }
 
     /**
-     * Replaces tokens such as {@code @name@} with the build's properties, if Maven filters the file that the text is
-     * from.
+     * Applies Maven's resource filtering to text from a file: replaces markers such as {@code @name@} with the build's
+     * properties. The text is returned unchanged if Maven does not filter that file.
      */
     public SqlText filter(Path file, SqlText text) {
         for (ResourceDirectory directory : resources) {

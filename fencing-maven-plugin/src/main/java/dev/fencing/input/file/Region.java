@@ -6,9 +6,9 @@ import dev.fencing.rule.check.UnreadPart;
 import dev.fencing.sql.SqlText;
 
 /**
- * A range of characters in a file.
+ * A range of characters in a file, at which a finding can be reported.
  *
- * @param comments the comments that may hold an allowance for this range, converted to SQL comments
+ * @param comments the comments that may hold a {@code fencing:allow} for this range, converted to SQL comments
  */
 public record Region(TextFile file, int start, int end, SqlText comments) {
 
@@ -18,8 +18,8 @@ public record Region(TextFile file, int start, int end, SqlText comments) {
     }
 
     /**
-     * Returns the region from {@code start} to the end of its line, with the comment lines directly above it and the
-     * file's {@code fencing:allow-file} comments.
+     * Returns the region from {@code start} to the end of its line. The region's comments are the comment lines
+     * directly above that line, and the file's {@code fencing:allow-file} comments.
      */
     public static Region line(TextFile file, int start, String commentMark) {
         int end = file.chars().indexOf('\n', start);
@@ -33,19 +33,23 @@ public record Region(TextFile file, int start, int end, SqlText comments) {
                         .build());
     }
 
-    /** Returns an {@link UnreadPart} which says that the text of this region could not be analysed. */
+    /** Returns an {@link UnreadPart} which reports that the text of this region could not be analysed. */
     public UnreadPart unread(UnreadPart.Kind kind, String reason, String remedy) {
         return unread(
                 kind, file.chars().subSequence(start, Math.min(end, file.chars().length())), reason, remedy);
     }
 
-    /** Returns an {@link UnreadPart} that is reported at this region, but whose unanalysed text is {@code content}. */
+    /**
+     * Returns an {@link UnreadPart} that is reported at this region. {@code content} is the text that was not analysed,
+     * for cases where that differs from the region's own text.
+     */
     public UnreadPart unread(UnreadPart.Kind kind, CharSequence content, String reason, String remedy) {
         return new UnreadPart(kind, file.path(), start, end, content, comments, reason, remedy);
     }
 
     /**
-     * Returns an {@link UnreadPart} which says that this region refers to something that was not found, such as a file.
+     * Returns an {@link UnreadPart} which reports that this region refers to something that was not found, such as an
+     * included file.
      */
     public UnreadPart missing(String what) {
         return unread(

@@ -32,8 +32,8 @@ public record ResourceDirectory(
     }
 
     /**
-     * Converts a class path name to a path relative to this directory. Returns empty if it is outside
-     * {@code targetPath}.
+     * Converts the name of a class path resource to a path relative to this directory. Returns empty if the resource is
+     * not under {@code targetPath}, the class path folder that this directory is copied to.
      */
     Optional<String> relative(String resource) {
         if (targetPath.isEmpty()) {

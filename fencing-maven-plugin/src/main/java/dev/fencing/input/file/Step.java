@@ -36,7 +36,8 @@ public record Step(
     }
 
     /**
-     * Returns the migrations in {@code history} that run on this dialect, omitting those limited to other databases.
+     * Returns the migrations in {@code history} that run on a database of this dialect. It omits those limited to other
+     * databases, for example by Liquibase's {@code dbms="oracle"}.
      */
     public static List<Step> on(String dialect, List<Step> history) {
         return history.stream().filter(step -> step.runsOn(dialect)).toList();

@@ -1,4 +1,4 @@
-/** Finds and loads files, and records whether each was analysed, excluded or left unread. */
+/** Finds and loads files, and records whether each was analysed, skipped on purpose, or could not be analysed. */
 @NullMarked
 package dev.fencing.input.file;
 

@@ -29,9 +29,10 @@ final class FlywayHistories {
     private FlywayHistories() {}
 
     /**
-     * A migration file and the undo migrations ({@code U2__name.sql}) that revert it.
+     * One step of a Flyway history: a migration file, and the undo migrations ({@code U2__name.sql}) that may run after
+     * it.
      *
-     * @param file empty for undo migrations whose version is lower than that of every migration
+     * @param file the migration; empty for a first step that holds only undo migrations older than every migration
      */
     record Run(Optional<TextFile> file, List<TextFile> undoing) {
         Run {
@@ -40,38 +41,42 @@ final class FlywayHistories {
     }
 
     /** Returns each sequence in which Flyway may run these files. */
-    static List<List<Run>> of(List<Named> named) {
+    static List<List<Run>> of(List<MigrationFile> named) {
         Set<List<Run>> histories = new LinkedHashSet<>();
-        for (List<Named> variant : variants(named)) {
+        for (List<MigrationFile> variant : variants(named)) {
             histories.addAll(sequences(variant));
         }
         return histories.stream().filter(h -> !h.isEmpty()).toList();
     }
 
     /** A file and its parsed name. */
-    record Named(TextFile file, FlywayName name) {
+    record MigrationFile(TextFile file, FlywayName name) {
 
-        private static final Comparator<Named> ORDER = Comparator.comparing(
-                        (Named n) -> n.name().version())
+        private static final Comparator<MigrationFile> ORDER = Comparator.comparing(
+                        (MigrationFile n) -> n.name().version())
                 .thenComparing(n -> n.name().description())
                 .thenComparing(n -> n.file().path());
 
-        Slot slot() {
-            return new Slot(name.kind(), name.version(), name.kind() == Kind.REPEATABLE ? name.description() : "");
+        MigrationId id() {
+            return new MigrationId(
+                    name.kind(), name.version(), name.kind() == Kind.REPEATABLE ? name.description() : "");
         }
     }
 
-    /** What Flyway identifies a migration by. Two files with the same slot cannot run on the same database. */
-    private record Slot(Kind kind, Version version, String description) {}
+    /**
+     * The identity of a Flyway migration: its kind and version or, for a repeatable migration, its description. Two
+     * files with the same identity cannot run on the same database.
+     */
+    private record MigrationId(Kind kind, Version version, String description) {}
 
-    private static List<List<Named>> variants(List<Named> files) {
+    private static List<List<MigrationFile>> variants(List<MigrationFile> files) {
         Set<String> roots = variantRoots(files);
         if (roots.isEmpty()) {
             return List.of(files);
         }
-        Map<String, List<Named>> variants = new TreeMap<>();
-        List<Named> common = new ArrayList<>();
-        for (Named file : files) {
+        Map<String, List<MigrationFile>> variants = new TreeMap<>();
+        List<MigrationFile> common = new ArrayList<>();
+        for (MigrationFile file : files) {
             roots.stream()
                     .filter(root -> isWithin(file.file().folder(), root))
                     .max(Comparator.comparingInt(String::length))
@@ -79,10 +84,10 @@ final class FlywayHistories {
                     .orElse(common)
                     .add(file);
         }
-        for (List<Named> variant : variants.values()) {
-            Set<Slot> taken = new HashSet<>();
-            variant.forEach(n -> taken.add(n.slot()));
-            common.stream().filter(n -> !taken.contains(n.slot())).forEach(variant::add);
+        for (List<MigrationFile> variant : variants.values()) {
+            Set<MigrationId> taken = new HashSet<>();
+            variant.forEach(n -> taken.add(n.id()));
+            common.stream().filter(n -> !taken.contains(n.id())).forEach(variant::add);
         }
         return List.copyOf(variants.values());
     }
@@ -91,10 +96,10 @@ final class FlywayHistories {
      * Returns the folders that hold alternative sets of migrations. If {@code db/mysql/a} and {@code db/h2/a} both
      * contain version 1, these are {@code db/mysql} and {@code db/h2}.
      */
-    private static Set<String> variantRoots(List<Named> files) {
-        Map<Slot, Set<String>> folders = new HashMap<>();
-        for (Named file : files) {
-            folders.computeIfAbsent(file.slot(), s -> new TreeSet<>())
+    private static Set<String> variantRoots(List<MigrationFile> files) {
+        Map<MigrationId, Set<String>> folders = new HashMap<>();
+        for (MigrationFile file : files) {
+            folders.computeIfAbsent(file.id(), s -> new TreeSet<>())
                     .add(file.file().folder());
         }
         Set<String> roots = new TreeSet<>();
@@ -127,14 +132,14 @@ final class FlywayHistories {
         return ancestor.isEmpty() || folder.equals(ancestor) || folder.startsWith(ancestor + "/");
     }
 
-    private static List<List<Run>> sequences(List<Named> files) {
-        List<Named> versioned = ofKind(files, Kind.VERSIONED);
-        List<Named> undoing = ofKind(files, Kind.UNDO);
-        List<Named> repeatable = ofKind(files, Kind.REPEATABLE);
+    private static List<List<Run>> sequences(List<MigrationFile> files) {
+        List<MigrationFile> versioned = ofKind(files, Kind.VERSIONED);
+        List<MigrationFile> undoing = ofKind(files, Kind.UNDO);
+        List<MigrationFile> repeatable = ofKind(files, Kind.REPEATABLE);
         List<List<Run>> sequences = new ArrayList<>();
         sequences.add(sequence(versioned, undoing, repeatable));
-        ofKind(files, Kind.BASELINE).stream().max(Named.ORDER).ifPresent(baseline -> {
-            List<Named> newer = new ArrayList<>(List.of(baseline));
+        ofKind(files, Kind.BASELINE).stream().max(MigrationFile.ORDER).ifPresent(baseline -> {
+            List<MigrationFile> newer = new ArrayList<>(List.of(baseline));
             versioned.stream()
                     .filter(n -> n.name().version().compareTo(baseline.name().version()) > 0)
                     .forEach(newer::add);
@@ -148,34 +153,35 @@ final class FlywayHistories {
 
     /**
      * Lists the migrations in execution order, with the repeatable ones last. Each undo migration is attached to the
-     * latest migration whose version is not higher than its own.
+     * migration of the same version or, if there is none, to the nearest earlier migration.
      */
-    private static List<Run> sequence(List<Named> ordered, List<Named> undoing, List<Named> repeatable) {
+    private static List<Run> sequence(
+            List<MigrationFile> ordered, List<MigrationFile> undoing, List<MigrationFile> repeatable) {
         List<Run> sequence = new ArrayList<>();
         int undone = 0;
         for (int i = 0; i <= ordered.size(); i++) {
-            List<TextFile> due = new ArrayList<>();
+            List<TextFile> attached = new ArrayList<>();
             while (undone < undoing.size() && (i == ordered.size() || isBefore(undoing.get(undone), ordered.get(i)))) {
-                due.add(undoing.get(undone++).file());
+                attached.add(undoing.get(undone++).file());
             }
             Optional<TextFile> before =
                     i == 0 ? Optional.empty() : Optional.of(ordered.get(i - 1).file());
-            if (before.isPresent() || !due.isEmpty()) {
-                sequence.add(new Run(before, due));
+            if (before.isPresent() || !attached.isEmpty()) {
+                sequence.add(new Run(before, attached));
             }
         }
         repeatable.forEach(n -> sequence.add(new Run(Optional.of(n.file()), List.of())));
         return sequence;
     }
 
-    private static boolean isBefore(Named one, Named other) {
+    private static boolean isBefore(MigrationFile one, MigrationFile other) {
         return one.name().version().compareTo(other.name().version()) < 0;
     }
 
-    private static List<Named> ofKind(List<Named> files, Kind kind) {
+    private static List<MigrationFile> ofKind(List<MigrationFile> files, Kind kind) {
         return files.stream()
                 .filter(n -> n.name().kind() == kind)
-                .sorted(Named.ORDER)
+                .sorted(MigrationFile.ORDER)
                 .toList();
     }
 }

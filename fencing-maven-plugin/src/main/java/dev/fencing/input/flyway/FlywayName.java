@@ -17,7 +17,10 @@ record FlywayName(Kind kind, Version version, String writtenVersion, String desc
     enum Kind {
         /** Runs once, in version order. */
         VERSIONED,
-        /** On an empty database, runs instead of all migrations up to its own version. */
+        /**
+         * A file such as {@code B5__init.sql}. On an empty database, it runs instead of all migrations up to its own
+         * version.
+         */
         BASELINE,
         /** Runs after the versioned migrations, and again whenever its content has changed. */
         REPEATABLE,

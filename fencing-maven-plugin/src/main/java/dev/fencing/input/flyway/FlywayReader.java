@@ -6,7 +6,7 @@ import dev.fencing.input.config.Settings;
 import dev.fencing.input.file.InputLedger;
 import dev.fencing.input.file.Region;
 import dev.fencing.input.file.Step;
-import dev.fencing.input.flyway.FlywayHistories.Named;
+import dev.fencing.input.flyway.FlywayHistories.MigrationFile;
 import dev.fencing.input.format.DialectChoice;
 import dev.fencing.input.format.PropertiesFile;
 import dev.fencing.input.format.TextFile;
@@ -62,7 +62,10 @@ public final class FlywayReader {
         return locations.values().stream().flatMap(Set::stream).distinct().toList();
     }
 
-    /** Whether Flyway runs a file of this name as SQL, as a migration or a callback. */
+    /**
+     * Whether Flyway runs a file of this name as SQL, either as a migration ({@code V1__init.sql}) or as a callback
+     * ({@code afterMigrate.sql}).
+     */
     public boolean isSql(String fileName) {
         return locations.keySet().stream()
                 .anyMatch(config -> config.stem(fileName)
@@ -98,7 +101,8 @@ public final class FlywayReader {
     }
 
     private List<List<Step>> histories(FlywayConfig config, Stream<TextFile> files) {
-        List<Named> named = files.flatMap(file -> name(config, file).map(name -> new Named(file, name)).stream())
+        List<MigrationFile> named = files.flatMap(
+                        file -> name(config, file).map(name -> new MigrationFile(file, name)).stream())
                 .toList();
         return FlywayHistories.of(named).stream()
                 .map(runs -> runs.stream().map(run -> step(config, run)).toList())
@@ -145,8 +149,8 @@ public final class FlywayReader {
     }
 
     /**
-     * Returns the SQL of a Flyway callback such as {@code afterMigrate.sql}, once for each distinct result of replacing
-     * its placeholders. Returns an empty list if the file is not a callback.
+     * Returns the SQL of a Flyway callback such as {@code afterMigrate.sql}, or an empty list if the file is not a
+     * callback. There are several results if Flyway configurations give the file's placeholders different values.
      */
     public List<SqlSource> callback(TextFile file) {
         Set<Chars> seen = new HashSet<>();

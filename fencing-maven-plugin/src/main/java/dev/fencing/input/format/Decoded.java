@@ -18,20 +18,20 @@ import java.util.OptionalInt;
 /**
  * The decoded text of a file. A large file's text is kept outside the heap, in a memory-mapped temporary file.
  *
- * @param malformed the position of the first undecodable byte; such bytes become U+FFFD
+ * @param malformed the position in the text of the first undecodable byte, if any; such bytes become U+FFFD
  */
 record Decoded(Chars text, OptionalInt malformed) {
 
-    private static final int LARGEST_ON_HEAP = 256 * 1024;
+    private static final int MAX_BYTES_ON_HEAP = 256 * 1024;
     private static final int BLOCK = 8 * 1024;
 
     private interface Sink {
         void write(CharBuffer block) throws IOException;
     }
 
-    /** Decodes a file from the channel's position on. */
+    /** Decodes a file into text, starting at the channel's current position. */
     static Decoded of(FileChannel file, Charset encoding) throws IOException {
-        if (file.size() <= LARGEST_ON_HEAP) {
+        if (file.size() <= MAX_BYTES_ON_HEAP) {
             CharArrayWriter text = new CharArrayWriter((int) file.size());
             OptionalInt malformed = decode(file, encoding, block -> text.write(block.array(), 0, block.limit()));
             return new Decoded(Chars.of(text.toString()), malformed);

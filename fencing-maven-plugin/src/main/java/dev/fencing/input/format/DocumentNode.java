@@ -49,7 +49,10 @@ public record DocumentNode(
         return of(root, XmlComments.ofFile(root.children()));
     }
 
-    /** Returns the attribute with this name, ignoring case, or else the text of the first child with this name. */
+    /**
+     * Returns a named value of this node, with its source position. It is taken from the attribute with this name
+     * (ignoring case), or else from the text of the first child element with this name.
+     */
     public Optional<SqlText> sql(String wanted) {
         return attributes.entrySet().stream()
                 .filter(entry -> entry.getKey().equalsIgnoreCase(wanted))

@@ -9,14 +9,14 @@ import java.util.regex.Pattern;
  */
 final class FilterTokens {
 
-    private static final String STAND_IN = "\uE001";
+    private static final String AT_SIGN_SUBSTITUTE = "\uE001";
     private static final Pattern OPENING = Pattern.compile("@(?=[\\w.-]{1,200}+@)");
-    private static final Pattern HIDDEN = Pattern.compile(STAND_IN);
+    private static final Pattern HIDDEN = Pattern.compile(AT_SIGN_SUBSTITUTE);
 
     private FilterTokens() {}
 
     static SqlText hide(SqlText file) {
-        return file.replace(OPENING, STAND_IN);
+        return file.replace(OPENING, AT_SIGN_SUBSTITUTE);
     }
 
     static SqlText restore(SqlText value) {

@@ -6,8 +6,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Converts {@code #} and {@code //} comment lines to SQL comments, so that an allowance before a value or command works
- * as it does before a statement.
+ * Converts {@code #} and {@code //} comment lines to SQL comments, so that a {@code fencing:allow} comment works in
+ * YAML, shell scripts and similar files as it does in SQL.
  */
 public final class LineComments {
 
@@ -60,12 +60,12 @@ public final class LineComments {
             }
             line = next;
         }
-        int own = start(text, at);
-        int first = own;
+        int targetLine = start(text, at);
+        int first = targetLine;
         while (first > 0 && isComment(text, start(text, first - 1), mark)) {
             first = start(text, first - 1);
         }
-        for (int each = first; each < own; each = next(text, each)) {
+        for (int each = first; each < targetLine; each = next(text, each)) {
             if (!text.substring(each, next(text, each)).contains(WHOLE_FILE)) {
                 add(comments, text, each, mark);
             }
@@ -76,11 +76,11 @@ public final class LineComments {
     private static void add(SqlText.Builder comments, Chars text, int line, String mark) {
         int start = text.indexOf(mark, line);
         int end = next(text, line);
-        String said = text.substring(start + mark.length(), end)
+        String body = text.substring(start + mark.length(), end)
                 .stripTrailing()
                 .replaceFirst("-->$", "")
                 .replace("*/", "* ");
-        comments.appendAt("/* ", start).append(said, start + mark.length()).appendAt(" */\n", end - 1);
+        comments.appendAt("/* ", start).append(body, start + mark.length()).appendAt(" */\n", end - 1);
     }
 
     private static boolean isComment(Chars text, int line, String mark) {

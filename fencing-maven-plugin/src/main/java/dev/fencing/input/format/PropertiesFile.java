@@ -27,8 +27,8 @@ public final class PropertiesFile {
 
     private void line() {
         skipBlanks();
-        if (is("#!")) {
-            while (at < text.length() && !is("\r\n")) {
+        if (isAtAnyOf("#!")) {
+            while (at < text.length() && !isAtAnyOf("\r\n")) {
                 at++;
             }
         } else {
@@ -44,12 +44,12 @@ public final class PropertiesFile {
 
     private String key() {
         int start = at;
-        while (at < text.length() && !is("=: \t\f\r\n")) {
-            at += is("\\") ? 2 : 1;
+        while (at < text.length() && !isAtAnyOf("=: \t\f\r\n")) {
+            at += isAtAnyOf("\\") ? 2 : 1;
         }
         String key = text.substring(start, Math.min(at, text.length())).replace("\\", "");
         skipBlanks();
-        if (is("=:")) {
+        if (isAtAnyOf("=:")) {
             at++;
             skipBlanks();
         }
@@ -59,8 +59,8 @@ public final class PropertiesFile {
     private SqlText value() {
         SqlText.Builder value = SqlText.builder();
         int from = at;
-        while (at < text.length() && !is("\r\n")) {
-            if (is("\\")) {
+        while (at < text.length() && !isAtAnyOf("\r\n")) {
+            if (isAtAnyOf("\\")) {
                 value.append(text.substring(from, at), from);
                 at++;
                 escaped(value);
@@ -78,7 +78,7 @@ public final class PropertiesFile {
         if (at >= text.length()) {
             return;
         }
-        if (is("\r\n")) {
+        if (isAtAnyOf("\r\n")) {
             at += text.startsWith("\r\n", at) ? 2 : 1;
             skipBlanks();
             return;
@@ -105,12 +105,12 @@ public final class PropertiesFile {
     }
 
     private void skipBlanks() {
-        while (is(" \t\f")) {
+        while (isAtAnyOf(" \t\f")) {
             at++;
         }
     }
 
-    private boolean is(String any) {
-        return at < text.length() && any.indexOf(text.charAt(at)) >= 0;
+    private boolean isAtAnyOf(String characters) {
+        return at < text.length() && characters.indexOf(text.charAt(at)) >= 0;
     }
 }

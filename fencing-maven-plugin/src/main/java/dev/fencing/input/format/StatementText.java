@@ -6,8 +6,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Decides whether a string is an SQL write. A keyword alone is not enough, because labels and messages such as "Update
- * your profile" use the same verbs.
+ * Decides whether a string is an SQL statement that writes to a table. A keyword alone is not enough, because labels
+ * and messages such as "Update your profile" use the same verbs.
  */
 public final class StatementText {
 
@@ -31,17 +31,17 @@ public final class StatementText {
     }
 
     /**
-     * Whether a text is SQL that writes, either from its start or from the first line that starts with a keyword such
-     * as {@code UPDATE}. Earlier lines may be commands for a client such as psql.
+     * Whether a text is an SQL script that writes to a table. Leading lines are skipped if necessary, up to the first
+     * that starts with a keyword such as {@code UPDATE}, because they may be commands for a client such as psql.
      */
     public static boolean isScript(SqlText text, DialectChoice dialects, String path) {
         Matcher line = LINE.matcher(text.text());
-        return isOne(text, dialects, path)
-                || (line.find() && isOne(text.slice(line.start(), text.length()), dialects, path));
+        return isWrite(text, dialects, path)
+                || (line.find() && isWrite(text.slice(line.start(), text.length()), dialects, path));
     }
 
-    /** Whether a text reads as SQL that writes, as opposed to prose that contains a word such as "update". */
-    public static boolean isOne(SqlText text, DialectChoice dialects, String path) {
+    /** Whether a text is SQL that writes to a table, as opposed to prose that contains a word such as "update". */
+    public static boolean isWrite(SqlText text, DialectChoice dialects, String path) {
         return mayWrite(text.text())
                 && mayWrite(PLACEHOLDER.matcher(text.text()).replaceAll("?"))
                 && Sentences.containsWrite(text, dialects.of(path, text));

@@ -54,13 +54,13 @@ public final class TemplateGroup {
             }
         }
         return templates.stream()
-                .map(each -> each.replace(PLACEHOLDER, place -> Optional.of(filledIn(place, words)))
+                .map(each -> each.replace(PLACEHOLDER, expression -> Optional.of(replacement(expression, words)))
                         .replace(ESCAPE, ""))
                 .toList();
     }
 
-    private static String filledIn(MatchResult place, Map<String, String> words) {
-        String name = place.group(2) == null ? "else" : place.group(2).strip();
+    private static String replacement(MatchResult expression, Map<String, String> words) {
+        String name = expression.group(2) == null ? "else" : expression.group(2).strip();
         return switch (name) {
             case "else", "endif" -> " ";
             default -> words.getOrDefault(name, "${" + name.replaceAll("\\W", "_") + "}");

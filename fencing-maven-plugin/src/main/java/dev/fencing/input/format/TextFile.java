@@ -30,7 +30,7 @@ public record TextFile(Path file, String path, Chars chars, OptionalInt malforme
     private static final Pattern XML_ENCODING =
             Pattern.compile("<\\?xml[^>]*\\sencoding\\s*=\\s*[\"']([A-Za-z][A-Za-z0-9._-]*)");
 
-    private static final long LARGEST = 256L * 1_048_576;
+    private static final long MAX_BYTES = 256L * 1_048_576;
 
     /** Returns the text as a string. This copies a large file to the heap: prefer {@link #chars()} for SQL. */
     public String text() {
@@ -78,8 +78,8 @@ public record TextFile(Path file, String path, Chars chars, OptionalInt malforme
      * @throws IOException if the file cannot be read
      */
     public static TextFile read(Path file, String path, Charset encoding) throws IOException {
-        if (Files.size(file) > LARGEST) {
-            throw new IOException("it is larger than " + LARGEST / 1_048_576 + " MB, the limit for one file");
+        if (Files.size(file) > MAX_BYTES) {
+            throw new IOException("it is larger than " + MAX_BYTES / 1_048_576 + " MB, the limit for one file");
         }
         try (FileChannel channel = FileChannel.open(file)) {
             ByteBuffer head = ByteBuffer.allocate(200);
@@ -94,12 +94,19 @@ public record TextFile(Path file, String path, Chars chars, OptionalInt malforme
             if (startsWith(bytes, 0xFE, 0xFF)) {
                 return decode(file, path, channel.position(2), StandardCharsets.UTF_16BE);
             }
-            return decode(file, path, channel.position(0), declared(path, bytes).orElse(encoding));
+            return decode(
+                    file,
+                    path,
+                    channel.position(0),
+                    declaredEncoding(path, bytes).orElse(encoding));
         }
     }
 
-    /** Returns the encoding that an XML file declares in {@code <?xml … encoding="…"?>}, if Java supports it. */
-    private static Optional<Charset> declared(String path, byte[] bytes) {
+    /**
+     * Returns the encoding that an XML file declares in {@code <?xml … encoding="…"?>}, or empty if it declares none or
+     * Java does not support it.
+     */
+    private static Optional<Charset> declaredEncoding(String path, byte[] bytes) {
         if (!extension(path).equals("xml")) {
             return Optional.empty();
         }

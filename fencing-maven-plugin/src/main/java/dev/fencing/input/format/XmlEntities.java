@@ -52,7 +52,10 @@ public final class XmlEntities {
         return file.contains("<!ENTITY") ? new XmlEntities(external).expand(file, 0) : SqlText.of(file);
     }
 
-    /** Returns the XML entity references that were not expanded, at most one for each position in the file. */
+    /**
+     * Returns the XML entity references, such as {@code &audit;}, that remain in a text after {@link #expand}. At most
+     * one is returned for each position in the original file.
+     */
     public static Collection<SqlText> unresolved(SqlText expanded) {
         Map<Integer, SqlText> references = new TreeMap<>();
         MARKUP.matcher(expanded.text())

@@ -24,7 +24,7 @@ import org.codehaus.stax2.XMLStreamReader2;
  */
 public final class XmlFile {
 
-    private static final int DEEPEST = 200;
+    private static final int MAX_DEPTH = 200;
 
     private static final Set<Integer> MARKUP = Set.of(
             XMLStreamConstants.START_ELEMENT,
@@ -50,7 +50,8 @@ public final class XmlFile {
     }
 
     /**
-     * Returns an element with its positions converted from offsets in the entity-expanded text to offsets in the file.
+     * Returns a copy of an element whose positions refer to the original file. The XML parser's positions refer to the
+     * text after entities were expanded, which has a different length.
      */
     private static XmlNode.Element within(XmlNode.Element element, SqlText expanded) {
         List<XmlNode> children = new ArrayList<>();
@@ -81,7 +82,7 @@ public final class XmlFile {
         factory.setProperty(XMLInputFactory2.P_REPORT_CDATA, true);
         factory.setProperty(XMLInputFactory2.P_LAZY_PARSING, false);
         factory.setProperty(WstxInputProperties.P_NORMALIZE_LFS, false);
-        factory.setProperty(WstxInputProperties.P_MAX_ELEMENT_DEPTH, DEEPEST);
+        factory.setProperty(WstxInputProperties.P_MAX_ELEMENT_DEPTH, MAX_DEPTH);
         return factory;
     }
 
@@ -113,8 +114,8 @@ public final class XmlFile {
     }
 
     /**
-     * Adds the text and CDATA sections between two tags or comments to the tree. They are copied directly from the
-     * file, because the parser splits its text events wherever its buffer happens to end.
+     * Adds the text and CDATA sections between two XML tags or comments to the tree. They are copied directly from the
+     * file, because the XML parser reports text in pieces that end wherever its buffer ends.
      */
     private static void characters(XmlTree tree, String text, int from, int to) {
         int at = from;

@@ -27,32 +27,34 @@ public final class YamlFile {
     static final int MAX_DEPTH = 200;
 
     private static final int MAX_ALIASED_NODES = 1_000_000;
-    private static final SqlText NOTHING = SqlText.of("");
+    private static final SqlText EMPTY = SqlText.of("");
     private static final Pattern JSON = Pattern.compile("\\s*+[\\[{]");
 
     private final String text;
     private final SqlText parsed;
-    private final YamlPlaces places;
+    private final YamlPositions positions;
     private final Iterator<Event> events;
     private final boolean hasComments;
     private final Map<Anchor, Value> anchors = new HashMap<>();
     private long aliasedNodes;
 
     /**
-     * A parsed YAML value that is not yet attached to a key. {@code size} and {@code height} are the node count and
-     * depth of its tree with aliases expanded, and are used to enforce the limits.
+     * A parsed YAML value that is not yet attached to a key.
+     *
+     * @param size the number of nodes in it with aliases expanded, to enforce {@link #MAX_ALIASED_NODES}
+     * @param height its nesting depth with aliases expanded, to enforce {@link #MAX_DEPTH}
      */
     private record Value(DocumentNode node, boolean isScalar, long size, int height) {}
 
     private YamlFile(String text, SqlText parsed) {
         this.text = text;
         this.parsed = parsed;
-        this.places = new YamlPlaces(parsed.text());
+        this.positions = new YamlPositions(parsed.text());
         this.events = events(parsed.text()).iterator();
         this.hasComments = text.contains("#") && !JSON.matcher(text).lookingAt();
     }
 
-    /** Returns the documents of a file, each as a node without a name. */
+    /** Parses a YAML file and returns the root node of each document in it (documents are separated by {@code ---}). */
     public static List<DocumentNode> read(String text) throws SyntaxException {
         YamlFile file = new YamlFile(text, FilterTokens.hide(SqlText.of(text)));
         List<DocumentNode> documents = new ArrayList<>();
@@ -63,17 +65,17 @@ public final class YamlFile {
                 }
             }
         } catch (YamlEngineException e) {
-            throw syntaxError(e, file.places, file.parsed);
+            throw syntaxError(e, file.positions, file.parsed);
         }
         return documents;
     }
 
-    static SyntaxException syntaxError(YamlEngineException e, YamlPlaces places, SqlText parsed) {
+    static SyntaxException syntaxError(YamlEngineException e, YamlPositions positions, SqlText parsed) {
         if (e instanceof MarkedYamlEngineException marked) {
             return new SyntaxException(
                     String.valueOf(marked.getProblem()).replaceAll("\\s+", " "),
                     parsed.sourceOffset(
-                            marked.getProblemMark().map(places::offset).orElse(0)));
+                            marked.getProblemMark().map(positions::offset).orElse(0)));
         }
         return new SyntaxException(String.valueOf(e.getMessage()).replaceAll("\\s+", " "), 0);
     }
@@ -82,7 +84,7 @@ public final class YamlFile {
         return new SyntaxException("it is nested more than " + MAX_DEPTH + " levels deep", offset);
     }
 
-    /** Returns the parser's events; iterating throws at a syntax error. */
+    /** Returns the YAML parser's events for a text. Parsing is lazy, so a syntax error is thrown during iteration. */
     static Iterable<Event> events(String text) {
         // The buffer holds the whole text, because with a smaller one the parser takes quadratic time on a long line.
         LoadSettings settings = LoadSettings.builder()
@@ -101,10 +103,9 @@ public final class YamlFile {
         Value value;
         if (event instanceof ScalarEvent scalar) {
             SqlText content = FilterTokens.restore(
-                    places.text(scalar, scalar.getStartMark().orElseThrow()).within(parsed));
-            int end = parsed.sourceOffset(places.offset(scalar.getEndMark().orElseThrow()));
-            value = new Value(
-                    new DocumentNode("", Map.of(), List.of(), content, NOTHING, start(event), end), true, 1, 0);
+                    positions.text(scalar, scalar.getStartMark().orElseThrow()).within(parsed));
+            int end = parsed.sourceOffset(positions.offset(scalar.getEndMark().orElseThrow()));
+            value = new Value(new DocumentNode("", Map.of(), List.of(), content, EMPTY, start(event), end), true, 1, 0);
         } else if (depth >= MAX_DEPTH) {
             throw tooDeep(start(event));
         } else {
@@ -171,15 +172,15 @@ public final class YamlFile {
                     }
                 }));
         return new Value(
-                new DocumentNode("", attributes, children, NOTHING, comments.build(), start(opening), end),
+                new DocumentNode("", attributes, children, EMPTY, comments.build(), start(opening), end),
                 false,
                 size,
                 height + 1);
     }
 
     /**
-     * Returns the entries of a YAML mapping as nodes. For a list item such as {@code - changeSet: …}, they become
-     * direct children of the list, which gives the same tree as the XML form.
+     * Returns the entries of a YAML mapping as nodes. The caller adds the entries of a list item such as {@code -
+     * changeSet: …} directly to the list's node, so that a YAML changelog gives the same tree as its XML form.
      */
     private static List<DocumentNode> entries(DocumentNode item) {
         List<DocumentNode> entries = new ArrayList<>(item.children());
@@ -195,10 +196,10 @@ public final class YamlFile {
     }
 
     private SqlText comments(int at) {
-        return hasComments ? LineComments.before(text, at, "#") : NOTHING;
+        return hasComments ? LineComments.before(text, at, "#") : EMPTY;
     }
 
     private int start(Event event) {
-        return parsed.sourceOffset(event.getStartMark().map(places::offset).orElse(0));
+        return parsed.sourceOffset(event.getStartMark().map(positions::offset).orElse(0));
     }
 }

@@ -19,55 +19,58 @@ public final class YamlValues {
     /** A Helm or Ansible template expression, which is expanded before the file is valid YAML. */
     private static final Pattern TEMPLATE = Pattern.compile("\\{\\{[^}]{0,1000}+}}|\\{%[^}]{0,1000}+%}");
 
-    private static final Pattern DECIDES = Pattern.compile("\\{[{%]-?\\s*+(?:if|else|end|range|with|for|define|/\\*)");
+    private static final Pattern CONTROL_TAG =
+            Pattern.compile("\\{[{%]-?\\s*+(?:if|else|end|range|with|for|define|/\\*)");
 
     /**
-     * Stands in for a template expression while the YAML is parsed, and then becomes {@code ${value}}. That placeholder
-     * cannot be used from the start, because braces are YAML syntax.
+     * The word that replaces a Helm or Ansible expression while the YAML is parsed. Afterwards it becomes the SQL
+     * placeholder {@code ${value}}, which cannot be used from the start because braces are YAML syntax.
      */
-    private static final String FILLED_IN = "__filled_in__";
+    private static final String TEMPLATE_SUBSTITUTE = "__filled_in__";
 
-    private static final Pattern PLACEHOLDER = Pattern.compile(FILLED_IN);
+    private static final Pattern PLACEHOLDER = Pattern.compile(TEMPLATE_SUBSTITUTE);
 
     /** The indicator of a block scalar, such as {@code |} or {@code >-}, at the end of a line. */
     private static final Pattern BLOCK = Pattern.compile("[|>][+-]?[0-9]?[+-]?\\s*+$");
 
-    private static final int LONGEST_MARK = 8;
+    private static final int MAX_INDICATOR_LENGTH = 8;
 
     private YamlValues() {}
 
     /**
-     * Returns the string values that contain a keyword such as {@code UPDATE}. Parsing stops at the first syntax error,
-     * which is passed to {@code broken}.
+     * Returns the string values of a YAML file that contain an SQL keyword such as {@code UPDATE}. Parsing stops at the
+     * first syntax error, which is passed to {@code onError}.
      */
-    public static List<SqlText> of(String text, Consumer<SyntaxException> broken) {
+    public static List<SqlText> of(String text, Consumer<SyntaxException> onError) {
         SqlText plain = FilterTokens.hide(plain(text));
-        int read = 0;
-        YamlPlaces places = new YamlPlaces(plain.text());
+        int parsedUpTo = 0;
+        YamlPositions positions = new YamlPositions(plain.text());
         List<SqlText> values = new ArrayList<>();
         int depth = 0;
         try {
             for (Event event : YamlFile.events(plain.text())) {
                 depth += event instanceof CollectionStartEvent ? 1 : event instanceof CollectionEndEvent ? -1 : 0;
                 if (depth > YamlFile.MAX_DEPTH) {
-                    broken.accept(YamlFile.tooDeep(read));
+                    onError.accept(YamlFile.tooDeep(parsedUpTo));
                     return values;
                 }
-                read = plain.sourceOffset(event.getEndMark().map(places::offset).orElse(0));
+                parsedUpTo = plain.sourceOffset(
+                        event.getEndMark().map(positions::offset).orElse(0));
                 if (event instanceof ScalarEvent scalar && StatementText.mayWrite(scalar.getValue())) {
                     scalar.getStartMark()
                             .ifPresent(mark -> values.add(FilterTokens.restore(
-                                            places.text(scalar, mark).within(plain))
+                                            positions.text(scalar, mark).within(plain))
                                     .replace(PLACEHOLDER, "${value}")));
                 }
             }
         } catch (YamlEngineException e) {
-            // The parser looks ahead, so values just before the error may not have been returned. Report the text as
-            // unread from the end of the last parser event.
-            SyntaxException error = YamlFile.syntaxError(e, places, plain);
+            // The YAML parser looks ahead, so it may not have returned the values just before the
+            // error. The unanalysed text therefore starts after the last event that it did return,
+            // not at the error.
+            SyntaxException error = YamlFile.syntaxError(e, positions, plain);
             long line = 1
                     + text.chars().limit(error.offset()).filter(c -> c == '\n').count();
-            broken.accept(new SyntaxException(error.getMessage() + " (line " + line + ")", read));
+            onError.accept(new SyntaxException(error.getMessage() + " (line " + line + ")", parsedUpTo));
         }
         return values;
     }
@@ -79,7 +82,7 @@ public final class YamlValues {
     public static SqlText plain(String text) {
         SqlText file = SqlText.of(text);
         return text.contains("{{") || text.contains("{%")
-                ? file.replace(TEMPLATE, match -> Optional.of(isAlone(text, match) ? "" : FILLED_IN))
+                ? file.replace(TEMPLATE, match -> Optional.of(isOutsideValue(text, match) ? "" : TEMPLATE_SUBSTITUTE))
                 : file;
     }
 
@@ -87,7 +90,7 @@ public final class YamlValues {
      * Whether a template expression is alone on its line or is a control tag such as {@code {{ if … }}}. Such an
      * expression is not part of a YAML value.
      */
-    private static boolean isAlone(String text, MatchResult template) {
+    private static boolean isOutsideValue(String text, MatchResult template) {
         int from = template.start();
         while (from > 0 && isBlank(text.charAt(from - 1))) {
             from--;
@@ -98,7 +101,7 @@ public final class YamlValues {
         }
         boolean alone =
                 (from == 0 || text.charAt(from - 1) == '\n') && (to == text.length() || text.charAt(to) == '\n');
-        return alone || DECIDES.matcher(template.group()).lookingAt();
+        return alone || CONTROL_TAG.matcher(template.group()).lookingAt();
     }
 
     private static boolean isBlank(char c) {
@@ -114,7 +117,7 @@ public final class YamlValues {
         int line = text.lastIndexOf('\n', at - 1);
         boolean block = line > 0
                 && BLOCK.matcher(text)
-                        .region(Math.max(0, line - LONGEST_MARK), line)
+                        .region(Math.max(0, line - MAX_INDICATOR_LENGTH), line)
                         .find();
         return LineComments.before(text, block ? line : at, "#");
     }

@@ -9,12 +9,12 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * A Liquibase changeSet, with what it inherits from its changelog.
+ * A Liquibase changeSet, with the context that it inherits from its changelog.
  *
  * @param fileComments the changelog's {@code fencing:allow-file} comments
- * @param ignored whether it, or an include that leads to it, has {@code ignore="true"}
- * @param ordered false if its position is unknown, because an {@code includeAll} above it has a custom
- *     {@code resourceComparator}
+ * @param ignored whether the changeSet, or an include that leads to it, has {@code ignore="true"}
+ * @param ordered false if its place in the execution order is unknown, because it is included by an {@code includeAll}
+ *     that sorts files with a custom {@code resourceComparator}
  */
 record ChangeSet(
         TextFile file,
@@ -56,8 +56,8 @@ record ChangeSet(
     }
 
     /**
-     * Returns the region of one change, with the comments that may hold an allowance for it: those of the file, of this
-     * changeSet and of the change itself.
+     * Returns the file range of one change in this changeSet, such as an {@code <update>}. It carries the comments in
+     * which a {@code fencing:allow} for the change may appear: those of the file, of the changeSet and of the change.
      */
     Region region(DocumentNode change) {
         return new Region(

@@ -23,17 +23,20 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Converts the changeSets reached from one root changelog into the SQL that they run. */
+/**
+ * Converts the changeSets of one top-level Liquibase changelog, and of the changelogs that it includes, into the SQL
+ * that they run.
+ */
 final class ChangeSetReader {
 
-    private static final SqlText NOTHING = SqlText.of("");
+    private static final SqlText EMPTY = SqlText.of("");
 
     private final Environment environment;
     private final IncludedFiles resolver;
     private final InputLedger ledger;
     private final DialectChoice dialects;
     private final List<TextFile> javaSources;
-    private final LiquibaseSql described = new LiquibaseSql();
+    private final LiquibaseSql translator = new LiquibaseSql();
     private final Map<String, List<ChangeSet>> byId = new HashMap<>();
     private final Set<String> files = new HashSet<>();
     private final List<UnreadPart> unread = new ArrayList<>();
@@ -80,7 +83,10 @@ final class ChangeSetReader {
         return steps;
     }
 
-    /** Returns the SQL and CSV files that the changes refer to. */
+    /**
+     * Returns the paths of the SQL and CSV files that changes such as {@code <sqlFile>} and {@code <loadData>} refer
+     * to.
+     */
     Set<String> files() {
         return files;
     }
@@ -98,7 +104,7 @@ final class ChangeSetReader {
         for (String name : List.of("sql", "rollback")) {
             Optional.ofNullable(parent.attributes().get(name))
                     .ifPresent(text -> changes.add(
-                            DocumentNode.scalar(name, text, name.equals("sql") ? parent.comments() : NOTHING)));
+                            DocumentNode.scalar(name, text, name.equals("sql") ? parent.comments() : EMPTY)));
         }
         parent.children()
                 .forEach(child -> changes.addAll(child.name().equals("changes") ? changes(child) : List.of(child)));
@@ -113,11 +119,11 @@ final class ChangeSetReader {
                 change.descendants()
                         .filter(node ->
                                 node.name().equals("sqlCheck") || node.name().equals("customPrecondition"))
-                        .forEach(check -> preconditions.addAll(sources(set, check, NOTHING)));
+                        .forEach(check -> preconditions.addAll(sources(set, check, EMPTY)));
             } else {
-                // An allowance before a changeSet covers its first change.
+                // A fencing:allow comment before a changeSet applies only to its first change.
                 sources.addAll(
-                        sources(set, change, sources.isEmpty() ? set.node().comments() : NOTHING));
+                        sources(set, change, sources.isEmpty() ? set.node().comments() : EMPTY));
             }
         }
         return Stream.concat(preconditions.stream(), sources.stream()).toList();
@@ -130,10 +136,10 @@ final class ChangeSetReader {
                 referenced(set, block).forEach(other -> sources.addAll(forward(other)));
                 continue;
             }
-            sources.addAll(sources(set, DocumentNode.scalar("sql", block.text(), NOTHING), block.comments()));
+            sources.addAll(sources(set, DocumentNode.scalar("sql", block.text(), EMPTY), block.comments()));
             changes(block)
                     .forEach(change ->
-                            sources.addAll(sources(set, change, sources.isEmpty() ? block.comments() : NOTHING)));
+                            sources.addAll(sources(set, change, sources.isEmpty() ? block.comments() : EMPTY)));
         }
         return sources;
     }
@@ -185,7 +191,7 @@ final class ChangeSetReader {
     private List<SqlSource> sources(ChangeSet set, DocumentNode change, SqlText above) {
         SqlText comments =
                 SqlText.builder().append(above).append(change.comments()).build();
-        if (SqlChanges.isOne(change)) {
+        if (SqlChanges.containsSql(change)) {
             if (change.value("path").isEmpty()) {
                 return text(set, change, set.file(), SqlChanges.body(change), set.fileComments(), comments);
             }
@@ -195,21 +201,22 @@ final class ChangeSetReader {
                             change,
                             file,
                             ledger.project().filter(file.file(), SqlText.of(file.chars())),
-                            NOTHING,
-                            NOTHING))
+                            EMPTY,
+                            EMPTY))
                     .orElse(List.of());
         }
-        Optional<List<SqlText>> statements = LoadData.isOne(change)
+        Optional<List<SqlText>> statements = LoadData.isLoadData(change)
                 ? Optional.of(List.of(LoadData.sql(change, load(set, change, "file"), unread::add)))
-                : described.of(change);
+                : translator.of(change);
         if (statements.isEmpty()) {
             if (javaSource(change).isEmpty()) {
                 unread.add(UnknownChanges.describe(set, change));
             }
             return List.of();
         }
-        // An addColumn with a value becomes ALTER TABLE and UPDATE. An allowance on the change is meant for the UPDATE,
-        // so the comments are attached to that statement.
+        // Liquibase's <addColumn> with a value becomes two statements, ALTER TABLE and UPDATE. A
+        // fencing:allow comment on the change is meant for the UPDATE, so the comments are attached
+        // to that statement.
         Predicate<SqlText> updates = text -> text.text().startsWith("UPDATE ");
         boolean anyUpdates = statements.get().stream().anyMatch(updates);
         List<SqlSource> sources = new ArrayList<>();
@@ -219,7 +226,7 @@ final class ChangeSetReader {
                     set.file().path(),
                     join(
                             set.fileComments(),
-                            commented ? comments : NOTHING,
+                            commented ? comments : EMPTY,
                             set.properties().expand(text)),
                     dialect(set, change, set.file(), text)));
         }

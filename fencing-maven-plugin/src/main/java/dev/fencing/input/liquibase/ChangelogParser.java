@@ -32,7 +32,10 @@ final class ChangelogParser {
         this.ledger = ledger;
     }
 
-    /** Returns the root node, or empty after recording why the file cannot be read. */
+    /**
+     * Returns the root node of a changelog. If the file cannot be parsed, records the reason in the ledger and returns
+     * empty.
+     */
     Optional<DocumentNode> parse(TextFile file) {
         return parsed.computeIfAbsent(file.path(), path -> {
             ledger.analysed(file);

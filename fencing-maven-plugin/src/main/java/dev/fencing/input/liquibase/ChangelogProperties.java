@@ -30,7 +30,10 @@ final class ChangelogProperties {
     private final Map<String, String> global;
     private final Map<String, String> local;
 
-    /** Properties defined for another database, context or label. They are used only if no other definition applies. */
+    /**
+     * The properties whose {@code dbms}, context or label does not match the current {@link Environment}. Such a value
+     * is used only if the property has no other definition.
+     */
     private final Map<String, String> fallback;
 
     ChangelogProperties(Settings settings) {
@@ -45,15 +48,18 @@ final class ChangelogProperties {
         this.fallback = fallback;
     }
 
-    /** Returns the properties for an included file. Its local definitions do not affect the including file. */
+    /**
+     * Returns a copy of these properties for an included changelog, so that its {@code global="false"} properties do
+     * not affect the including changelog.
+     */
     ChangelogProperties nested() {
         return new ChangelogProperties(settings, global, new HashMap<>(local), fallback);
     }
 
     /**
-     * Defines a property, and returns the properties to use for the rest of the file.
+     * Defines a property, and returns the properties to use for the rest of the changelog.
      *
-     * @param applies whether the definition is for the database, context or label that is currently assumed
+     * @param applies whether the definition's {@code dbms}, context or label matches the current {@link Environment}
      */
     ChangelogProperties define(String name, String value, boolean isGlobal, boolean applies) {
         String key = name.toLowerCase(Locale.ROOT);

@@ -27,7 +27,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Follows the includes of one root changelog and collects its changeSets. */
+/**
+ * Collects the changeSets of one top-level Liquibase changelog, following its {@code include} and {@code includeAll}
+ * entries.
+ */
 final class ChangelogWalk {
 
     private static final int MAX_DEPTH = 200;
@@ -42,15 +45,18 @@ final class ChangelogWalk {
     private final Map<String, Boolean> visited = new HashMap<>();
 
     /**
-     * The parts that could not be analysed. They are not yet recorded in the ledger, because another changelog may turn
-     * out to include this one and to define the properties that it lacks.
+     * The parts of the changelogs that could not be analysed. They are not reported yet: another changelog may turn out
+     * to include this one and define its missing properties, and this result is then discarded.
      */
     private final List<UnreadPart> unread = new ArrayList<>();
 
     private final List<RootChangelog.Include> rootIncludes = new ArrayList<>();
     private boolean rootEndsWithInclude;
 
-    /** A changelog, and what it inherits from the includes that lead to it. */
+    /**
+     * A changelog file with the state that it inherits from the includes that lead to it, such as {@code ignore="true"}
+     * and the nesting depth.
+     */
     private record Scope(TextFile file, SqlText comments, boolean ignored, boolean ordered, int depth) {
 
         Region region(DocumentNode node) {

@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Splits SQL at a change's {@code endDelimiter}, outside strings and comments. */
+/**
+ * Splits the SQL of a Liquibase change at its {@code endDelimiter}, such as {@code GO} or {@code /}. Delimiters in
+ * strings and comments are ignored.
+ */
 final class Delimiters {
 
     /**

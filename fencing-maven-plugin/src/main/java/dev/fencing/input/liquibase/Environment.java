@@ -7,9 +7,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The database, context or label that is assumed for one reading of a changelog. Properties and {@code modifySql} can
- * depend on these conditions, which the build does not know, so a changelog is read once for each condition that occurs
- * in it.
+ * One assumption about where a Liquibase changelog is deployed: a database type, a context or a label. Properties and
+ * {@code modifySql} can depend on these, as in {@code <property dbms="mysql" …>}. The real deployment is unknown at
+ * build time, so the changelog is read once for each such value that it mentions.
  */
 final class Environment {
 
@@ -26,8 +26,8 @@ final class Environment {
     }
 
     /**
-     * Whether a node has no {@code dbms}, context or label condition, or lists the assumed one. Also records the node's
-     * conditions for {@link #conditions()}.
+     * Whether a changelog element applies in this environment: it has no {@code dbms}, context or label attribute, or
+     * lists the assumed value in one. Also records the listed values for {@link #conditions()}.
      */
     boolean applies(DocumentNode node) {
         List<String> own = Stream.of("dbms", "context", "contextFilter", "labels")

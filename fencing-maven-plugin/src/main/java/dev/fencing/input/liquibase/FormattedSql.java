@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  */
 public final class FormattedSql {
 
-    private static final SqlText NOTHING = SqlText.of("");
+    private static final SqlText EMPTY = SqlText.of("");
     private static final Pattern HEADER = Pattern.compile("(?i)\\s*+--[ \\t]*+liquibase[ \\t]*+formatted");
     private static final Pattern LINE = Pattern.compile("[^\\r\\n]*+(?:\\r\\n|[\\r\\n])|[^\\r\\n]++");
     private static final Pattern DIRECTIVE = Pattern.compile("(?i)\\s*+--\\s*+([a-z-]++)[ \\t]++([^\\r\\n]*+)\\s*+");
@@ -36,11 +36,11 @@ public final class FormattedSql {
     private final SqlText whole;
     private final List<DocumentNode> entries = new ArrayList<>();
     private final SqlText.Builder fileComments = SqlText.builder();
-    private OpenChangeSet current = new OpenChangeSet(Map.of(), NOTHING, 0);
+    private OpenChangeSet current = new OpenChangeSet(Map.of(), EMPTY, 0);
 
     /**
-     * The {@code fencing:allow} lines just read. They are held back, because they belong to a directive such as
-     * {@code --changeset} if one follows directly, and otherwise to the SQL.
+     * The {@code fencing:allow} comment lines that were just read and are not yet attached to anything. They belong to
+     * the next line, which may be SQL or a directive such as {@code --changeset}.
      */
     private SqlText.Builder pending = SqlText.builder();
 
@@ -61,9 +61,9 @@ public final class FormattedSql {
             reader.entries.add(new DocumentNode(
                     "changeSet",
                     Map.of("id", SqlText.of("raw"), "author", SqlText.of("includeAll")),
-                    List.of(DocumentNode.scalar("sql", reader.whole, NOTHING)),
-                    NOTHING,
-                    NOTHING,
+                    List.of(DocumentNode.scalar("sql", reader.whole, EMPTY)),
+                    EMPTY,
+                    EMPTY,
                     0,
                     reader.whole.length()));
         }
@@ -71,7 +71,7 @@ public final class FormattedSql {
                 "databaseChangeLog",
                 Map.of(),
                 reader.entries,
-                NOTHING,
+                EMPTY,
                 reader.fileComments.build(),
                 0,
                 reader.whole.length());
@@ -96,7 +96,7 @@ public final class FormattedSql {
                         inRollback ? line : line.slice(0, line.text().lastIndexOf("*/")));
             } else if (ROLLBACK_BLOCK.matcher(line.chars()).matches()) {
                 inRollback = true;
-                current.undo(NOTHING);
+                current.undo(EMPTY);
             } else if (ALLOWANCE.matcher(line.chars()).lookingAt()) {
                 pending.append(line);
             } else if (current.isPreamble()
@@ -145,15 +145,15 @@ public final class FormattedSql {
                     "preConditions",
                     attributes,
                     List.of(),
-                    NOTHING,
-                    NOTHING,
+                    EMPTY,
+                    EMPTY,
                     line.sourceOffset(0),
                     line.sourceOffset(line.length())));
         } else if (name.equals("precondition-sql-check")) {
             DocumentNode check =
-                    DocumentNode.scalar("sqlCheck", rest.slice(rest.text().indexOf(' ') + 1, rest.length()), NOTHING);
+                    DocumentNode.scalar("sqlCheck", rest.slice(rest.text().indexOf(' ') + 1, rest.length()), EMPTY);
             current.children.add(new DocumentNode(
-                    "preConditions", Map.of(), List.of(check), NOTHING, NOTHING, check.start(), check.end()));
+                    "preConditions", Map.of(), List.of(check), EMPTY, EMPTY, check.start(), check.end()));
         } else if ((name.equals("include") && attributes.containsKey("file"))
                 || (name.equals("property") && !attributes.isEmpty())) {
             current.following.add(node(name, attributes, List.of(), line));
@@ -170,7 +170,7 @@ public final class FormattedSql {
                 name,
                 attributes,
                 children,
-                NOTHING,
+                EMPTY,
                 takePending(),
                 line.sourceOffset(0),
                 line.sourceOffset(line.length()));
@@ -190,12 +190,12 @@ public final class FormattedSql {
                     "rollback",
                     Map.of(),
                     List.of(current.sql(current.rollback, "rollbackEndDelimiter", end)),
-                    NOTHING,
-                    NOTHING,
+                    EMPTY,
+                    EMPTY,
                     current.start,
                     end));
             entries.add(new DocumentNode(
-                    "changeSet", current.attributes, children, NOTHING, current.comments, current.start, end));
+                    "changeSet", current.attributes, children, EMPTY, current.comments, current.start, end));
         }
         entries.addAll(current.following);
     }
@@ -214,7 +214,10 @@ public final class FormattedSql {
         return line.slice(match.start(group) + quote, match.end(group) - quote);
     }
 
-    /** The changeSet being read, or the text before the first one. */
+    /**
+     * Collects the lines of the changeSet that is being parsed. An instance without attributes holds the text before
+     * the first changeSet.
+     */
     private static final class OpenChangeSet {
 
         private final Map<String, SqlText> attributes;
@@ -245,10 +248,10 @@ public final class FormattedSql {
         DocumentNode sql(SqlText.Builder text, String delimiter, int end) {
             return new DocumentNode(
                     "sql",
-                    Map.of("endDelimiter", attributes.getOrDefault(delimiter, NOTHING)),
+                    Map.of("endDelimiter", attributes.getOrDefault(delimiter, EMPTY)),
                     List.of(),
                     text.build(),
-                    NOTHING,
+                    EMPTY,
                     start,
                     end);
         }

@@ -23,8 +23,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Reads Liquibase changelogs into sequences of migrations. A sequence starts at each changelog that the configuration
- * names, and at each changelog that no other includes.
+ * Reads Liquibase changelogs into sequences of migrations. A sequence starts at each top-level changelog: one that the
+ * configuration names, or that no other changelog includes.
  */
 public final class LiquibaseHistories {
 

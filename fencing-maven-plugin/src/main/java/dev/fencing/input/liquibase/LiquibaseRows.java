@@ -99,14 +99,18 @@ final class LiquibaseRows {
                 PARAMETER, use -> Optional.ofNullable((use.group().equals(":name") ? names : values).poll()));
     }
 
-    /** Returns the value that a column is set to, as SQL. */
+    /**
+     * Returns, as SQL, the value that a Liquibase {@code <column>} element assigns: {@code value="a"} gives
+     * {@code 'a'}.
+     */
     static Optional<String> assigned(DocumentNode column) {
         return literal(column, "value");
     }
 
     /**
-     * Returns a column's value as SQL, from whichever attribute holds it. For the prefix {@code value}, these are
-     * {@code value}, {@code valueNumeric}, {@code valueComputed} and so on.
+     * Returns the value of a Liquibase {@code <column>} element as SQL. Liquibase has one attribute for each type of
+     * value; for the prefix {@code value}, they are {@code value}, {@code valueNumeric}, {@code valueComputed} and so
+     * on.
      */
     static Optional<String> literal(DocumentNode column, String prefix) {
         return column.value(prefix)

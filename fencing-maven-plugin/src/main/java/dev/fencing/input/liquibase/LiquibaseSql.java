@@ -21,10 +21,10 @@ import java.util.TreeSet;
 final class LiquibaseSql {
 
     /**
-     * The change types that give no SQL, because they neither write rows nor alter a part of the schema that is
-     * tracked.
+     * The Liquibase change types that are not translated to SQL, because they neither write rows nor alter a part of
+     * the schema that the checks track.
      */
-    private static final Set<String> HARMLESS = Set.of(
+    private static final Set<String> WITHOUT_SQL = Set.of(
             "createIndex",
             "dropIndex",
             "addPrimaryKey",
@@ -60,7 +60,7 @@ final class LiquibaseSql {
             "property",
             "dropSynonym");
 
-    /** The names of the foreign keys added so far, by table. */
+    /** Maps each table to the names of the foreign keys that earlier changes added to it. */
     private final Map<String, Set<String>> foreignKeys = new HashMap<>();
 
     /**
@@ -115,7 +115,7 @@ final class LiquibaseSql {
                         change,
                         "CREATE OR REPLACE SYNONYM " + name(change, "synonymSchemaName", "synonymName") + " FOR "
                                 + name(change, "objectSchemaName", "objectName")));
-            default -> HARMLESS.contains(change.name()) ? Optional.of(List.of()) : LiquibaseRows.of(change);
+            default -> WITHOUT_SQL.contains(change.name()) ? Optional.of(List.of()) : LiquibaseRows.of(change);
         };
     }
 

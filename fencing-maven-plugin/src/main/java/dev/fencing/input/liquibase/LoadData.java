@@ -21,8 +21,8 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
- * Represents Liquibase's {@code loadData} as a single {@code INSERT}, and {@code loadUpdateData} as a single
- * {@code REPLACE}, with the columns of the CSV file.
+ * Translates Liquibase's {@code loadData} to a single {@code INSERT}, and {@code loadUpdateData} to a single
+ * {@code REPLACE}, with the columns of the CSV file. One row of placeholder values represents all rows of the file.
  */
 final class LoadData {
 
@@ -30,7 +30,7 @@ final class LoadData {
 
     private LoadData() {}
 
-    static boolean isOne(DocumentNode change) {
+    static boolean isLoadData(DocumentNode change) {
         return change.name().equals("loadData") || change.name().equals("loadUpdateData");
     }
 
@@ -68,8 +68,9 @@ final class LoadData {
     }
 
     /**
-     * Maps each column of the CSV file to one SQL value that stands for all rows: {@code 0} if every value is 0 or
-     * empty, and otherwise {@link #ANY_VALUE}. The difference matters because a migration may insert only epoch 0.
+     * Maps each column of the CSV file to one SQL value that represents all its rows: {@code 0} if every value is 0 or
+     * empty, and otherwise {@link #ANY_VALUE}. Zero is distinguished because a migration may insert rows into a fenced
+     * table only with epoch 0.
      */
     private static Map<String, String> columns(DocumentNode change, Reader text) throws IOException {
         CsvSchema schema = CsvSchema.emptySchema()

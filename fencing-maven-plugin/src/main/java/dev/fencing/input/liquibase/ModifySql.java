@@ -7,7 +7,10 @@ import dev.fencing.sql.script.Statement;
 import dev.fencing.sql.script.Statements;
 import java.util.regex.Pattern;
 
-/** Applies {@code modifySql} to the statements of a changeSet. */
+/**
+ * Applies Liquibase's {@code modifySql}, which edits the SQL of a changeSet before it runs, for example by appending
+ * text.
+ */
 final class ModifySql {
 
     private ModifySql() {}

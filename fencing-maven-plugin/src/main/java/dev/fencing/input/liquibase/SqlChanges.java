@@ -13,7 +13,10 @@ import java.util.regex.Pattern;
  */
 final class SqlChanges {
 
-    /** The change types that contain SQL text. The empty name stands for a plain string in a YAML list of changes. */
+    /**
+     * The Liquibase change types that contain SQL text. The empty name matches a plain string in a YAML list of
+     * changes.
+     */
     private static final Set<String> NAMES = Set.of(
             "",
             "sql",
@@ -31,7 +34,7 @@ final class SqlChanges {
 
     private SqlChanges() {}
 
-    static boolean isOne(DocumentNode change) {
+    static boolean containsSql(DocumentNode change) {
         return NAMES.contains(change.name());
     }
 
@@ -61,8 +64,8 @@ final class SqlChanges {
     }
 
     /**
-     * Returns the full statement for a change's SQL. Only {@code createView} needs more than its body, which may be
-     * just the {@code SELECT}.
+     * Returns the complete SQL statement of a Liquibase change. That is its body, except for a {@code createView} whose
+     * body is only a {@code SELECT}: {@code CREATE OR REPLACE VIEW … AS} is then prepended.
      */
     static SqlText statement(DocumentNode change, SqlText body) {
         if (!change.name().equals("createView")

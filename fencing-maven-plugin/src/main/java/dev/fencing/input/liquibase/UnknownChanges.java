@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Reports Liquibase changes whose SQL is not known as unread: change types from extensions, {@code executeCommand}, and
- * a {@code customChange} whose Java source was not found.
+ * Reports the Liquibase changes that cannot be analysed because their SQL is unknown: change types from extensions,
+ * {@code executeCommand}, and a {@code customChange} whose Java source was not found.
  */
 final class UnknownChanges {
     private static final Pattern TABLE = Pattern.compile("[\\p{L}\\p{N}_.]++");
@@ -40,8 +40,8 @@ final class UnknownChanges {
         if (tables.isEmpty() || !tables.stream().allMatch(TABLE.asMatchPredicate()) || hasCode(change)) {
             return part;
         }
-        // A table name that comes from a property or a YAML alias does not appear in the change's text. Append it, so
-        // that the change is known to affect that table.
+        // The change's text is later searched for the names of protected tables. A name that comes
+        // from a property or a YAML alias is not in that text, so it is appended.
         String written = part.content().toString();
         String others = tables.stream()
                 .filter(table -> !written.contains(table))
@@ -54,7 +54,10 @@ final class UnknownChanges {
         return change.value("class").or(() -> change.value("className"));
     }
 
-    /** Returns the values of {@code tableName}, {@code baseTableName} and the like, if the change itself has one. */
+    /**
+     * Returns the table names in attributes such as {@code tableName} and {@code baseTableName}, on a Liquibase change
+     * and its nested elements. Returns an empty list if the change element itself has no such attribute.
+     */
     private static List<String> tables(ChangeSet set, DocumentNode change) {
         return change.attributes().keySet().stream().noneMatch(UnknownChanges::isTable)
                 ? List.of()

@@ -14,8 +14,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Finds the cascading relations of a mapped class. JPA declares them with an element in {@code <cascade>} or with
- * {@code orphan-removal}, and Hibernate with an attribute.
+ * Finds the relations along which an ORM cascades the updates or deletes of a mapped class. JPA's {@code orm.xml}
+ * declares them with {@code <cascade>} or {@code orphan-removal}, and Hibernate's {@code *.hbm.xml} with a
+ * {@code cascade} attribute.
  */
 final class CascadeMappings {
 
@@ -36,7 +37,7 @@ final class CascadeMappings {
             "save-update");
 
     private final String path;
-    private final String usual;
+    private final String defaultCascade;
     private final UnaryOperator<String> qualified;
 
     /**
@@ -46,7 +47,7 @@ final class CascadeMappings {
      */
     CascadeMappings(String path, Element root, UnaryOperator<String> qualified) {
         this.path = path;
-        this.usual = root.attribute("default-cascade").orElse("");
+        this.defaultCascade = root.attribute("default-cascade").orElse("");
         this.qualified = qualified;
     }
 
@@ -63,15 +64,15 @@ final class CascadeMappings {
             if (!(children.get(i) instanceof Element child) || MappedClasses.CLASSES.contains(child.name())) {
                 continue;
             }
-            boolean relates = RELATIONS.contains(child.name()) || COLLECTIONS.contains(child.name());
-            if (relates && cascades(child)) {
+            boolean isRelation = RELATIONS.contains(child.name()) || COLLECTIONS.contains(child.name());
+            if (isRelation && cascades(child)) {
                 found.add(new MappedRelation(
                         child.attribute("name").orElse(""),
                         target(child).map(qualified),
                         path,
                         child.start(),
                         XmlComments.before(children, i)));
-            } else if (!relates) {
+            } else if (!isRelation) {
                 collect(child, found);
             }
         }
@@ -83,7 +84,7 @@ final class CascadeMappings {
                 .flatMap(each -> each.elements().stream())
                 .map(Element::name);
         Stream<String> words = Arrays.stream(
-                        relation.attribute("cascade").orElse(usual).split(",", -1))
+                        relation.attribute("cascade").orElse(defaultCascade).split(",", -1))
                 .map(each -> each.strip().toLowerCase(Locale.ROOT));
         return relation.attribute("orphan-removal").filter("true"::equals).isPresent()
                 || Stream.concat(elements, words).anyMatch(WRITING_CASCADES::contains);

@@ -40,7 +40,7 @@ public final class MappedClasses {
         Optional<String> schema =
                 root.attribute("schema").or(() -> child(root, "schema").map(MappedClasses::text));
         MappedClasses reader = new MappedClasses(file, root, packageName, schema);
-        reader.below(root);
+        reader.addClassesIn(root);
         return reader.found;
     }
 
@@ -55,12 +55,12 @@ public final class MappedClasses {
     }
 
     /** Adds the classes mapped below an element. The recursion is bounded by the XML parser's depth limit. */
-    private void below(Element element) {
+    private void addClassesIn(Element element) {
         for (Element each : element.elements()) {
             if (CLASSES.contains(each.name())) {
                 add(each);
             }
-            below(each);
+            addClassesIn(each);
         }
     }
 
@@ -97,8 +97,8 @@ public final class MappedClasses {
     }
 
     private String qualified(String type) {
-        boolean whole = type.contains(".") && !Character.isUpperCase(type.charAt(0));
-        return whole || packageName.isEmpty() ? type : packageName + "." + type;
+        boolean isQualified = type.contains(".") && !Character.isUpperCase(type.charAt(0));
+        return isQualified || packageName.isEmpty() ? type : packageName + "." + type;
     }
 
     private List<TableName> tables(Element element) {

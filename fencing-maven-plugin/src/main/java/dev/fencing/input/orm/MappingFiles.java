@@ -26,7 +26,8 @@ public final class MappingFiles {
     private static final String NATIVE = "named-native-query";
     private static final String QUERY = "query";
     private static final Pattern WRITE = Pattern.compile("\\s*+(?:update|delete|insert)\\s", Pattern.CASE_INSENSITIVE);
-    private static final Set<String> OF_PROVIDER = Set.of("sql-insert", "sql-update", "sql-delete", "sql-delete-all");
+    private static final Set<String> CUSTOM_SQL_ELEMENTS =
+            Set.of("sql-insert", "sql-update", "sql-delete", "sql-delete-all");
 
     private final TextFile file;
     private final DialectChoice dialects;
@@ -37,14 +38,14 @@ public final class MappingFiles {
         this.dialects = dialects;
     }
 
-    /** Returns the SQL statements in file order. */
+    /** Returns the native SQL statements of a JPA or Hibernate mapping file, in file order. */
     public static List<MapperStatement> statements(TextFile file, Element root, DialectChoice dialects) {
         MappingFiles reader = new MappingFiles(file, dialects);
-        reader.below(root);
+        reader.addStatementsIn(root);
         return reader.statements;
     }
 
-    /** Returns the JPQL and HQL writes in file order. */
+    /** Returns the JPQL and HQL queries of a mapping file that update, delete or insert, in file order. */
     public static List<SqlSource> entityWrites(TextFile file, Element root, DialectChoice dialects) {
         return root.elements().stream()
                 .filter(child -> !child.name().equals(NATIVE))
@@ -59,7 +60,7 @@ public final class MappingFiles {
     }
 
     /** Adds the SQL statements below an element. The recursion is bounded by the XML parser's depth limit. */
-    private void below(Element element) {
+    private void addStatementsIn(Element element) {
         List<XmlNode> children = element.children();
         SqlText ofFile = XmlComments.ofFile(children);
         for (int i = 0; i < children.size(); i++) {
@@ -68,7 +69,7 @@ public final class MappingFiles {
                         .append(ofFile)
                         .append(XmlComments.before(children, i))
                         .build();
-                query(child).ifPresentOrElse(sql -> add(sql, comments), () -> below(child));
+                query(child).ifPresentOrElse(sql -> add(sql, comments), () -> addStatementsIn(child));
             }
         }
     }
@@ -78,7 +79,7 @@ public final class MappingFiles {
             case NATIVE -> first(element, QUERY);
             case "database-object" -> first(element, "create");
             case "sql-query" -> Optional.of(element);
-            default -> OF_PROVIDER.contains(element.name()) ? Optional.of(element) : Optional.empty();
+            default -> CUSTOM_SQL_ELEMENTS.contains(element.name()) ? Optional.of(element) : Optional.empty();
         };
     }
 
@@ -89,8 +90,8 @@ public final class MappingFiles {
     }
 
     /**
-     * Adds the statement in an element's text. Child elements such as {@code <return alias="s"/>} are skipped, because
-     * they only describe the query's result.
+     * Adds the SQL statement in the text of an element such as {@code <sql-query>}. Child elements such as
+     * {@code <return alias="s"/>} are skipped, because they only describe the query's result.
      */
     private void add(Element sql, SqlText comments) {
         SqlText.Builder text = SqlText.builder().append(comments);
@@ -108,7 +109,7 @@ public final class MappingFiles {
                 "",
                 List.of(source),
                 Notation.SQL,
-                OF_PROVIDER.contains(sql.name()),
+                CUSTOM_SQL_ELEMENTS.contains(sql.name()),
                 Optional.empty(),
                 Optional.empty()));
     }

@@ -15,8 +15,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Finds SQL in the strings of languages that are not parsed, such as Kotlin and Python. Interpolated variables become
- * placeholders, and concatenated strings become one.
+ * Finds SQL in the string literals of languages for which there is no parser here, such as Kotlin and Python.
+ * Interpolated variables become placeholders, and concatenated literals are joined into one string.
  */
 public final class CodeStrings {
 
@@ -26,16 +26,16 @@ public final class CodeStrings {
     private static final Pattern VARIABLE = Pattern.compile("\\$([A-Za-z_]\\w*+)(?!\\$)");
 
     /** Matches {@code %s} and {@code %(sku)s}, the parameter markers of Python's database drivers. */
-    private static final Pattern FORMATTED = Pattern.compile("%(?:\\((\\w++)\\))?s\\b");
+    private static final Pattern PYTHON_PARAMETER = Pattern.compile("%(?:\\((\\w++)\\))?s\\b");
 
     private static final Pattern MARGIN = Pattern.compile("(?m)^\\s*+\\|");
-    private static final Pattern WITHOUT_MARGIN = Pattern.compile("\\s*+\\.(?:strip|trim)Margin\\b");
+    private static final Pattern TRIM_MARGIN_CALL = Pattern.compile("\\s*+\\.(?:strip|trim)Margin\\b");
 
     /**
-     * Matches a {@code +} after a string literal, and then either the prefix of the next literal (the {@code f} of
-     * {@code f"…"}) or the name of an appended variable, which is group 1.
+     * Matches a {@code +} that continues a string concatenation, and what follows it: either the prefix of the next
+     * literal (the {@code f} of Python's {@code f"…"}) or a variable name, which is captured as group 1.
      */
-    private static final Pattern JOINED =
+    private static final Pattern CONCATENATION =
             Pattern.compile("\\s*+\\+\\s*+(?:[A-Za-z]{1,4}+(?=[\"'])|([A-Za-z_][\\w.]*+)(?!\\s*+[(\\[{]))?");
 
     private static final Pattern ADJACENT = Pattern.compile("[\\s\\\\]*+(?:[A-Za-z]{1,2}+(?=[\"']))?");
@@ -56,10 +56,12 @@ public final class CodeStrings {
      *     for Kotlin's, with {@code //} comments
      */
     public static List<SqlSource> statements(TextFile file, boolean isScript, DialectChoice dialects) {
-        return matching(file, isScript, dialects, text -> StatementText.isOne(text, dialects, file.path()));
+        return matching(file, isScript, dialects, text -> StatementText.isWrite(text, dialects, file.path()));
     }
 
-    /** Returns the string literals in a file that {@code wanted} accepts, each with the comments above it. */
+    /**
+     * Returns the string literals in a file that pass the test {@code wanted}, each with the comment lines above it.
+     */
     public static List<SqlSource> matching(
             TextFile file, boolean isScript, DialectChoice dialects, Predicate<SqlText> wanted) {
         CodeStrings strings = new CodeStrings(file.text(), isScript);
@@ -82,7 +84,8 @@ public final class CodeStrings {
     }
 
     /**
-     * Advances past one string literal, comment or other character, and returns the text if it was a string literal.
+     * Advances past one string literal, comment or other character. Returns the text of a string literal, joined with
+     * anything concatenated to it, and empty in the other cases.
      */
     private Optional<SqlText> next() {
         if (code.startsWith(comment(), at)) {
@@ -112,15 +115,15 @@ public final class CodeStrings {
         if (quote != '"' && quote != '\'') {
             return Optional.empty();
         }
-        String three = String.valueOf(quote).repeat(3);
-        if (code.startsWith(three, at)) {
-            int from = at + three.length();
-            at = after(three, from);
-            int to = Math.max(from, at - three.length());
+        String tripleQuote = String.valueOf(quote).repeat(3);
+        if (code.startsWith(tripleQuote, at)) {
+            int from = at + tripleQuote.length();
+            at = after(tripleQuote, from);
+            int to = Math.max(from, at - tripleQuote.length());
             SqlText text =
                     SqlText.builder().append(code.substring(from, to), from).build();
             return Optional.of(
-                    WITHOUT_MARGIN.matcher(code).region(at, code.length()).lookingAt()
+                    TRIM_MARGIN_CALL.matcher(code).region(at, code.length()).lookingAt()
                             ? text.replace(MARGIN, " ")
                             : text);
         }
@@ -141,7 +144,7 @@ public final class CodeStrings {
         boolean continues = true;
         while (continues) {
             int from = at;
-            Matcher plus = JOINED.matcher(code).region(at, code.length());
+            Matcher plus = CONCATENATION.matcher(code).region(at, code.length());
             Matcher adjacent = ADJACENT.matcher(code).region(at, code.length());
             boolean added = plus.lookingAt();
             if (added) {
@@ -162,7 +165,8 @@ public final class CodeStrings {
         }
         SqlText text = all.build().replace(VARIABLE, match -> Optional.of("${" + match.group(1) + "}"));
         return isScript
-                ? text.replace(FORMATTED, match -> Optional.of(match.group(1) == null ? "?" : ":" + match.group(1)))
+                ? text.replace(
+                        PYTHON_PARAMETER, match -> Optional.of(match.group(1) == null ? "?" : ":" + match.group(1)))
                 : text;
     }
 }

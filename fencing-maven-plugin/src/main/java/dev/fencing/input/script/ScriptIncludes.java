@@ -59,13 +59,13 @@ public final class ScriptIncludes {
                 continue;
             }
             String path = command.group("path").replaceAll("^['\"]|['\"]$", "");
-            boolean sure = command.group("sure") != null;
+            boolean isCertain = command.group("sure") != null;
             // A line that starts with @, START or SOURCE may be ordinary SQL, such as a variable or START TRANSACTION.
             // It counts as an include only if its argument looks like a path.
-            if (sure || path.indexOf('.') > 0 || path.contains("/")) {
+            if (isCertain || path.indexOf('.') > 0 || path.contains("/")) {
                 Optional<Path> target = find(file, path).or(() -> find(file, path + ".sql"));
                 target.ifPresent(found::add);
-                if (target.isEmpty() && (sure || SqlFiles.isOne(path))) {
+                if (target.isEmpty() && (isCertain || SqlFiles.isOne(path))) {
                     ledger.unread(Region.line(file, sql.sourceOffset(command.start()), "--")
                             .missing("The script " + path));
                 }

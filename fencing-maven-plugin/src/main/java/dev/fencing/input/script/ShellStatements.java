@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 public final class ShellStatements {
 
-    private static final int DEEPEST = 4;
+    private static final int MAX_DEPTH = 4;
 
     /** Matches the start of a line that is a shell command and cannot be SQL. */
     private static final Pattern COMMAND = Pattern.compile(
@@ -36,10 +36,13 @@ public final class ShellStatements {
         this.dialects = dialects;
     }
 
-    /** Returns the statements in a shell script, each with the comments before its command. */
+    /**
+     * Returns the SQL statements in a shell script. Each is preceded by the comments above its shell command, which may
+     * hold a {@code fencing:allow}.
+     */
     public static List<SqlSource> ofScript(TextFile file, InputLedger ledger, DialectChoice dialects) {
         ShellStatements reader = new ShellStatements(file, ledger, dialects);
-        return reader.sources(reader.in(SqlText.of(file.text()), SqlText.of(""), 0));
+        return reader.sources(reader.statementsInCommands(SqlText.of(file.text()), SqlText.of(""), 0));
     }
 
     /** Returns the statements in a deployment YAML file, whose values may be SQL or shell commands. */
@@ -55,18 +58,19 @@ public final class ShellStatements {
                 .toList();
     }
 
-    private Stream<SqlText> statements(SqlText text, SqlText said, int level) {
+    private Stream<SqlText> statements(SqlText text, SqlText comments, int level) {
         boolean commands = COMMAND.matcher(text.text()).find();
         return !commands && StatementText.isScript(text, dialects, file.path())
-                ? Stream.of(SqlText.builder().append(said).append(text).build())
-                : in(text, said, level + 1);
+                ? Stream.of(SqlText.builder().append(comments).append(text).build())
+                : statementsInCommands(text, comments, level + 1);
     }
 
-    private Stream<SqlText> in(SqlText script, SqlText above, int level) {
+    private Stream<SqlText> statementsInCommands(SqlText script, SqlText above, int level) {
         if (!StatementText.mayWrite(script.text())) {
             return Stream.empty();
         }
-        ShellWords.Parsed parsed = level > DEEPEST ? new ShellWords.Parsed(List.of(), 0) : ShellWords.of(script.text());
+        ShellWords.Parsed parsed =
+                level > MAX_DEPTH ? new ShellWords.Parsed(List.of(), 0) : ShellWords.of(script.text());
         if (parsed.end() < script.length()) {
             ledger.unread(new Region(
                             file,
@@ -79,17 +83,17 @@ public final class ShellStatements {
                     .unread(
                             UnreadPart.Kind.UNKNOWN,
                             script.text().substring(parsed.end()),
-                            "This command has more than " + DEEPEST + " levels of quoting or " + ShellWords.DEEPEST
+                            "This command has more than " + MAX_DEPTH + " levels of quoting or " + ShellWords.MAX_DEPTH
                                     + " of subshells, or a here document without an end.",
                             "Move the SQL to a .sql file."));
         }
         return parsed.words().stream().flatMap(word -> {
-            SqlText said = SqlText.builder()
+            SqlText comments = SqlText.builder()
                     .append(above)
                     .append(LineComments.before(script.text(), word.command(), "#")
                             .within(script))
                     .build();
-            return statements(word.text().within(script), said, level);
+            return statements(word.text().within(script), comments, level);
         });
     }
 }

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  */
 final class ShellWords {
 
-    static final int DEEPEST = 20;
+    static final int MAX_DEPTH = 20;
     private static final String ENDS_WORD = " \t\r\n;|&<>()=`";
 
     private static final Pattern HERE_DOCUMENT =
@@ -26,7 +26,7 @@ final class ShellWords {
     private final List<Matcher> documents = new ArrayList<>();
     private int at;
     private int command;
-    private boolean endless;
+    private boolean hasUnclosedDocument;
     private int unreadFrom = Integer.MAX_VALUE;
 
     private ShellWords(String text, int from, int to) {
@@ -36,15 +36,16 @@ final class ShellWords {
     }
 
     /**
-     * A quoted argument or a here document.
+     * A quoted argument or a here document of a shell command.
      *
-     * @param command the offset of the line on which its command starts
+     * @param command the offset of the line on which that command starts
      */
     record Word(SqlText text, int command) {}
 
     /**
-     * The quoted words and here documents of a script, in the order in which they end.
+     * The result of parsing a shell script.
      *
+     * @param words its quoted arguments and here documents, in the order in which they end
      * @param end the position up to which the script could be parsed
      */
     record Parsed(List<Word> words, int end) {}
@@ -68,7 +69,7 @@ final class ShellWords {
      * it.
      */
     private void commands(char close, int depth) {
-        if (depth >= DEEPEST) {
+        if (depth >= MAX_DEPTH) {
             unreadFrom = Math.min(unreadFrom, at);
         }
         SqlText.Builder word = SqlText.builder();
@@ -108,7 +109,7 @@ final class ShellWords {
         if (c == '<' && !text.startsWith("<<<", at) && document.lookingAt()) {
             documents.add(document);
             at = document.end();
-        } else if (c == '(' && depth < DEEPEST) {
+        } else if (c == '(' && depth < MAX_DEPTH) {
             at++;
             commands(')', depth + 1);
             at++;
@@ -137,8 +138,8 @@ final class ShellWords {
     }
 
     /**
-     * Appends the next escape, variable, command substitution or run of plain text from a double-quoted string or a
-     * here document.
+     * Parses one piece of a double-quoted shell string or a here document, and appends it to {@code word}. A piece is
+     * an escape, a variable, a {@code $(…)} command or a run of plain text.
      */
     private void expanded(SqlText.Builder word, int depth) {
         char c = text.charAt(at);
@@ -149,7 +150,7 @@ final class ShellWords {
             at += 2;
         } else if (c == '$') {
             variable(word, depth);
-        } else if (c == '`' && depth < DEEPEST) {
+        } else if (c == '`' && depth < MAX_DEPTH) {
             word.appendAt("${command}", at++);
             commands('`', depth + 1);
             at++;
@@ -164,15 +165,15 @@ final class ShellWords {
 
     private void variable(SqlText.Builder word, int depth) {
         Matcher name = VARIABLE.matcher(text).region(at, to);
-        if (text.startsWith("$(", at) && depth < DEEPEST) {
+        if (text.startsWith("$(", at) && depth < MAX_DEPTH) {
             word.appendAt("${command}", at);
             at += 2;
             commands(')', depth + 1);
             at++;
         } else if (name.lookingAt()) {
-            String called = name.group(1) == null ? name.group(2) : name.group(1);
-            boolean named = Character.isUnicodeIdentifierStart(called.charAt(0)) || called.charAt(0) == '_';
-            word.appendAt(named ? "${" + called + "}" : "${argument}", at);
+            String variableName = name.group(1) == null ? name.group(2) : name.group(1);
+            boolean named = Character.isUnicodeIdentifierStart(variableName.charAt(0)) || variableName.charAt(0) == '_';
+            word.appendAt(named ? "${" + variableName + "}" : "${argument}", at);
             at = name.end();
         } else {
             word.append("$", at++);
@@ -183,13 +184,14 @@ final class ShellWords {
     private void document(Matcher begin) {
         int from = at;
         int end = at;
-        while (!endless && end < to && !ends(end, begin.group("end"))) {
+        while (!hasUnclosedDocument && end < to && !isClosingLine(end, begin.group("end"))) {
             end = Math.min(to, endOfLine(end) + 1);
         }
-        endless |= end >= to;
-        if (endless) {
-            // No closing delimiter was found. Report the rest as unread only if the next line may be an SQL write;
-            // otherwise the << was an arithmetic shift, or the here document holds no SQL.
+        hasUnclosedDocument |= end >= to;
+        if (hasUnclosedDocument) {
+            // The here document has no closing delimiter. If its first line may be an SQL write,
+            // report the rest of the script as not analysed. Otherwise the << was an arithmetic
+            // shift, or the document holds no SQL.
             if (from < unreadFrom && StatementText.mayWrite(text.substring(from, endOfLine(from)))) {
                 unreadFrom = from;
             }
@@ -216,9 +218,10 @@ final class ShellWords {
     }
 
     /**
-     * Whether the line at this offset is {@code word}, which ends a here document. A closing parenthesis may follow it.
+     * Whether the line at this offset consists of the delimiter that ends a here document, such as {@code EOF}.
+     * {@code EOF)}, which also closes a subshell, counts too.
      */
-    private boolean ends(int line, String word) {
+    private boolean isClosingLine(int line, String word) {
         String rest = text.substring(line, endOfLine(line)).strip();
         return rest.equals(word) || rest.equals(word + ")");
     }

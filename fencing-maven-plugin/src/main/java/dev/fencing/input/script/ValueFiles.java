@@ -35,7 +35,10 @@ public final class ValueFiles {
 
     private ValueFiles() {}
 
-    /** Returns the statements that may write, each with the comments directly before it. */
+    /**
+     * Returns the values in a file that are SQL writes. Each is preceded by the comments directly above it, which may
+     * hold a {@code fencing:allow}.
+     */
     public static List<SqlSource> statements(TextFile file, InputLedger ledger, DialectChoice dialects) {
         if (file.chars().length() > MAX_LENGTH) {
             ledger.unread(Region.of(file)
@@ -49,7 +52,7 @@ public final class ValueFiles {
             return List.of();
         }
         Predicate<SqlText> isStatement =
-                text -> StatementText.isOne(ledger.project().filter(file.file(), text), dialects, file.path());
+                text -> StatementText.isWrite(ledger.project().filter(file.file(), text), dialects, file.path());
 
         List<SqlText> texts = switch (file.extension()) {
             case "xml" -> xml(file, ledger, isStatement);
@@ -78,14 +81,14 @@ public final class ValueFiles {
             List<SqlText> values, Predicate<SqlText> isStatement, UnaryOperator<SqlText> comments) {
         return values.stream()
                 .filter(isStatement)
-                .map(value -> with(comments.apply(value), value))
+                .map(value -> prepend(comments.apply(value), value))
                 .toList();
     }
 
     private static List<SqlText> xml(TextFile file, InputLedger ledger, Predicate<SqlText> isStatement) {
         List<SqlText> found = new ArrayList<>();
         try {
-            below(DocumentNode.of(XmlFile.read(XmlEntities.expand(file.text()))), SqlText.of(""), isStatement, found);
+            collect(DocumentNode.of(XmlFile.read(XmlEntities.expand(file.text()))), SqlText.of(""), isStatement, found);
         } catch (SyntaxException e) {
             ledger.unparsed(file, 0, e);
         }
@@ -96,15 +99,15 @@ public final class ValueFiles {
      * Collects the SQL in the attributes and text of a node and its descendants. The recursion is bounded by the XML
      * parser's depth limit.
      */
-    private static void below(DocumentNode node, SqlText above, Predicate<SqlText> isStatement, List<SqlText> found) {
-        SqlText comments = with(above, node.comments());
+    private static void collect(DocumentNode node, SqlText above, Predicate<SqlText> isStatement, List<SqlText> found) {
+        SqlText comments = prepend(above, node.comments());
         Stream.concat(node.attributes().values().stream(), Stream.of(node.text()))
                 .filter(isStatement)
-                .forEach(value -> found.add(with(comments, value)));
-        node.children().forEach(child -> below(child, comments, isStatement, found));
+                .forEach(value -> found.add(prepend(comments, value)));
+        node.children().forEach(child -> collect(child, comments, isStatement, found));
     }
 
-    private static SqlText with(SqlText comments, SqlText text) {
+    private static SqlText prepend(SqlText comments, SqlText text) {
         return SqlText.builder().append(comments).append(text).build();
     }
 }

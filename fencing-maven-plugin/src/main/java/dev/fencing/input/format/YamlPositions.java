@@ -9,15 +9,15 @@ import org.snakeyaml.engine.v2.exceptions.Mark;
  * Maps YAML values to their positions in the file. The YAML parser counts code points, so its positions must be
  * converted to Java string offsets.
  */
-final class YamlPlaces {
+final class YamlPositions {
 
     private final String text;
     private final int[] offsets;
 
-    YamlPlaces(String text) {
+    YamlPositions(String text) {
         this.text = text;
-        boolean astral = text.chars().anyMatch(c -> Character.isHighSurrogate((char) c));
-        this.offsets = astral ? offsets(text) : new int[0];
+        boolean hasSurrogates = text.chars().anyMatch(c -> Character.isHighSurrogate((char) c));
+        this.offsets = hasSurrogates ? offsets(text) : new int[0];
     }
 
     private static int[] offsets(String text) {
@@ -36,8 +36,9 @@ final class YamlPlaces {
     }
 
     /**
-     * Returns the text of a YAML scalar, mapped to its position in the file. The mapping is exact where the text
-     * appears verbatim; otherwise it points to the start of the value or line.
+     * Returns the text of a YAML scalar together with its position in the file. Each character has its exact position
+     * if the text appears verbatim in the file. Otherwise, as with escapes, all characters point to the start of the
+     * value or line.
      */
     SqlText text(ScalarEvent scalar, Mark mark) {
         int start = offset(mark);
@@ -61,8 +62,8 @@ final class YamlPlaces {
             String content = value.substring(at, end < 0 ? next : end);
             int lineEnd = endOfLine(line);
             int source = lineEnd - content.length();
-            boolean asItIs = source >= line && text.startsWith(content, source);
-            if (asItIs) {
+            boolean isVerbatim = source >= line && text.startsWith(content, source);
+            if (isVerbatim) {
                 block.append(content, source);
             } else {
                 block.appendAt(content, line);
