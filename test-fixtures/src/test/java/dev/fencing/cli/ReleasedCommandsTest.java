@@ -17,7 +17,7 @@ final class ReleasedCommandsTest {
 
     /** Each line is an exit code and the arguments. The commands run in order, in a copy of the release's project. */
     @Test
-    void everyCommandEndsAsItDid(@TempDir Path folder) throws IOException {
+    void everyCommandKeepsItsExitCode(@TempDir Path folder) throws IOException {
         FileSystemUtils.copyRecursively(Release.SECOND.file("project"), folder);
 
         for (String line : Release.SECOND.lines("commands.txt")) {
