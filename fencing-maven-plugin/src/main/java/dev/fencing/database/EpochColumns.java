@@ -39,8 +39,8 @@ public final class EpochColumns {
         Optional<LiveColumn> column = table.column(declared.epoch());
         boolean isClaimTable = declared.order() == GuardedTable.Order.COUNTER;
         if (column.isEmpty()) {
-            // A missing epoch column is reported here only for a claim table. For a fenced table,
-            // the rules for migrations report it.
+            // A missing epoch column is reported here only for a claim table. For a fenced table, the rules for
+            // migrations report it.
             return isClaimTable ? List.of(missingClaimEpoch(declared, table)) : List.of();
         }
         List<Finding> findings = new ArrayList<>();

@@ -98,9 +98,9 @@ final class PostgreSqlGuards implements GuardDialect {
                     message.of(event)));
         }
         if (table.order() == Order.REENTRANT) {
-            // Here one claim may write a row twice, so an update may keep the epoch, but only if it
-            // assigns the epoch column. An UPDATE OF trigger ("_stored") detects the assignment and
-            // sets a flag. The next trigger ("_unstored") refuses the row if the flag is not set.
+            // Here one claim may write a row twice, so an update may keep the epoch, but only if it assigns the epoch
+            // column. An UPDATE OF trigger ("_stored") detects the assignment and sets a flag. The next trigger
+            // ("_unstored") refuses the row if the flag is not set.
             String same = when(comparison.sameEpoch());
             triggers.add(
                     new Trigger("_stored", "BEFORE UPDATE OF " + quoted(table.exactEpoch()), same, Routine.STORED, ""));
@@ -133,8 +133,8 @@ final class PostgreSqlGuards implements GuardDialect {
             sql.append("\nCREATE OR REPLACE FUNCTION " + function(table, routine)
                     + "() RETURNS trigger LANGUAGE plpgsql AS $guard$\n" + routine.body + "$guard$;\n");
         }
-        // Drop the guard triggers of every kind, even those that are not created again: they may
-        // remain from a time when the table was declared differently.
+        // Drop the guard triggers of every kind, even those that are not created again: they may remain from a time
+        // when the table was declared differently.
         for (String suffix : SUFFIXES) {
             sql.append('\n').append(drop(table, suffix));
             triggers.stream()

@@ -100,8 +100,8 @@ enum FileKind {
      */
     static boolean runsNoSql(Path file) {
         if (extension(String.valueOf(file.getFileName())).equals("txt")) {
-            // A .txt file counts as a script only if it starts with SQL. A document may quote SQL,
-            // but rarely starts with it.
+            // A .txt file counts as a script only if it starts with SQL. A document may quote SQL, but rarely starts
+            // with it.
             return head(file)
                     .filter(head -> !STARTS_WITH_SQL.matcher(head).lookingAt())
                     .isPresent();

@@ -64,9 +64,8 @@ public final class YamlValues {
                 }
             }
         } catch (YamlEngineException e) {
-            // The YAML parser looks ahead, so it may not have returned the values just before the
-            // error. The unanalysed text therefore starts after the last event that it did return,
-            // not at the error.
+            // The YAML parser looks ahead, so it may not have returned the values just before the error. The unanalysed
+            // text therefore starts after the last event that it did return, not at the error.
             SyntaxException error = YamlFile.syntaxError(e, positions, plain);
             long line = 1
                     + text.chars().limit(error.offset()).filter(c -> c == '\n').count();

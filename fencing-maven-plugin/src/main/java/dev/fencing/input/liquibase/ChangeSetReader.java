@@ -214,9 +214,8 @@ final class ChangeSetReader {
             }
             return List.of();
         }
-        // Liquibase's <addColumn> with a value becomes two statements, ALTER TABLE and UPDATE. A
-        // fencing:allow comment on the change is meant for the UPDATE, so the comments are attached
-        // to that statement.
+        // Liquibase's <addColumn> with a value becomes two statements, ALTER TABLE and UPDATE. A fencing:allow comment
+        // on the change is meant for the UPDATE, so the comments are attached to that statement.
         Predicate<SqlText> updates = text -> text.text().startsWith("UPDATE ");
         boolean anyUpdates = statements.get().stream().anyMatch(updates);
         List<SqlSource> sources = new ArrayList<>();

@@ -40,8 +40,8 @@ final class UnknownChanges {
         if (tables.isEmpty() || !tables.stream().allMatch(TABLE.asMatchPredicate()) || hasCode(change)) {
             return part;
         }
-        // The change's text is later searched for the names of protected tables. A name that comes
-        // from a property or a YAML alias is not in that text, so it is appended.
+        // The change's text is later searched for the names of protected tables. A name that comes from a property or a
+        // YAML alias is not in that text, so it is appended.
         String written = part.content().toString();
         String others = tables.stream()
                 .filter(table -> !written.contains(table))

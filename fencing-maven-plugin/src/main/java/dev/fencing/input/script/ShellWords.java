@@ -189,9 +189,8 @@ final class ShellWords {
         }
         hasUnclosedDocument |= end >= to;
         if (hasUnclosedDocument) {
-            // The here document has no closing delimiter. If its first line may be an SQL write,
-            // report the rest of the script as not analysed. Otherwise the << was an arithmetic
-            // shift, or the document holds no SQL.
+            // The here document has no closing delimiter. If its first line may be an SQL write, report the rest of the
+            // script as not analysed. Otherwise the << was an arithmetic shift, or the document holds no SQL.
             if (from < unreadFrom && StatementText.mayWrite(text.substring(from, endOfLine(from)))) {
                 unreadFrom = from;
             }
