@@ -53,8 +53,8 @@ public final class XmlEntities {
     }
 
     /**
-     * Returns the XML entity references, such as {@code &audit;}, that remain in a text after {@link #expand}. At most
-     * one is returned for each position in the original file.
+     * Returns the XML entity references, such as <code>&amp;audit;</code>, that remain in a text after {@link #expand}.
+     * At most one is returned for each position in the original file.
      */
     public static Collection<SqlText> unresolved(SqlText expanded) {
         Map<Integer, SqlText> references = new TreeMap<>();
