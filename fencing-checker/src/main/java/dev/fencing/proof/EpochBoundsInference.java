@@ -5,7 +5,7 @@ import dev.fencing.proof.EpochBounds.Culprit;
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.syntax.BooleanExpression;
 import dev.fencing.sql.syntax.BooleanExpression.Operator;
-import dev.fencing.sql.syntax.TokenCursor;
+import dev.fencing.sql.syntax.InPredicate;
 import dev.fencing.write.Condition;
 import java.util.List;
 import java.util.Map;
@@ -113,12 +113,12 @@ public final class EpochBoundsInference {
      * epoch of another claim.
      */
     private Optional<EpochBounds> inList(Tokens condition) {
-        TokenCursor cursor = TokenCursor.of(condition);
-        if (!condition.is(0, "(") || !cursor.isBalanced() || !condition.is(cursor.next(0), "IN")) {
+        Optional<InPredicate> in = InPredicate.of(condition);
+        if (in.isEmpty() || in.get().negated() || !condition.is(0, "(")) {
             return Optional.empty();
         }
-        Tokens row = condition.part(0, cursor.next(0));
-        Tokens list = condition.part(cursor.next(0) + 1, condition.size());
+        Tokens row = in.get().operand();
+        Tokens list = in.get().list();
         List<Operand> members =
                 values.parse(row).term() instanceof Term.Row term ? values.members(row, term) : List.of();
         for (int i = 0; i < members.size(); i++) {

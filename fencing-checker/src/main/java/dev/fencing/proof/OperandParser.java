@@ -54,7 +54,7 @@ public final class OperandParser {
     Optional<Operand> column(Tokens list, int column, int columns) {
         List<List<Tokens>> rows = new ArrayList<>();
         TokenCursor cursor = TokenCursor.of(list);
-        if (!list.is(0, "(") || !cursor.isBalanced() || cursor.groupEnd(0) != list.size() - 1) {
+        if (!cursor.isBalanced() || !cursor.endsWithParentheses(0)) {
             return Optional.empty();
         }
         if (Query.startsAt(cursor, 1)) {

@@ -5,6 +5,8 @@ import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.syntax.Query;
 import dev.fencing.sql.syntax.TokenCursor;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -48,7 +50,7 @@ public final class SimplifiedExpression {
         }
         StringBuilder text = new StringBuilder();
         int pieces = 0;
-        int depth = 0;
+        Deque<Integer> groupEnds = new ArrayDeque<>();
         int i = 0;
         while (i < tokens.size()) {
             if (++pieces > MAX_TOKENS || text.length() > MAX_LENGTH || isUnsupported(tokens, i)) {
@@ -57,14 +59,17 @@ public final class SimplifiedExpression {
             if (isIncoming(tokens, i)) {
                 append(text, "v", i);
                 i += 4;
-            } else if (cursor.groupEnd(i) > 0 && (Query.startsAt(cursor, i + 1) || depth == MAX_DEPTH)) {
+            } else if (cursor.groupEnd(i) > 0 && (Query.startsAt(cursor, i + 1) || groupEnds.size() == MAX_DEPTH)) {
                 text.append('(');
                 append(text, Query.startsAt(cursor, i + 1) ? "q" : "o", i);
                 text.append(')');
                 i = cursor.next(i);
             } else {
-                depth += cursor.groupEnd(i) > 0 ? 1 : 0;
-                depth -= tokens.is(i, ")") || tokens.is(i, "]") || tokens.is(i, "}") || tokens.is(i, "END") ? 1 : 0;
+                if (cursor.groupEnd(i) > 0) {
+                    groupEnds.push(cursor.groupEnd(i));
+                } else if (!groupEnds.isEmpty() && groupEnds.getFirst() == i) {
+                    groupEnds.pop();
+                }
                 append(text, tokens, i);
                 i++;
             }

@@ -189,11 +189,8 @@ public final class ClaimProof {
      */
     private boolean addsRowsWithoutEpoch(Write.NeverFenced never) {
         Tokens at = never.at();
-        int open = 0;
-        while (open < at.size() && !at.is(open, "(") && !at.is(open, "FROM")) {
-            open++;
-        }
         TokenCursor cursor = TokenCursor.of(at);
+        int open = cursor.find(0, at.size(), "(", "FROM");
         return at.is(0, "COPY")
                 && at.is(open, "(")
                 && cursor.isBalanced()

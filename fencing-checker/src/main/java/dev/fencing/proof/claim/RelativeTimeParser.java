@@ -6,6 +6,8 @@ import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.procedural.Variables;
+import dev.fencing.sql.syntax.Query;
+import dev.fencing.sql.syntax.Select;
 import dev.fencing.sql.syntax.TokenCursor;
 import java.util.List;
 import java.util.Set;
@@ -86,17 +88,35 @@ final class RelativeTimeParser {
         if (value.is(0, "EPOCH") && value.is(1, "FROM")) {
             return parse(value.part(2, size));
         }
-        if ((value.is(1, "SELECT") || value.is(1, "FN")) && cursor.groupEnd(0) == size - 1) {
-            return parse(value.part(2, value.is(size - 2, "DUAL") && size > 5 ? size - 3 : size - 1));
+        if (value.is(1, "SELECT") && cursor.endsWithParentheses(0)) {
+            return Query.of(value).onlyBranch().map(this::selected).orElse(RelativeTime.UNKNOWN);
+        }
+        if (value.is(1, "FN") && cursor.groupEnd(0) == size - 1) {
+            // Look through JDBC's escape syntax, as in {fn NOW()}.
+            return parse(value.part(2, size - 1));
         }
         int open = value.is(1, ".") ? 3 : 1;
-        if (value.is(open, "(")
-                && cursor.groupEnd(open) == size - 1
-                && !value.is(0, "VALUES")
-                && !value.is(0, "VALUE")) {
+        if (cursor.endsWithParentheses(open) && !value.is(0, "VALUES") && !value.is(0, "VALUE")) {
             return call(value.nameOf(value.get(open - 1)), cursor.split(open + 1, size - 1));
         }
         return atom(value);
+    }
+
+    /**
+     * Parses the value of a subquery, such as {@code (SELECT systimestamp FROM dual)}. A subquery that reads a table is
+     * accepted only if it applies a duration, as in {@code (SELECT now() - grace FROM settings)}. A lease column in it
+     * belongs to that table, and not to the row that is being tested.
+     */
+    private RelativeTime selected(Select select) {
+        if (select.items().size() != 1) {
+            return RelativeTime.UNKNOWN;
+        }
+        RelativeTime time = parse(select.items().get(0).value());
+        Tokens from = select.from().tokens();
+        boolean constant = (from.isEmpty() || (from.size() == 1 && from.is(0, "DUAL")))
+                && select.where().isEmpty()
+                && select.tail().isEmpty();
+        return constant || (time.hasDuration() && time.base() != RelativeTime.Base.LEASE) ? time : RelativeTime.UNKNOWN;
     }
 
     private RelativeTime atom(Tokens value) {

@@ -8,8 +8,9 @@ import dev.fencing.proof.TermParser;
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.syntax.BooleanExpression;
 import dev.fencing.sql.syntax.BooleanExpression.Operator;
-import dev.fencing.sql.syntax.Query;
+import dev.fencing.sql.syntax.InPredicate;
 import dev.fencing.sql.syntax.TokenCursor;
+import dev.fencing.sql.syntax.TruthPredicate;
 import dev.fencing.table.ClaimTable;
 import java.util.List;
 import java.util.Optional;
@@ -208,29 +209,29 @@ final class RowCondition {
      * boolean status column on its own.
      */
     private Predicate<RowState> other(Tokens tokens, boolean truth, boolean orUnknown) {
-        TokenCursor cursor = TokenCursor.of(tokens);
-        int size = tokens.size();
-        int at = cursor.find(0, size, "IN", "IS");
-        boolean negated = tokens.is(at - 1, "NOT") || tokens.is(at + 1, "NOT");
-        boolean holds = negated != truth;
-        Tokens operand = tokens.part(0, tokens.is(at - 1, "NOT") ? at - 1 : at);
-        boolean list = tokens.is(at, "IN") && tokens.is(at + 1, "(") && cursor.groupEnd(at + 1) == size - 1;
-        if (!isStatus(operand)) {
-            return list && holds && !orUnknown ? inQuery(operand, tokens.part(at + 1, size)) : ANY;
+        Optional<InPredicate> in = InPredicate.of(tokens);
+        if (in.isPresent()) {
+            return in(in.get(), in.get().negated() != truth, orUnknown);
         }
-        if (list && !Query.startsAt(TokenCursor.of(tokens), at + 2)) {
-            List<Optional<String>> values =
-                    cursor.split(at + 2, size - 1).stream().map(status::literal).toList();
-            return orUnknown && values.contains(Optional.<String>empty())
-                    ? ANY
-                    : orNull(status.in(values, holds), orUnknown);
+        Optional<TruthPredicate> test = TruthPredicate.of(tokens);
+        if (test.isPresent()) {
+            boolean holds = test.get().negated() != truth;
+            return isStatus(test.get().operand()) ? orNull(status.is(test.get().truth() == holds), !holds) : ANY;
         }
-        if (tokens.is(at, "IS")
-                && size == at + (negated ? 3 : 2)
-                && (tokens.is(size - 1, "TRUE") || tokens.is(size - 1, "FALSE"))) {
-            return orNull(status.is(tokens.is(size - 1, "TRUE") == holds), !holds);
+        boolean otherTest = TokenCursor.of(tokens).find(0, tokens.size(), "IN", "IS") < tokens.size();
+        return !otherTest && isStatus(tokens) ? orNull(status.is(truth), orUnknown) : ANY;
+    }
+
+    /** Returns the states in which the operand can be in the list or, if {@code member} is false, outside it. */
+    private Predicate<RowState> in(InPredicate in, boolean member, boolean orUnknown) {
+        if (!isStatus(in.operand())) {
+            return member && !orUnknown ? inQuery(in.operand(), in.list()) : ANY;
         }
-        return at == size ? orNull(status.is(truth), orUnknown) : ANY;
+        return in.values()
+                .map(values -> values.stream().map(status::literal).toList())
+                .filter(values -> !orUnknown || !values.contains(Optional.<String>empty()))
+                .map(values -> orNull(status.in(values, member), orUnknown))
+                .orElse(ANY);
     }
 
     private Predicate<RowState> inQuery(Tokens key, Tokens query) {

@@ -109,7 +109,7 @@ enum StatusValue {
         Tokens value = TermParser.withoutParentheses(expression);
         TokenCursor cursor = TokenCursor.of(value);
         int size = value.size();
-        if (value.is(0, "CAST") && value.is(1, "(") && cursor.groupEnd(1) == size - 1) {
+        if (value.is(0, "CAST") && cursor.endsWithParentheses(1)) {
             return TermParser.withoutParentheses(value.part(2, cursor.find(2, size - 1, "AS")));
         }
         int cast = cursor.find(0, size, "::");

@@ -19,8 +19,7 @@ record TimeBetween(Tokens from, Tokens to) {
         if (!cursor.isBalanced()) {
             return Optional.empty();
         }
-        boolean call = time.is(1, "(") && cursor.groupEnd(1) == time.size() - 1;
-        if (!call) {
+        if (!cursor.endsWithParentheses(1)) {
             int minus = cursor.find(0, time.size(), "-");
             return minus > 0 && minus < time.size()
                     ? Optional.of(new TimeBetween(time.part(minus + 1, time.size()), time.part(0, minus)))

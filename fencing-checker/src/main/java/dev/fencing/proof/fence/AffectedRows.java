@@ -2,9 +2,9 @@ package dev.fencing.proof.fence;
 
 import dev.fencing.proof.EpochBounds;
 import dev.fencing.proof.TermParser;
-import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.BooleanExpression;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -69,16 +69,9 @@ record AffectedRows(List<String> steps, boolean everyOlderRow) {
      * no further test, so it matches every row with an older epoch.
      */
     private static boolean isOneComparison(Tokens condition) {
-        List<String> comparisons = List.of("<", "<=", ">", ">=");
-        return condition.list().stream()
-                                .filter(t -> comparisons.stream().anyMatch(t::is))
-                                .count()
-                        == 1
-                && condition.list().stream().noneMatch(AffectedRows::isConnective);
-    }
-
-    private static boolean isConnective(Token token) {
-        List<String> connectives = List.of("AND", "OR", "NOT", "XOR", "&&", "||", "!", "CASE", "IF", "BETWEEN", "IS");
-        return token.kind() == TokenKind.HOLE || connectives.stream().anyMatch(token::is);
+        return !condition.has(TokenKind.HOLE)
+                && BooleanExpression.of(condition, true) instanceof BooleanExpression.Comparison comparison
+                && comparison.operator() != BooleanExpression.Operator.EQUAL
+                && comparison.operator() != BooleanExpression.Operator.DIFFERENT;
     }
 }

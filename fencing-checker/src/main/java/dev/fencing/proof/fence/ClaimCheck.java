@@ -8,6 +8,7 @@ import dev.fencing.proof.ProofRules;
 import dev.fencing.proof.Scope;
 import dev.fencing.proof.Term;
 import dev.fencing.proof.TermParser;
+import dev.fencing.sql.Token;
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.syntax.BooleanExpression;
 import dev.fencing.sql.syntax.LockClause;
@@ -24,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -52,8 +52,6 @@ public final class ClaimCheck {
 
     /** The statement does not depend on a claim table. */
     public record Absent() implements Result {}
-
-    private static final Pattern ONE_ROW = Pattern.compile("limit 1|fetch first (1 )?rows? only");
 
     /** SQL Server's table hints that hold a lock until the transaction ends. */
     private static final String[] LOCK_HINTS = {"UPDLOCK", "XLOCK", "HOLDLOCK", "REPEATABLEREAD", "SERIALIZABLE"};
@@ -123,14 +121,10 @@ public final class ClaimCheck {
     }
 
     private Result exists(Tokens tokens) {
-        if (!tokens.is(0, "EXISTS")
-                || !tokens.is(1, "(")
-                || tokens.is(2, "WITH")
-                || TokenCursor.of(tokens).groupEnd(1) != tokens.size() - 1) {
-            return new Absent();
-        }
-        return Query.of(tokens.part(1, tokens.size()))
-                .onlyBranch()
+        // A common table expression could have the name of the claim table, and so hide it.
+        return Query.inExists(tokens)
+                .filter(query -> query.with().isEmpty())
+                .flatMap(Query::onlyBranch)
                 .filter(select -> !Aggregates.mayReturnRowWithoutInput(select))
                 .map(this::lockedJob)
                 .orElseGet(Absent::new);
@@ -281,8 +275,8 @@ public final class ClaimCheck {
      */
     private static boolean hasRowLock(Select select) {
         List<LockClause> locks = select.locks();
-        long limits = select.clauses().stream()
-                .filter(clause -> ONE_ROW.matcher(words(clause)).matches())
+        long limits = select.limits().stream()
+                .filter(limit -> limit.count().map(Token::value).orElse("1").equals("1"))
                 .count();
         return locks.size() == 1
                 && select.clauses().size() == 1 + limits

@@ -154,12 +154,12 @@ final class DuplicateKeyProof {
         TokenCursor cursor = TokenCursor.of(value);
         if (!column.equals(table.epochColumn())
                 || !value.is(0, "GREATEST")
-                || !value.is(1, "(")
+                || !cursor.endsWithParentheses(1)
                 || !cursor.isBalanced()) {
             return Optional.empty();
         }
         List<Tokens> parts = cursor.split(2, value.size() - 1);
-        if (parts.size() != 2 || cursor.groupEnd(1) != value.size() - 1) {
+        if (parts.size() != 2) {
             return Optional.empty();
         }
         int old = keeps(parts.get(0), column) ? 0 : 1;
@@ -176,7 +176,7 @@ final class DuplicateKeyProof {
      */
     private boolean keeps(Tokens value, String column) {
         Tokens inner = TermParser.withoutParentheses(value);
-        if (inner.is(0, "LAST_INSERT_ID") && inner.is(1, "(")) {
+        if (inner.is(0, "LAST_INSERT_ID") && TokenCursor.of(inner).endsWithParentheses(1)) {
             inner = inner.part(2, inner.size() - 1);
         }
         return scope.isColumn(TermParser.parse(inner), column);

@@ -2,7 +2,7 @@ package dev.fencing.sql.procedural;
 
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
-import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.TokenCursor;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Locale;
@@ -48,7 +48,7 @@ public final class Branches {
     private static final Set<String> LOOPS =
             Set.of("WHILE", "LOOP", "REPEAT", "FOR", "GOTO", "PROCEDURE", "PROC", "FUNCTION", "TRIGGER", "EVENT");
 
-    private final Tokens code;
+    private final TokenCursor code;
     private final NavigableSet<Integer> offsets = new TreeSet<>();
     private int firstLoop = Integer.MAX_VALUE;
     /** Maps the start offset of each {@code IF … END IF} block to its end offset. */
@@ -58,29 +58,24 @@ public final class Branches {
 
     private final Deque<Integer> openIfBlocks = new ArrayDeque<>();
     /**
-     * The number of CASE expressions that have not reached their END. They do not count as branches, because an
-     * expression contains no assignments.
+     * The index of the END of the latest CASE expression. The keywords in a CASE expression are not branches, because
+     * an expression contains no assignments.
      */
-    private int openCases;
+    private int endOfCase = -1;
 
-    Branches(Tokens code) {
+    Branches(TokenCursor code) {
         this.code = code;
     }
 
     /** Processes the token at index {@code i}. Must be called for each token in order. */
     void accept(int i) {
         Token token = code.get(i);
-        if (token.is(";")) {
-            openCases = 0;
-        }
-        if (token.kind() != TokenKind.WORD) {
+        if (token.kind() != TokenKind.WORD || i <= endOfCase) {
             return;
         }
-        if (token.is("CASE") && (openCases > 0 || isValue(i))) {
-            openCases++;
-        } else if (openCases > 0 && token.is("END")) {
-            openCases--;
-        } else if (openCases == 0 && isBranch(i)) {
+        if (token.is("CASE") && isValue(i)) {
+            endOfCase = code.groupEnd(i);
+        } else if (isBranch(i)) {
             add(token);
             trackIfBlock(i);
         }

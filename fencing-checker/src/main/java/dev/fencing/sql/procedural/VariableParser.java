@@ -5,6 +5,7 @@ import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.syntax.Range;
+import dev.fencing.sql.syntax.Select;
 import dev.fencing.sql.syntax.TokenCursor;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,6 +27,10 @@ final class VariableParser {
     private final Map<String, Integer> assigned = new HashMap<>();
     private final Set<String> fromEpoch = new HashSet<>();
     private final List<AssignedValues.Value> values = new ArrayList<>();
+
+    /** The indexes at which a select list begins. In SQL Server, {@code @a = x} is an assignment there. */
+    private final Set<Integer> selectLists = new HashSet<>();
+
     private boolean sets;
     private boolean updates;
     private final SelectInto selected;
@@ -38,7 +43,7 @@ final class VariableParser {
         this.parameters = parameters;
         this.bareNames = bareNames;
         this.selected = new SelectInto(code);
-        this.branches = new Branches(tokens);
+        this.branches = new Branches(code);
     }
 
     /**
@@ -107,6 +112,9 @@ final class VariableParser {
             Token token = code.get(i);
             selected.accept(i);
             branches.accept(i);
+            if (token.is("SELECT")) {
+                selectLists.add(Select.startOfList(code, i));
+            }
             if (isVariable(token)) {
                 variable(i, declaration);
             } else if (token.is("INTO") && !isInsert(i)) {
@@ -241,24 +249,19 @@ final class VariableParser {
     }
 
     private boolean assignsBefore(int i) {
-        boolean afterTop = code.is(i - 2, "TOP") || (code.is(i - 4, "TOP") && code.is(i - 1, ")"));
-        return afterTop
-                || code.is(i - 1, "SET")
-                || code.is(i - 1, "SELECT")
-                || code.is(i - 1, ",")
-                || code.is(i - 1, "=");
+        return selectLists.contains(i) || code.isAny(i - 1, "SET", ",", "=");
     }
 
     /**
      * Returns the index of the initial value in a declaration such as {@code @x bigint = value}; 0 if there is none.
      */
     private int declaredValue(int from) {
-        for (int i = from; i < code.size() && i < from + 8; i++) {
+        for (int i = from; i < code.size() && i < from + 8; i = code.next(i)) {
             Token token = code.get(i);
             if (token.is("=")) {
                 return i + 1;
             }
-            if ((token.is(",") && !code.is(i - 2, "(")) || token.is(";") || isVariable(token)) {
+            if (token.is(",") || token.is(";") || isVariable(token)) {
                 return 0;
             }
         }

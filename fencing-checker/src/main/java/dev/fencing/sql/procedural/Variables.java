@@ -168,25 +168,25 @@ public record Variables(
         int from = 0;
         int to = code.size();
         for (int layers = 0; layers < 8 && to - from > 1; layers++) {
-            int cast = lastCast(code, from, to);
+            int cast = startOfCasts(code, from, to);
             if (cast > from) {
                 to = cast;
             } else if (code.is(from + 1, "[") && code.closing(from + 1) == to - 1) {
                 // Treat an array element, such as epochs[i], like the array variable itself.
                 to = from + 1;
-            } else if (code.is(from, "(") && code.is(to - 1, ")")) {
+            } else if (isInParentheses(code, from, to)) {
                 from++;
                 to--;
-            } else if (code.is(from, "CAST") && code.is(from + 1, "(")) {
+            } else if (code.is(from, "CAST") && isInParentheses(code, from + 1, to)) {
                 from += 2;
                 to = code.find(from, to, "AS");
-            } else if (code.is(from, "NULLIF") && code.is(from + 1, "(") && code.is(to - 1, ")")) {
+            } else if (code.is(from, "NULLIF") && isInParentheses(code, from + 1, to)) {
                 // Treat NULLIF(x, y) like x. It returns x or NULL, and a comparison with NULL matches no row.
                 from += 2;
                 to = code.find(from, to, ",");
             } else {
                 boolean setting = code.is(from, "current_setting")
-                        && from + 2 < to
+                        && isInParentheses(code, from + 1, to)
                         && code.get(from + 2).kind() == TokenKind.STRING
                         && code.get(from + 2).value().equals("fencing.epoch");
                 return setting ? Optional.of(code.get(from + 2)) : Optional.empty();
@@ -197,12 +197,22 @@ public record Variables(
                 : Optional.empty();
     }
 
-    private static int lastCast(TokenCursor code, int from, int to) {
-        for (int i = to - 2; i > from && i > to - 8; i--) {
-            if (code.is(i, "::")) {
-                return i;
+    private static boolean isInParentheses(TokenCursor code, int from, int to) {
+        return code.is(from, "(") && code.closing(from) == to - 1;
+    }
+
+    /**
+     * If the range ends with PostgreSQL casts, such as {@code ::text::bigint}, returns the index of the first
+     * {@code ::}; otherwise -1. A JSON member may follow, as in {@code p_claim::jsonb ->> 'epoch'}, but no arithmetic.
+     */
+    private static int startOfCasts(TokenCursor code, int from, int to) {
+        int cast = code.indexOf(from, to, "::");
+        for (int i = cast; i >= 0 && i < to; i = code.next(i)) {
+            boolean member = code.isAny(i, "->", "->>", "#>>") || code.isKind(i, TokenKind.STRING);
+            if (!member && !code.isName(i) && !code.isAny(i, "::", ".", "(", "[")) {
+                return -1;
             }
         }
-        return -1;
+        return cast;
     }
 }

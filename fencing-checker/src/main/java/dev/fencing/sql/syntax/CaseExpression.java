@@ -37,7 +37,7 @@ public record CaseExpression(Optional<Tokens> operand, List<Branch> branches) {
         if (code.is(0, "CASE")) {
             return code.groupEnd(0) == last ? parse(code, last) : Optional.empty();
         }
-        List<Tokens> arguments = code.is(1, "(") && code.closing(1) == last ? code.split(2, last) : List.of();
+        List<Tokens> arguments = code.endsWithParentheses(1) ? code.split(2, last) : List.of();
         if (arguments.size() != 3) {
             return Optional.empty();
         }

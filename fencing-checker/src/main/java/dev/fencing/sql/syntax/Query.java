@@ -34,6 +34,14 @@ public record Query(
         return code.parseOnce(Query.class, false, () -> QueryParser.query(code));
     }
 
+    /** Parses the subquery of {@code EXISTS (…)}. Returns empty unless the whole condition has that form. */
+    public static Optional<Query> inExists(Tokens condition) {
+        TokenCursor code = TokenCursor.of(condition);
+        return code.is(0, "EXISTS") && code.endsWithParentheses(1)
+                ? Optional.of(of(code.part(1, code.size())))
+                : Optional.empty();
+    }
+
     /** Whether the first keyword of a query is at {@code i}. */
     public static boolean startsAt(TokenCursor code, int i) {
         return code.isAny(i, "SELECT", "WITH", "VALUES", "TABLE") && !code.isAny(i + 1, ",", ")");

@@ -69,7 +69,7 @@ final class QueryParser {
 
     private static Select select(TokenCursor code) {
         int size = code.size();
-        int list = afterModifiers(code);
+        int list = afterModifiers(code, 1);
         int listEnd = endOfList(code, list);
         int from = code.is(listEnd, "BULK") ? Math.min(listEnd + 2, size) : listEnd;
         Tokens into = code.part(from, from);
@@ -112,8 +112,8 @@ final class QueryParser {
                 code.part(tail, code.size()));
     }
 
-    private static int afterModifiers(TokenCursor code) {
-        int i = 1;
+    static int afterModifiers(TokenCursor code, int from) {
+        int i = from;
         while (true) {
             if (code.isAny(i, "ALL", "DISTINCT", "DISTINCTROW", "HIGH_PRIORITY", "STRAIGHT_JOIN", "SQL_NO_CACHE")) {
                 i = code.is(i + 1, "ON") && code.closing(i + 2) > 0 ? code.next(i + 2) : i + 1;

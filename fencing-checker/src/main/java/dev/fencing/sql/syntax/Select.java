@@ -57,6 +57,15 @@ public record Select(
         return Query.of(code.part(at, end)).first();
     }
 
+    /**
+     * Returns the index at which the select list begins, after modifiers such as DISTINCT and {@code TOP n}.
+     *
+     * @param at the index of the keyword SELECT
+     */
+    public static int startOfList(TokenCursor code, int at) {
+        return QueryParser.afterModifiers(code, at + 1);
+    }
+
     /** Returns every SELECT of a statement in source order, including subqueries and common table expressions. */
     public static List<Select> allIn(Tokens statement) {
         TokenCursor code = TokenCursor.of(statement);
@@ -142,6 +151,13 @@ public record Select(
         return clauses().stream()
                 .filter(clause -> TokenCursor.of(clause).isAny(0, keywords))
                 .findFirst();
+    }
+
+    /** Returns the {@link #clauses()} that only limit the number of rows, such as {@code LIMIT 1}. */
+    public List<LimitClause> limits() {
+        return clauses().stream()
+                .flatMap(clause -> LimitClause.of(clause).stream())
+                .toList();
     }
 
     /** Returns the locking clauses. SQL Server locks by {@linkplain TableSource#hasHint table hints} instead. */

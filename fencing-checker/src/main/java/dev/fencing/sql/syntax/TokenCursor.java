@@ -133,6 +133,11 @@ public final class TokenCursor {
         return end >= 0 && isAny(i, "(", "[") ? end : -1;
     }
 
+    /** Whether a parenthesis opens at {@code i} and closes at the last token, as it does at index 1 of {@code f(a)}. */
+    public boolean endsWithParentheses(int i) {
+        return is(i, "(") && groupEnd(i) == size - 1;
+    }
+
     /** Returns the index of the innermost opening bracket or CASE that encloses the token at {@code i}, or -1. */
     public int enclosing(int i) {
         int open = has(i) ? brackets.enclosing(offset + i) - offset : -1;

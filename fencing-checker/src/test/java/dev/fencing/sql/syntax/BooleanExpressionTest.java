@@ -7,7 +7,6 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 final class BooleanExpressionTest {
 
@@ -31,32 +30,6 @@ final class BooleanExpressionTest {
         assertThat(Sql.written(BooleanExpression.conjuncts(Sql.tokens("a BETWEEN 1 AND 2 AND (b OR c) AND d"))))
                 .containsExactly("a BETWEEN 1 AND 2", "(b OR c)", "d");
         assertThat(BooleanExpression.conjuncts(Sql.tokens("a AND b OR c"))).hasSize(1);
-    }
-
-    @Test
-    void parsesCaseWithoutLookingIntoNestedOnes() {
-        List<CaseExpression.Branch> branches = CaseExpression.exhaustiveBranches(
-                        Sql.tokens("CASE WHEN a THEN CASE WHEN b THEN 1 ELSE 2 END ELSE IF(c, 3, 4) END"))
-                .orElseThrow();
-
-        assertThat(branches)
-                .extracting(branch -> branch.value().asWritten())
-                .containsExactly("CASE WHEN b THEN 1 ELSE 2 END", "IF(c, 3, 4)");
-        assertThat(CaseExpression.exhaustiveBranches(branches.get(1).value()).orElseThrow())
-                .hasSize(2);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"CASE WHEN a THEN 1 END", "CASE a WHEN 1 THEN 1 ELSE 2 END"})
-    void aSimpleCaseOrOneWithoutElseIsNotExhaustive(String sql) {
-        assertThat(CaseExpression.of(Sql.tokens(sql))).isPresent();
-        assertThat(CaseExpression.exhaustiveBranches(Sql.tokens(sql))).isEmpty();
-    }
-
-    @Test
-    void twoCasesAreNotOne() {
-        assertThat(CaseExpression.of(Sql.tokens("CASE WHEN a THEN 1 END + CASE WHEN b THEN 2 END")))
-                .isEmpty();
     }
 
     private static String shape(BooleanExpression expression) {

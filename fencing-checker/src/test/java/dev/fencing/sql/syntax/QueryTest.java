@@ -2,6 +2,7 @@ package dev.fencing.sql.syntax;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.fencing.sql.Token;
 import dev.fencing.sql.Tokens;
 import java.util.List;
 import java.util.Optional;
@@ -125,6 +126,22 @@ final class QueryTest {
         assertThat(Sql.select("SELECT 1 FROM a LOCK IN SHARE MODE").locks())
                 .containsExactly(new LockClause(LockClause.Mode.SHARE, List.of(), false, true));
         assertThat(Sql.select("SELECT 1 FROM a FOR XML AUTO").locks()).isEmpty();
+    }
+
+    @Test
+    void parsesOnlyPlainRowLimits() {
+        assertThat(limits("LIMIT 5 FOR UPDATE")).containsExactly("5");
+        assertThat(limits("FETCH FIRST 2 ROWS ONLY")).containsExactly("2");
+        assertThat(limits("FETCH FIRST ROW ONLY")).containsExactly("omitted");
+        assertThat(limits("LIMIT 1, 5")).isEmpty();
+        assertThat(limits("FETCH FIRST 1 PERCENT ROWS ONLY")).isEmpty();
+        assertThat(limits("FETCH FIRST ROW WITH TIES")).isEmpty();
+    }
+
+    private static List<String> limits(String clauses) {
+        return Sql.select("SELECT 1 FROM t " + clauses).limits().stream()
+                .map(limit -> limit.count().map(Token::value).orElse("omitted"))
+                .toList();
     }
 
     @Test

@@ -1,0 +1,31 @@
+package dev.fencing.sql.syntax;
+
+import dev.fencing.sql.Tokens;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The test {@code operand [NOT] IN (…)}. In a {@link BooleanExpression} it is an opaque leaf.
+ *
+ * @param list the values or the subquery, including the parentheses
+ */
+public record InPredicate(Tokens operand, Tokens list, boolean negated) {
+
+    /** Parses a leaf of a condition. Returns empty unless the whole leaf is one IN test. */
+    public static Optional<InPredicate> of(Tokens leaf) {
+        TokenCursor code = TokenCursor.of(leaf);
+        int in = code.find(0, code.size(), "IN", "IS");
+        if (!code.is(in, "IN") || !code.endsWithParentheses(in + 1)) {
+            return Optional.empty();
+        }
+        boolean negated = code.is(in - 1, "NOT");
+        return Optional.of(
+                new InPredicate(code.part(0, negated ? in - 1 : in), code.part(in + 1, code.size()), negated));
+    }
+
+    /** Returns the listed values; empty if the parentheses contain a subquery. */
+    public Optional<List<Tokens>> values() {
+        TokenCursor code = TokenCursor.of(list);
+        return Query.startsAt(code, 1) ? Optional.empty() : Optional.of(code.split(1, code.size() - 1));
+    }
+}
