@@ -29,20 +29,30 @@ record AffectedRows(List<String> steps, boolean everyOlderRow) {
     }
 
     /**
-     * Returns the rows that {@code epoch = GREATEST(epoch, value)} changes: those whose epoch is less than the value.
+     * Returns the rows of this set that {@code epoch = GREATEST(epoch, value)} changes: those whose epoch is less than
+     * the value.
+     *
+     * @param bounded whether the conditions that select this set compare the epoch with the same value
      */
-    static AffectedRows ofNewer(Tokens value) {
-        return new AffectedRows(List.of("GREATEST " + value.asWritten()), true);
+    AffectedRows olderThan(Tokens value, boolean bounded) {
+        List<String> longer = new ArrayList<>(steps);
+        longer.add("GREATEST " + value.asWritten());
+        return new AffectedRows(longer, steps.isEmpty() || (everyOlderRow && bounded));
     }
 
-    /** Returns the rows of this set for which the condition is true. */
-    AffectedRows where(Tokens condition) {
-        return step("", condition);
+    /**
+     * Returns the rows of this set for which the condition is true.
+     *
+     * @param version how many earlier assignments may have changed a column that the condition reads; the same
+     *     condition may select other rows after each of them
+     */
+    AffectedRows where(Tokens condition, long version) {
+        return step(version + " ", condition);
     }
 
-    /** Returns the rows of this set for which the condition is false or NULL. */
-    AffectedRows whereNot(Tokens condition) {
-        return step("NOT ", condition);
+    /** Like {@link #where}, but returns the rows for which the condition is false or NULL. */
+    AffectedRows whereNot(Tokens condition, long version) {
+        return step(version + " NOT ", condition);
     }
 
     /**
@@ -54,10 +64,10 @@ record AffectedRows(List<String> steps, boolean everyOlderRow) {
         return steps.equals(other.steps) || steps.isEmpty() || (everyOlderRow && known.isNotNull());
     }
 
-    private AffectedRows step(String negation, Tokens condition) {
+    private AffectedRows step(String prefix, Tokens condition) {
         Tokens inner = TermParser.withoutParentheses(condition);
         List<String> longer = new ArrayList<>(steps);
-        longer.add(negation
+        longer.add(prefix
                 + inner.list().stream()
                         .map(token -> token.kind() + ":" + token.value().toLowerCase(Locale.ROOT))
                         .collect(Collectors.joining(" ")));

@@ -10,10 +10,12 @@ import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.table.FencedTable;
 import dev.fencing.write.Assignment;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Proves that MySQL's {@code ON DUPLICATE KEY UPDATE} is fenced. It has no WHERE clause, so each assignment must keep
@@ -28,6 +30,9 @@ final class DuplicateKeyProof {
     private final Scope scope;
     private final FencedTable table;
     private final EpochBoundsInference facts;
+
+    /** The columns that the assignments checked so far may have changed. Later assignments see the new values. */
+    private final List<String> changedColumns = new ArrayList<>();
 
     DuplicateKeyProof(Scope scope, FencedTable table) {
         this.scope = scope;
@@ -64,6 +69,9 @@ final class DuplicateKeyProof {
                 epoch.addAll(own);
             }
             changes.addAll(own);
+            if (!own.isEmpty()) {
+                changedColumns.add(assignment.column());
+            }
         }
         if (changes.isEmpty()) {
             return new Verdict.Fenced(List.of());
@@ -127,7 +135,7 @@ final class DuplicateKeyProof {
         Optional<List<CaseExpression.Branch>> branches =
                 depth < MAX_DEPTH ? CaseExpression.exhaustiveBranches(inner) : Optional.empty();
         if (branches.isEmpty()) {
-            return List.of(greatest(inner, column).orElse(new Change(inner, known.facts(), known.rows())));
+            return List.of(greatest(inner, column, known).orElse(new Change(inner, known.facts(), known.rows())));
         }
         List<Change> changes = new ArrayList<>();
         Path otherwise = known;
@@ -141,16 +149,32 @@ final class DuplicateKeyProof {
     }
 
     private Path where(Path known, Tokens condition) {
-        return new Path(known.facts().and(facts.where(condition)), known.rows().where(condition));
+        return new Path(known.facts().and(facts.where(condition)), known.rows().where(condition, version(condition)));
     }
 
     private Path whereNot(Path known, Tokens condition) {
         return new Path(
-                known.facts().and(facts.whereNot(condition)), known.rows().whereNot(condition));
+                known.facts().and(facts.whereNot(condition)), known.rows().whereNot(condition, version(condition)));
+    }
+
+    /** Counts the earlier assignments to columns that the condition reads from the existing row. */
+    private long version(Tokens condition) {
+        Set<String> read = new HashSet<>();
+        for (int i = 0; i < condition.size(); i++) {
+            boolean incoming =
+                    condition.is(i - 1, "(") && (condition.is(i - 2, "VALUES") || condition.is(i - 2, "VALUE"));
+            boolean foreign = i > 1
+                    && condition.is(i - 1, ".")
+                    && !scope.isTarget(List.of(condition.nameOf(condition.get(i - 2))));
+            if (condition.get(i).isName() && !incoming && !foreign) {
+                read.add(condition.nameOf(condition.get(i)));
+            }
+        }
+        return changedColumns.stream().filter(read::contains).count();
     }
 
     /** Recognises {@code GREATEST(epoch, :epoch)}, which stores the claim's epoch only in rows with an older one. */
-    private Optional<Change> greatest(Tokens value, String column) {
+    private Optional<Change> greatest(Tokens value, String column, Path known) {
         TokenCursor cursor = TokenCursor.of(value);
         if (!column.equals(table.epochColumn())
                 || !value.is(0, "GREATEST")
@@ -167,7 +191,15 @@ final class DuplicateKeyProof {
             return Optional.empty();
         }
         Tokens other = parts.get(1 - old);
-        return Optional.of(new Change(other, facts.older(other), AffectedRows.ofNewer(other)));
+        EpochBounds older = facts.older(other);
+        // If the enclosing conditions already bound a non-null epoch by the same value, GREATEST returns that value in
+        // every row that takes this branch.
+        boolean bounded =
+                known.facts().bounds().keySet().containsAll(older.bounds().keySet());
+        AffectedRows rows = bounded && known.facts().isNotNull()
+                ? known.rows()
+                : known.rows().olderThan(other, bounded);
+        return Optional.of(new Change(other, older, rows));
     }
 
     /**
