@@ -16,8 +16,8 @@ import java.util.stream.Stream;
  * writes of one claim.
  *
  * @param bounds how the row's epoch compares with each value that may be the claim's epoch, by {@link EpochRef#key()}
- * @param anyValue the bound that would hold if every compared value were the claim's epoch; used only to explain a
- *     failed proof
+ * @param anyValue the bound that would hold if every compared value, even the 5 of {@code writer_epoch < 5}, were the
+ *     claim's epoch; used only to explain a failed proof
  * @param isNull whether the row's epoch is certainly NULL
  * @param isNotNull whether the row's epoch is certainly not NULL
  * @param sequence the values that the row's sequence number is less than
@@ -35,7 +35,7 @@ public record EpochBounds(
         Optional<String> why) {
 
     /**
-     * An upper bound on the row's epoch.
+     * An upper bound on the row's epoch, such as the one that {@code writer_epoch < :epoch} proves.
      *
      * @param sequence for {@link Strength#IN_SEQUENCE}, the values that bound the row's sequence number
      * @param uses the occurrences of the claim's epoch that the bound depends on
@@ -110,14 +110,17 @@ public record EpochBounds(
         return new EpochBounds(Map.of(), Optional.empty(), false, true, Set.of(), Map.of(key, uses), Optional.empty());
     }
 
-    /** Returns a copy with the reason to report if these facts do not prove that the write is fenced. */
+    /**
+     * Returns a copy with a new {@link #why}: the explanation for the user if the condition does not fence the write.
+     */
     EpochBounds because(String reason) {
         return new EpochBounds(bounds, anyValue, isNull, isNotNull, sequence, equal, Optional.of(reason));
     }
 
     /**
-     * Returns the facts that still hold if the comparison they came from may have been NULL rather than true or false.
-     * The row's epoch may then be NULL, so only the plain upper bounds on it are kept.
+     * Weakens what a false comparison proves, for the case that it is false or NULL, as in the ELSE branch of
+     * {@code CASE WHEN epoch >= :epoch}. The row's epoch may then be NULL, so only its upper bounds are kept, without
+     * those that depend on the sequence number.
      */
     EpochBounds orUnknown() {
         Map<String, Bound> certain = new LinkedHashMap<>(bounds);

@@ -34,7 +34,7 @@ public final class EpochBoundsInference {
         this.values = new OperandParser(scope);
     }
 
-    /** Returns the facts that hold if all parts of the condition are true. */
+    /** Returns what is known about the epoch of a row that satisfies every part of a write's condition. */
     public EpochBounds where(Condition condition) {
         EpochBounds facts =
                 condition.parts().isEmpty() ? EpochBounds.nothing("it has no condition") : EpochBounds.nothing();
@@ -66,12 +66,15 @@ public final class EpochBoundsInference {
                 : EpochBounds.nothing();
     }
 
-    /** Returns the facts that hold if the row's epoch is less than the value. */
+    /** Returns the bounds that the condition {@code epoch < value} would prove. */
     public EpochBounds older(Tokens value) {
         return bound(Strength.OLDER, values.parse(value));
     }
 
-    /** Returns the facts that hold if the condition has the given truth value. */
+    /**
+     * Returns what is known about the row's epoch if the condition is true or, if {@code truth} is false, if the
+     * condition is false.
+     */
     public EpochBounds known(BooleanExpression expression, boolean truth) {
         if (expression instanceof BooleanExpression.And and) {
             return truth ? all(and.parts(), true) : and.certain() ? any(and.parts(), false) : EpochBounds.nothing();

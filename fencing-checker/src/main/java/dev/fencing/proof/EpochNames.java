@@ -75,8 +75,8 @@ public record EpochNames(WriteScope writeScope, ProofRules rules, String epoch) 
     }
 
     /**
-     * Recognises an element or field of a routine parameter, such as Oracle's {@code p_epochs(i)} or
-     * {@code p_claim.epoch}.
+     * Recognises an array element or record field of a stored routine's parameter or variable, such as Oracle's
+     * {@code p_epochs(i)} or {@code p_claim.epoch}.
      */
     Optional<Term.Part> partOfParameter(Term term) {
         if (term instanceof Term.Call call && isEpochVariable(call.name())) {
@@ -99,14 +99,20 @@ public record EpochNames(WriteScope writeScope, ProofRules rules, String epoch) 
                 : Optional.empty();
     }
 
-    /** Whether a cast to this type preserves the epoch. */
+    /**
+     * Whether a cast to this SQL type leaves an epoch unchanged, as a cast to {@code bigint} or {@code numeric(20, 0)}
+     * does.
+     */
     public static boolean keepsEpoch(String type) {
         Matcher decimal = DECIMAL.matcher(type);
         return INTEGER.matcher(type).matches()
                 || (decimal.matches() && Integer.parseInt(decimal.group(2)) >= DIGITS_OF_A_LONG);
     }
 
-    /** Whether the name is a routine parameter, either unqualified or qualified by the routine's name. */
+    /**
+     * Whether the name is a parameter of the enclosing stored routine, such as {@code p_epoch} or, with the routine's
+     * name, {@code save_result.p_epoch}.
+     */
     private boolean isRoutineParameter(Term.Column column) {
         if (!isEpochVariable(column.name())) {
             return false;
@@ -152,8 +158,9 @@ public record EpochNames(WriteScope writeScope, ProofRules rules, String epoch) 
     }
 
     /**
-     * Whether a SQL variable such as {@code @epoch} may hold the claim's epoch. In a script, any variable that the
-     * script does not assign is an input and so qualifies. In a stored routine, only the routine's own variables can.
+     * Whether a SQL variable such as {@code @epoch} may hold the claim's epoch. In a script, so may any variable that
+     * the script does not assign, because the caller must have set it. In a stored routine, only the routine's
+     * parameters and copies of them may.
      */
     private boolean mayHoldEpoch(String variable) {
         return isEpochVariable(variable)

@@ -18,8 +18,8 @@ import java.util.Optional;
 public final class OperandParser {
 
     /**
-     * How many times a column is traced back to the value that supplies it. The longest chain in real SQL is an upsert
-     * whose {@code EXCLUDED.epoch} comes from a column of a derived table.
+     * The maximum number of steps from a column to the value that supplies it. The longest chain in real SQL is in an
+     * upsert: {@code EXCLUDED.epoch} comes from {@code v.epoch} of a derived table, which comes from {@code :epoch}.
      */
     private static final int MAX_DISTANCE = 3;
 
@@ -87,8 +87,8 @@ public final class OperandParser {
             return ref;
         }
         if (term instanceof Term.Part part) {
-            // A part of a JSON or array parameter, such as :claim ->> 'epoch', may be the epoch just as a parameter
-            // may.
+            // An element of a JSON or array parameter, such as :claim ->> 'epoch', is treated like a parameter: it may
+            // hold the claim's epoch.
             return epochIn(withoutCasts(part.whole()), tokens, distance)
                     .map(whole -> new EpochRef(whole.key() + " " + part.which(), whole.tokens()));
         }
@@ -119,7 +119,10 @@ public final class OperandParser {
         return term;
     }
 
-    /** Resolves {@code (SELECT epoch FROM params)}, where {@code params} is a derived table or CTE of the statement. */
+    /**
+     * Traces a subquery such as {@code (SELECT epoch FROM params)} to the claim's epoch, if the statement defines
+     * {@code params} as in {@code WITH params AS (SELECT :epoch AS epoch)}.
+     */
     private Optional<EpochRef> selectedEpoch(Tokens query, int distance) {
         Optional<Select> select = Query.of(query)
                 .onlyBranch()

@@ -3,12 +3,13 @@ package dev.fencing.proof;
 import java.util.Set;
 
 /**
- * The settings for checking a write that depend on where the SQL appears and which database runs it.
+ * Options for the proofs. They depend on whether a write is in a script, a stored routine or Java code, and on its
+ * database.
  *
  * @param newRowsStartAtZero whether an {@code INSERT … VALUES} may omit the epoch or set it to 0; true in scripts and
  *     migrations outside routines, never in Java
- * @param placeholdersAreOneEpoch whether all {@code ?} count as the same epoch because their bindings are unknown;
- *     known bindings are checked instead
+ * @param placeholdersAreOneEpoch whether the proof assumes that the {@code ?} parameters in {@code SET epoch = ? WHERE
+ *     epoch < ?} hold the same value; if their bound values are known, the caller checks them
  * @param pipesMayBeOr whether {@code ||} may mean OR, as in MySQL, instead of concatenation
  * @param writesTakeTurns whether the database serialises writes, as SQLite does, so that a subquery's result still
  *     holds when the row is written
@@ -30,7 +31,7 @@ public record ProofRules(
         this(newRowsStartAtZero, placeholdersAreOneEpoch, true, false, Set.of());
     }
 
-    /** Returns a copy that says whether the database runs only one write at a time, as SQLite does. */
+    /** Returns a copy that records whether the database runs only one write at a time, as SQLite does. */
     public ProofRules withWritesTakingTurns(boolean writesTakeTurns) {
         return new ProofRules(newRowsStartAtZero, placeholdersAreOneEpoch, pipesMayBeOr, writesTakeTurns, claimTables);
     }

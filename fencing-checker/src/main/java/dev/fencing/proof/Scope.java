@@ -65,7 +65,7 @@ public record Scope(
                         epoch));
     }
 
-    /** Returns a copy with one more derived table. */
+    /** Returns a copy that also knows the derived table {@code name}, given the values of each of its columns. */
     public Scope with(String name, Map<String, List<Tokens>> columns) {
         Map<String, Map<String, List<Tokens>>> all = new HashMap<>(derived);
         all.put(name, columns);
@@ -87,7 +87,10 @@ public record Scope(
         return term instanceof Term.Column column && column.name().equals(name) && isTarget(column.qualifiers());
     }
 
-    /** Whether the term is the epoch column of another row. */
+    /**
+     * Whether the term has the epoch column's name but belongs to a table other than the written one, as
+     * {@code o.writer_epoch} does in {@code UPDATE inventory i … FROM orders o}.
+     */
     boolean isForeignEpoch(Term term) {
         return term instanceof Term.Column column && column.name().equals(epoch) && !isTarget(column.qualifiers());
     }
@@ -146,7 +149,7 @@ public record Scope(
                                 .toList()));
     }
 
-    /** Returns the name that qualifies a table's columns: its alias, or else its own name. */
+    /** Returns the name by which the statement refers to a table: its alias, or else its own name. */
     public static Optional<String> exposedName(TableReference reference) {
         return reference.alias().or(() -> reference.name().map(TableName::name));
     }

@@ -1,11 +1,14 @@
 package dev.fencing.proof;
 
-/** How a condition bounds the row's epoch by the claim's epoch, from weakest to strongest. */
+/** What a write's condition proves about the row's epoch compared with the claim's epoch, from weakest to strongest. */
 public enum Strength {
-    /** The row's epoch is at most the claim's. */
+    /** The row's epoch is at most the claim's epoch, as {@code writer_epoch <= :epoch} proves. */
     AT_MOST,
-    /** The row's epoch is older, or it is equal and the row's sequence number is smaller. */
+    /**
+     * The row's epoch is less than the claim's epoch, or they are equal and the row's sequence number is less than the
+     * write's, as {@code (writer_epoch, writer_seq) < (:epoch, :step)} proves.
+     */
     IN_SEQUENCE,
-    /** The row's epoch is older or NULL. */
+    /** The row's epoch is less than the claim's epoch, as {@code writer_epoch < :epoch} proves, or it is NULL. */
     OLDER
 }

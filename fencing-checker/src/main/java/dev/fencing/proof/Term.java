@@ -22,7 +22,7 @@ public sealed interface Term {
         }
     }
 
-    /** A bind parameter or placeholder. */
+    /** A bind parameter, placeholder or session variable, such as {@code ?}, {@code :epoch} or {@code @epoch}. */
     record Parameter(Token token) implements Term {}
 
     /**
@@ -33,7 +33,7 @@ public sealed interface Term {
     /** MySQL's {@code VALUES(column)}: the value that the insert would have stored. */
     record Incoming(String column) implements Term {}
 
-    /** A number, with its sign. */
+    /** A numeric literal. Its text includes the minus sign, if any. */
     record Numeral(String text) implements Term {}
 
     record Text(String value) implements Term {}
@@ -79,12 +79,12 @@ public sealed interface Term {
         }
     }
 
-    /** A subquery. */
+    /** A subquery in parentheses, whose content is not parsed here. */
     record Query() implements Term {}
 
-    /** The next value of a sequence. */
+    /** The next value of a database sequence, such as {@code nextval('claims')}. */
     record NextValue() implements Term {}
 
-    /** Any other value, including one that cannot be parsed. */
+    /** Any other SQL expression, including one that cannot be parsed. */
     record Other() implements Term {}
 }

@@ -44,7 +44,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TermParser {
 
-    /** Functions that extract a member of a JSON document, or its text. */
+    /**
+     * SQL functions that extract a field or the array elements from a JSON document, or remove the quotes of a JSON
+     * string.
+     */
     private static final Set<String> MEMBERS = Set.of(
             "json_extract",
             "json_array_elements",
@@ -59,7 +62,7 @@ public final class TermParser {
 
     private TermParser() {}
 
-    /** Parses a value. Returns {@link Term.Other} if it is unsupported or malformed. */
+    /** Parses an SQL expression. Returns {@link Term.Other} if it is unsupported or malformed. */
     public static Term parse(Tokens value) {
         Tokens inner = withoutVariable(withoutParentheses(value));
         Term simple = simple(inner);
@@ -70,7 +73,7 @@ public final class TermParser {
         if (text == null) {
             return new Term.Other();
         }
-        // JSqlParser reads past the end of a JSON expression such as a ->> 'b' unless it is in parentheses.
+        // Put a JSON expression such as a ->> 'b' in parentheses. Without them, JSqlParser reads past its end.
         String whole = text.text().contains(">") ? "(" + text.text() + ")" : text.text();
         Expression expression = parse(whole);
         if (expression == null || !same(expression.toString(), whole)) {
@@ -88,7 +91,10 @@ public final class TermParser {
         return keeps ? withoutParentheses(value.part(2, value.size())) : value;
     }
 
-    /** Removes enclosing parentheses, except those of a row value or a subquery. */
+    /**
+     * Removes the parentheses around an expression, except those of a row value such as {@code (a, b)} or of a
+     * subquery.
+     */
     public static Tokens withoutParentheses(Tokens value) {
         if (!value.is(0, "(")) {
             return value;

@@ -51,14 +51,14 @@ public final class ClaimProof {
         return check(write, table, rules, ClaimSetting.NONE);
     }
 
-    /** Checks one write, using what {@code setting} says about the code around it, such as its parameter values. */
+    /** Checks one write, given what is known about the code around it, such as the values bound to its parameters. */
     public static ClaimVerdict check(Write.ToTable write, ClaimTable table, ProofRules rules, ClaimSetting setting) {
         return new ClaimProof(write, table, rules, setting).verdict();
     }
 
     /**
-     * Returns what a write, correct or not, suggests about whether the table's lease column holds an expiry time or the
-     * time of the last heartbeat.
+     * Returns the evidence in a write for what the table's lease column holds: the time when the lease expires, or the
+     * time of the worker's last heartbeat. An incorrect write is evidence too.
      */
     public static Set<LeaseEvidence> leaseEvidence(
             Write.ToTable write, ClaimTable table, ProofRules rules, ClaimSetting setting) {

@@ -27,14 +27,14 @@ public record ClaimSetting(
 
     /**
      * Matches the usual names of a parameter that holds the current time, such as {@code :now} or
-     * {@code p_current_time}. A name is only a guess, so a match can add a finding but never remove one.
+     * {@code p_current_time}. Judging by a name is only a guess, so a match is used only to make the check stricter.
      */
     private static final Pattern PRESENT_TIME =
             Pattern.compile("(?i)([pv]?_)?(now|current_?time(stamp)?)(_?(ms|millis|utc))?");
 
     /**
-     * The setting for a statement without surrounding code. Parameters with the same name count as the same value; as
-     * in any SQL script, this includes all {@code ?} placeholders.
+     * Used if nothing is known about the code around a statement. Parameters with the same name are assumed to hold the
+     * same value, and so are all {@code ?} parameters, as in any SQL script.
      */
     public static final ClaimSetting NONE =
             new ClaimSetting(false, true, token -> Optional.of(BoundValue.named(token.value())), List.of());
@@ -87,8 +87,9 @@ public record ClaimSetting(
     }
 
     /**
-     * Whether the database stores the Java constant as it is spelled. An enum might be stored as an ordinal or a code
-     * instead, so its name is trusted only if every claimed status of the table is the name of one of its constants.
+     * Whether the database stores the Java constant as it is spelled. An enum constant such as {@code Status.RUNNING}
+     * might be stored as an ordinal or a code instead. It is assumed to be stored by name only if the enum has a
+     * constant for each status that marks a job as claimed.
      */
     private static boolean isStoredAsWritten(BoundValue.Constant constant, ClaimTable table) {
         return constant.enumNames().isEmpty()

@@ -24,7 +24,10 @@ import java.util.Set;
  */
 record ConditionalUpdate(ClaimTable table, Scope scope, ClaimSetting setting, boolean inOrder) {
 
-    /** How many distinct IF or CASE conditions an update is split on. A value that depends on any others is unknown. */
+    /**
+     * The maximum number of distinct IF or CASE conditions whose outcomes are enumerated. An assigned value that
+     * depends on a further condition counts as unknown.
+     */
     private static final int MAX_CONDITIONS = 4;
 
     /**

@@ -90,8 +90,8 @@ record EpochChange(Scope scope, EpochBounds facts, ClaimSetting setting, Predica
     }
 
     /**
-     * Whether a Java value, ignoring any constant added to it, is the row's epoch before the write. For example, both
-     * {@code seen} and {@code seen + 1} qualify if the write has {@code WHERE epoch = :seen}.
+     * Whether a Java value is the row's epoch before the write, or that epoch plus a constant. If the program binds its
+     * variable {@code seen} in {@code WHERE epoch = :seen}, both {@code seen} and {@code seen + 1} qualify.
      */
     boolean isBasedOnOldEpoch(BoundValue value, Predicate<BoundValue> isLocked) {
         return isCompared(value.identity()) || isLocked.test(value);

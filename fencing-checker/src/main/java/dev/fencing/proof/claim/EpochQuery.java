@@ -26,7 +26,7 @@ public record EpochQuery(Kind kind, Set<String> labels, Map<String, Token> equal
 
     /** How the query obtains the epoch. */
     public enum Kind {
-        /** The select list names the epoch column. */
+        /** The query selects the epoch column by name, as in {@code SELECT epoch FROM jobs}. */
         COLUMN,
         /** The query returns whole rows or entities, as {@code SELECT *} does. */
         ROW,

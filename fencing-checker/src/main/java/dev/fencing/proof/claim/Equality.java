@@ -61,7 +61,8 @@ record Equality(String column, Tokens value) {
     }
 
     /**
-     * Whether the condition consists only of {@code column = value} tests joined by AND, all accepted by {@code test}.
+     * Whether the condition is only a series of {@code column = value} comparisons joined by AND, and {@code test}
+     * accepts each of them.
      */
     static boolean consistsOf(List<Tokens> condition, Scope scope, Predicate<Equality> test) {
         return condition.stream()

@@ -20,7 +20,7 @@ public record Grant(
         Predicate<BoundValue> isOldEpoch,
         Map<String, Token> stored) {
 
-    /** Returns a grant for which no Java value is known to equal the row's old or new epoch. */
+    /** Describes a claim statement for which no Java value is known to equal the row's old or new epoch. */
     static Grant opaque(boolean certain) {
         return new Grant(certain, value -> false, value -> false, Map.of());
     }

@@ -57,7 +57,10 @@ final class JoinKey {
         return identifies;
     }
 
-    /** Returns the join columns that the last call of {@link #identifies} rejected for not covering the table's key. */
+    /**
+     * Returns the join columns from the last call of {@link #identifies}, if it returned false because they are not the
+     * table's key. They are shown in the finding's message.
+     */
     List<String> rejected() {
         return rejected;
     }

@@ -13,9 +13,15 @@ import java.util.stream.Collectors;
  * time when the lease ends) or a heartbeat (the time when the holder last reported).
  */
 public enum LeaseEvidence {
-    /** A claim sets the lease column to the current time, along with a claimed status or a holder: a heartbeat. */
+    /**
+     * The write claims a job and sets the lease column to the current time, as in {@code SET status = 'RUNNING',
+     * locked_at = now()}. The column therefore holds a heartbeat.
+     */
     CLAIMS_AT_PRESENT,
-    /** The write sets the lease column to a future time, such as {@code now() + INTERVAL '1 minute'}: an expiry. */
+    /**
+     * The write sets the lease column to a future time, such as {@code now() + INTERVAL '1 minute'}. The column
+     * therefore holds an expiry.
+     */
     STORES_FUTURE,
     /**
      * The write sets the lease column to a value of unknown meaning, but takes a held row only after a timeout, as in
@@ -31,8 +37,9 @@ public enum LeaseEvidence {
     STORES_PRESENT;
 
     /**
-     * Returns whether the table's lease column holds an expiry or a heartbeat. Unless the table says so itself, the
-     * strongest evidence decides; the constants of this enum are declared from strongest to weakest.
+     * Returns whether the table's lease column holds an expiry or a heartbeat. Unless the table's declaration specifies
+     * this, the strongest evidence in {@code seen} decides; the constants of this enum are declared from strongest to
+     * weakest.
      */
     public static ClaimTable.LeaseKind kindOf(ClaimTable table, Set<LeaseEvidence> seen) {
         if (table.leaseKind() != ClaimTable.LeaseKind.UNKNOWN) {

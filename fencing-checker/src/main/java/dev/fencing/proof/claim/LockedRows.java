@@ -29,7 +29,8 @@ import java.util.function.Predicate;
 final class LockedRows {
 
     /**
-     * The column of a locked row from which a value was read.
+     * Records that a value was read from a column of a locked row, as {@code v_id} is by {@code SELECT id INTO v_id
+     * FROM jobs … FOR UPDATE}.
      *
      * @param row identifies the query's result row; two origins with the same {@code row} are columns of the same row
      * @param required the equalities that the locking query requires of the row
@@ -174,7 +175,10 @@ final class LockedRows {
                                 || row.get().required().stream().anyMatch(each.inlined(setting, table)::isSameAs));
     }
 
-    /** Whether the locked row from which {@code column} was read is the row that the write changes. */
+    /**
+     * Whether the write changes the same row from which a locking query read {@code column}. That is so if the write's
+     * condition compares the table's key with the key that the query returned.
+     */
     private boolean isWritten(Origin column) {
         List<String> joined = required.stream()
                 .filter(each -> joined(each)
@@ -267,8 +271,8 @@ final class LockedRows {
     }
 
     /**
-     * Traces a Java value to the locked column from which an earlier query read it. That query has its own parameters,
-     * so a test such as {@code epoch = ?} in it does not count as an epoch comparison of the write.
+     * Traces a Java value back to the column that an earlier {@code SELECT … FOR UPDATE} returned. That SELECT has its
+     * own parameters, so a test such as {@code epoch = ?} in it does not show that the write compares the epoch.
      */
     private Optional<Origin> selected(BoundValue.Selected value) {
         return new LockedRows(change, ClaimSetting.of(value.bound()), Optional.empty(), List.of())
@@ -304,7 +308,8 @@ final class LockedRows {
     }
 
     /**
-     * Traces a result column of a query to the column of a locked row that it returns, if any.
+     * Traces a result column of a query back to a column of the claim table. Returns empty unless the query locks the
+     * row from which the value comes.
      *
      * @param column the name of the result column, or its 1-based position
      */

@@ -17,7 +17,11 @@ record RelativeTime(Base base, boolean mayBeEarlier, boolean mayBeLater, boolean
 
     enum Base {
         DATABASE_CLOCK,
+
+        /** A time that the application passes in, such as {@code :now}. */
         CALLER,
+
+        /** The value of the row's lease column. */
         LEASE,
         UNKNOWN
     }

@@ -25,8 +25,8 @@ public final class RoutineLock {
     private boolean found;
 
     /**
-     * @param variables the variables that receive the result columns, in order; a blank stands for a variable that may
-     *     hold something else, for example because the routine also assigns it elsewhere
+     * @param variables the variables that receive the result columns, in order; the name is replaced by a space if the
+     *     variable may hold something else, for example because the routine also assigns it elsewhere
      */
     RoutineLock(Tokens query, Select select, List<String> variables) {
         this.query = query;

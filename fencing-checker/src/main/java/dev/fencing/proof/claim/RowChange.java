@@ -52,8 +52,9 @@ record RowChange(ClaimTable table, Scope scope, List<Assignment> assignments) {
     }
 
     /**
-     * Whether the write may start or extend a lease. Storing the current time counts, because the lease column may hold
-     * a heartbeat, unless the write also clears the holder.
+     * Whether the write may start or extend a lease. Even {@code SET locked_at = now()} may, because the lease column
+     * may hold the time of the last heartbeat. The exception is a write that also clears the worker's name, as with
+     * {@code locked_by = NULL}.
      */
     boolean setsLease() {
         boolean releases = assignments.stream().anyMatch(each -> isHolder(each) && isCleared(each.value()));
@@ -93,8 +94,8 @@ record RowChange(ClaimTable table, Scope scope, List<Assignment> assignments) {
     }
 
     /**
-     * Whether the write may give the row a new holder. {@code SET owner = :me WHERE owner = :me} does not, because the
-     * row already has that holder.
+     * Whether the write may assign the job to another worker, as {@code SET owner = :me} does. With {@code WHERE owner
+     * = :me} it does not, because the job already belongs to that worker.
      */
     boolean setsHolder(List<Equality> required) {
         return assignments.stream()
@@ -107,8 +108,9 @@ record RowChange(ClaimTable table, Scope scope, List<Assignment> assignments) {
     }
 
     /**
-     * Whether the write may store the job's holder in this column, so that {@code column IS NULL} may mean that nobody
-     * holds the job. Always false if the write sets the status, since then only the status shows whether a job is held.
+     * Whether the write may store the claiming worker's name in this column, so that {@code column IS NULL} may mean
+     * that no worker holds the job. Always false if the write sets the status, because then only the status shows
+     * whether a job is held.
      */
     boolean mayStoreHolder(String column) {
         return status() == StatusValue.KEPT

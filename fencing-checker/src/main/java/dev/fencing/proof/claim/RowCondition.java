@@ -68,7 +68,7 @@ final class RowCondition {
         return admitted(parse(condition), true, false);
     }
 
-    /** Returns the states in which the condition can be false or NULL. */
+    /** Returns the states of a job's row in which the condition can be false or NULL. */
     Predicate<RowState> whereNot(Tokens condition) {
         return admitted(parse(condition), false, true);
     }
@@ -77,6 +77,10 @@ final class RowCondition {
         return BooleanExpression.of(condition, scope.epochNames().rules().pipesMayBeOr());
     }
 
+    /**
+     * Returns the states of a job's row in which the condition can have the value {@code truth} or, if
+     * {@code orUnknown} is true, can be NULL.
+     */
     private Predicate<RowState> admitted(BooleanExpression expression, boolean truth, boolean orUnknown) {
         Function<List<BooleanExpression>, List<Predicate<RowState>>> each = parts ->
                 parts.stream().map(part -> admitted(part, truth, orUnknown)).toList();
@@ -182,8 +186,9 @@ final class RowCondition {
         if (!time.isNowOrEarlier() && !byCaller) {
             return ANY;
         }
-        // Without a timeout, the test also matches a lease time that has only just passed. But in lease < :cutoff,
-        // assume that the application has subtracted a timeout, unless :cutoff is known to be the current time.
+        // "locked_at < now()" subtracts no timeout, so it also matches the recent heartbeat of a live worker. For
+        // "locked_at < :cutoff", assume that the application has subtracted a timeout, unless :cutoff is known to be
+        // the current time.
         boolean admitsRecent = !timeout && (!byCaller || locked.setting().isPresentTime(later));
         return row -> switch (row.lease()) {
             case EXPIRED -> true;
@@ -222,7 +227,10 @@ final class RowCondition {
         return !otherTest && isStatus(tokens) ? orNull(status.is(truth), orUnknown) : ANY;
     }
 
-    /** Returns the states in which the operand can be in the list or, if {@code member} is false, outside it. */
+    /**
+     * Returns the states of a job's row in which {@code x IN (…)} can be true or, if {@code member} is false, in which
+     * {@code x NOT IN (…)} can.
+     */
     private Predicate<RowState> in(InPredicate in, boolean member, boolean orUnknown) {
         if (!isStatus(in.operand())) {
             return member && !orUnknown ? inQuery(in.operand(), in.list()) : ANY;

@@ -59,8 +59,9 @@ record RowState(Optional<String> status, Lease lease, boolean expected, boolean 
     }
 
     /**
-     * Whether everything indicates that a worker holds the job: its lease is running, and neither its status nor a NULL
-     * holder marks it as free. A row can be neither held nor {@link #isFree free}.
+     * Whether a worker evidently holds the job: its lease is running, its status does not mark it as free, and the
+     * column that names the worker is not NULL. If these signs disagree, a row may be neither held nor {@link #isFree
+     * free}.
      */
     boolean isHeld(ClaimTable table) {
         return !hasFreeStatus(table)

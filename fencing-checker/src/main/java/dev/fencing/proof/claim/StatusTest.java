@@ -29,7 +29,10 @@ record StatusTest(ClaimTable table, ClaimSetting setting) {
                 : compared(operator, literal(value));
     }
 
-    /** Returns the status that the value stands for, if it is a literal or a parameter that is bound to a constant. */
+    /**
+     * Returns the status in a literal such as {@code 'NEW'}, or in a parameter that is bound to a constant. Returns
+     * empty for any other expression.
+     */
     Optional<String> literal(Tokens value) {
         return StatusValue.literal(setting.inlined(value, table));
     }

@@ -20,6 +20,8 @@ import java.util.stream.Stream;
  */
 enum StatusValue {
     FREE,
+
+    /** The write leaves the status unchanged. */
     KEPT,
     UNKNOWN,
     CLAIMED;

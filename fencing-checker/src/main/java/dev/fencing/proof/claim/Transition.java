@@ -19,12 +19,13 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Checks an update or delete of a claim table's row as a state transition.
+ * Checks an update or delete of a job's row in a claim table against three rules. The <em>holder</em> is the worker
+ * that has claimed the job.
  *
  * <ol>
- *   <li>A new holder or lease raises the epoch, unless the current holder renews.
- *   <li>Any other change to a held row compares the epoch.
- *   <li>The epoch never falls.
+ *   <li>A write that sets a new holder or lease must raise the epoch, unless the current holder renews its lease.
+ *   <li>Any other change to a held job must compare the row's epoch with the claim's epoch.
+ *   <li>No write may lower the epoch.
  * </ol>
  */
 final class Transition {
@@ -102,7 +103,7 @@ final class Transition {
         return raises ? claim() : renewal();
     }
 
-    /** Whether the write may give the job a holder, or start or extend its lease. */
+    /** Whether the write may assign the job to a worker, or start or extend its lease. */
     private boolean grants(boolean raises) {
         if (status != StatusValue.KEPT) {
             return status != StatusValue.FREE;
@@ -110,13 +111,14 @@ final class Transition {
         if (raises && change.assignments().size() == 1 && always(row -> !row.isHeld(table))) {
             return true;
         }
-        // If the status shows that the job is unclaimed and stays so, setting the lease column may only record the time
-        // of the last change. It then takes a future time or a new holder to count as a claim.
+        // If the job's status is unclaimed before and after the write, "SET locked_at = now()" may only record when the
+        // row was changed. Such a write counts as a claim only if it stores a future time or names a new worker.
         return always(row -> row.hasFreeStatus(table))
                 ? change.setsFutureLease() || (setsHolder && (setsLease || raises))
                 : setsLease || setsHolder;
     }
 
+    /** Checks a write that raises the epoch and may assign the job to a worker or set its lease. */
     private ClaimVerdict claim() {
         if (always(RowState::ownEpoch) && !takesOver() && !setting.inClaimMethod()) {
             // This is not a new claim: the current holder compares the epoch and increments it, like the version column
@@ -152,8 +154,9 @@ final class Transition {
     }
 
     /**
-     * Returns an explanation if the write's condition seems meant to select free jobs but also matches held jobs: it
-     * treats a heartbeat as an expiry, or joins its locking query on columns other than the key.
+     * Explains two common mistakes in a condition that is meant to select free jobs but also matches held jobs. One is
+     * {@code heartbeat_at < now()} without a timeout. The other is joining the {@code SELECT … FOR UPDATE} subquery on
+     * columns other than the key. Returns empty if the write makes neither.
      */
     private Optional<String> flaw() {
         if (table.hasHeartbeat()
@@ -169,6 +172,7 @@ final class Transition {
                         + "), which also selects rows that the query did not test");
     }
 
+    /** Checks a write that may assign the job to a worker or set its lease, but does not raise the epoch. */
     private ClaimVerdict renewal() {
         if (always(RowState::ownEpoch) && !takesOver()) {
             return accepted();
@@ -193,15 +197,16 @@ final class Transition {
      * WHERE epoch = :seen}.
      */
     private boolean takesOver() {
-        // Setting a claimed status on a row that may be free counts as a new claim. If the table has several claimed
-        // statuses, the holder may just be moving on (CLAIMED to RUNNING), so it counts only in a @ClaimStatement
-        // method.
+        // SET status = 'RUNNING' on a job that may be free is a new claim. But if several statuses mark a job as
+        // claimed, the current worker may only be changing it from CLAIMED to RUNNING. The write then counts as a new
+        // claim only in a @ClaimStatement method.
         boolean reclaims = status == StatusValue.CLAIMED
                 && !always(row -> !row.hasFreeStatus(table))
                 && (table.claimedStatuses().size() == 1 || setting.inClaimMethod());
         return setsHolder || reclaims || always(row -> !row.isHeld(table));
     }
 
+    /** Whether the test holds in every state that the job's row can be in before the write. */
     private boolean always(Predicate<RowState> test) {
         return before.stream().allMatch(test);
     }

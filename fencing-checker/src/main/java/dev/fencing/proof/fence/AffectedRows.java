@@ -41,7 +41,7 @@ record AffectedRows(List<String> steps, boolean everyOlderRow) {
     }
 
     /**
-     * Returns the rows of this set for which the condition is true.
+     * Returns those of these rows for which an IF or CASE condition is true.
      *
      * @param version how many earlier assignments may have changed a column that the condition reads; the same
      *     condition may select other rows after each of them
@@ -58,7 +58,8 @@ record AffectedRows(List<String> steps, boolean everyOlderRow) {
     /**
      * Whether this set of rows is known to include every row of {@code other}.
      *
-     * @param known what is known about the epoch of the rows in {@code other}; it must be at most the claim's epoch
+     * @param known what is known about the epoch of the rows in {@code other}; the caller has proved that none is newer
+     *     than the claim's epoch
      */
     boolean covers(AffectedRows other, EpochBounds known) {
         return steps.equals(other.steps) || steps.isEmpty() || (everyOlderRow && known.isNotNull());

@@ -16,8 +16,9 @@ final class Aggregates {
 
     /**
      * Whether the query may return a row even if its WHERE clause matches nothing, as {@code SELECT max(x)} does. Users
-     * can define aggregates, so any function of a column may be one. The answer is false if the query groups by plain
-     * columns, or selects a plain column and has no HAVING or standard aggregate.
+     * can define their own aggregate functions, so any call with a column as an argument may be an aggregate. Returns
+     * false if the query groups by plain columns, or if it selects a plain column and has neither HAVING nor a standard
+     * aggregate such as COUNT.
      */
     static boolean mayReturnRowWithoutInput(Select select) {
         Tokens tail = select.tail();

@@ -50,7 +50,7 @@ public final class ClaimCheck {
      */
     public record Flawed(String why) implements Result {}
 
-    /** The statement does not depend on a claim table. */
+    /** The statement has no claim check: no query of a claim table decides whether it writes. */
     public record Absent() implements Result {}
 
     /** SQL Server's table hints that hold a lock until the transaction ends. */
@@ -171,8 +171,9 @@ public final class ClaimCheck {
     }
 
     /**
-     * Whether the claim check fixes a key column of the job through the written row, as in {@code WHERE r.job_id = :id
-     * AND EXISTS (SELECT 1 FROM jobs j WHERE j.id = r.job_id …)}.
+     * Whether a key column of the job must equal a column of the written row, which in turn must equal a parameter. The
+     * claim check then selects one job, as in {@code WHERE r.job_id = :id AND EXISTS (SELECT 1 FROM jobs j WHERE j.id =
+     * r.job_id …)}.
      */
     private boolean equalsFixedColumn(Tokens condition, Scope job, String column) {
         Scope written = Scope.of(write, job.epoch(), Optional.empty(), List.of(), rules);

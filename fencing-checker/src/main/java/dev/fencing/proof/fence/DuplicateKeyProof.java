@@ -118,8 +118,8 @@ final class DuplicateKeyProof {
     }
 
     /**
-     * What the enclosing IF or CASE conditions say about a branch: what they prove about the row's epoch, and which
-     * rows take the branch.
+     * Describes one branch of an IF or CASE expression: {@code facts} is what the conditions that lead to it prove
+     * about the row's epoch, and {@code rows} are the rows that take it.
      */
     private record Path(EpochBounds facts, AffectedRows rows) {}
 
@@ -157,7 +157,10 @@ final class DuplicateKeyProof {
                 known.facts().and(facts.whereNot(condition)), known.rows().whereNot(condition, version(condition)));
     }
 
-    /** Counts the earlier assignments to columns that the condition reads from the existing row. */
+    /**
+     * Counts the earlier assignments to columns that an IF or CASE condition reads from the existing row. In {@code n =
+     * IF(n > 0, 0, n), epoch = IF(n > 0, …)}, the first condition has version 0 and the second has version 1.
+     */
     private long version(Tokens condition) {
         Set<String> read = new HashSet<>();
         for (int i = 0; i < condition.size(); i++) {

@@ -66,8 +66,8 @@ public record InsertedRows(
     }
 
     /**
-     * Like {@link #values()}, but calls the inserted columns by the given names, as MySQL's {@code VALUES (…) AS new(a,
-     * b)} does.
+     * Like {@link #values()}, but with {@code names} as the keys. MySQL's {@code VALUES (…) AS new(a, b)} renames the
+     * inserted columns in this way.
      */
     Map<String, List<Tokens>> valuesOf(List<String> names) {
         return values(names, rows);
@@ -115,8 +115,8 @@ public record InsertedRows(
     }
 
     /**
-     * Accepts an epoch that is copied from a column which the query's WHERE clause requires to equal the claim's epoch,
-     * as in {@code INSERT … SELECT j.epoch FROM jobs j WHERE j.epoch = :epoch}.
+     * Accepts {@code INSERT … SELECT j.epoch FROM jobs j WHERE j.epoch = :epoch}: the inserted epoch comes from a
+     * column, but the WHERE clause requires that column to equal the claim's epoch. Returns empty if it does not.
      */
     private Optional<Verdict> requiredEqual(Select row, Term.Column column) {
         if (row.where().isEmpty() || column.qualifiers().size() > 1) {

@@ -83,7 +83,10 @@ public final class MergeProof {
         return false;
     }
 
-    /** Whether the MERGE has a NOT MATCHED branch other than DO NOTHING. */
+    /**
+     * Whether the MERGE has a NOT MATCHED branch other than DO NOTHING. Rows that fail the ON condition then cause a
+     * write too, so an epoch predicate in ON does not fence the statement.
+     */
     public static boolean hasUnmatched(Tokens statement) {
         for (int i = 0; i + 1 < statement.size(); i++) {
             if (statement.is(i, "NOT") && statement.is(i + 1, "MATCHED")) {

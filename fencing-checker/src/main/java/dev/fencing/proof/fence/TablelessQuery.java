@@ -98,7 +98,10 @@ final class TablelessQuery {
         return true;
     }
 
-    /** Whether the name refers to a CTE or derived table that reads no table. */
+    /**
+     * Whether the name refers to a common table expression or subquery that reads no table, such as {@code WITH n AS
+     * (VALUES (1), (2))}.
+     */
     private boolean isTablelessCte(String name, int depth) {
         Boolean known = queries.putIfAbsent(name, true);
         if (known == null) {

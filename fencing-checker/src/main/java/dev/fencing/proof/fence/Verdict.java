@@ -29,8 +29,8 @@ public sealed interface Verdict {
     record NotFromClaim(Tokens value, String why) implements Verdict {}
 
     /**
-     * The write does not store the claim's epoch in the epoch column, although it is an insert or has the epoch
-     * predicate.
+     * The write is an insert, or an update with a valid epoch predicate, but it does not store the claim's epoch in the
+     * row. A stale worker could therefore overwrite the row later.
      */
     record NotAdvanced(String why, List<EpochUse> uses) implements Verdict {
         public NotAdvanced {

@@ -25,8 +25,8 @@ public final class AssignedValues {
     private static final int MAX_ALTERNATIVES = Limit.DYNAMIC_ALTERNATIVES.value();
 
     /**
-     * Appends inside IF blocks are analysed only for variables with at most this many assignments. Real code has far
-     * fewer.
+     * A conditional append, such as {@code IF … THEN v_sql := v_sql || ' AND …'; END IF}, is followed only if the
+     * variable has at most this many assignments. Real code has far fewer.
      */
     private static final int MAX_CONDITIONAL_ASSIGNMENTS = 64;
 
@@ -61,7 +61,7 @@ public final class AssignedValues {
     }
 
     /**
-     * One assignment.
+     * One assignment to a variable, such as {@code SET @sql = …}.
      *
      * @param name the variable's name, as {@link Tokens#nameOf} returns it
      * @param at the offset of the variable's name
@@ -72,7 +72,7 @@ public final class AssignedValues {
      */
     public record Value(String name, int at, Optional<Tokens> expression, boolean adds, boolean certain) {
 
-        /** Returns whether the expression refers to the assigned variable. */
+        /** Returns whether the assigned expression uses the variable itself, as in {@code x := upper(x)}. */
         boolean mentionsItself() {
             return expression.filter(this::mentionsItself).isPresent();
         }
@@ -84,7 +84,7 @@ public final class AssignedValues {
         }
     }
 
-    /** Returns whether the code assigns the variable. */
+    /** Returns whether the routine or batch has an assignment to the named variable. */
     public boolean has(String name) {
         return byName.containsKey(name);
     }
@@ -93,7 +93,7 @@ public final class AssignedValues {
      * A string value that a variable may hold.
      *
      * @param parts the assignments whose values are concatenated, in source order
-     * @param mayGoOn whether the code may append more
+     * @param mayGoOn whether the value may be incomplete, because other assignments append to the variable
      */
     public record Text(List<Value> parts, boolean mayGoOn) {
 
@@ -105,8 +105,9 @@ public final class AssignedValues {
     /**
      * Returns the values that the variable may hold at an offset; empty if they are unknown.
      *
-     * <p>If there is no branch between the variable's first assignment and the offset, and no later assignment can loop
-     * back to it, the last assignment before the offset applies. Otherwise any assignment in the batch may.
+     * <p>The last assignment before the offset applies if the code does not branch between the variable's first
+     * assignment and the offset, and no loop can run a later assignment first. Otherwise the value may come from any
+     * assignment in the batch.
      */
     public List<Text> reaching(String name, int offset, BiConsumer<Limit, List<Tokens>> skipped) {
         return reportSkipped(name, reaching(name, offset), skipped);
@@ -217,8 +218,9 @@ public final class AssignedValues {
     }
 
     /**
-     * Returns {@code texts} unchanged. If assignments to the variable were left out of them because there are too many,
-     * first passes those assignments and the exceeded limit to {@code skipped}.
+     * Calls {@code skipped} if the variable has too many assignments for {@code texts}, its possible values, to include
+     * all of them. It passes the exceeded limit and the expressions that were left out. Returns {@code texts}
+     * unchanged.
      */
     private List<Text> reportSkipped(String name, List<Text> texts, BiConsumer<Limit, List<Tokens>> skipped) {
         List<Tokens> appends = appended.getOrDefault(name, List.of());

@@ -15,7 +15,10 @@ import java.util.TreeSet;
 /** Records where procedural code branches, loops or starts a routine, and so does not run from top to bottom. */
 public final class Branches {
 
-    /** Keywords after which a statement may be skipped, or may run at a different time from the preceding ones. */
+    /**
+     * Keywords that interrupt top-to-bottom execution. The statements after such a keyword may be skipped (ELSE), or
+     * may run at another time than those before it (PROCEDURE).
+     */
     public static final Set<String> BRANCHES = Set.of(
             "ELSE",
             "ELSEIF",
@@ -67,7 +70,7 @@ public final class Branches {
         this.code = code;
     }
 
-    /** Processes the token at index {@code i}. Must be called for each token in order. */
+    /** Records the token at index {@code i} if it is a control-flow keyword. Must be called for each token in order. */
     void accept(int i) {
         Token token = code.get(i);
         if (token.kind() != TokenKind.WORD || i <= endOfCase) {
@@ -105,18 +108,21 @@ public final class Branches {
         return ifBlocks.subMap(from, offset).values().stream().anyMatch(end -> end > offset);
     }
 
-    /** Returns whether there is no branch between two offsets. */
+    /**
+     * Returns whether the code runs straight from offset {@code from} to offset {@code to}, with no control-flow
+     * keyword between them.
+     */
     boolean areNoneBetween(int from, int to) {
         Integer next = offsets.higher(from);
         return next == null || next >= to;
     }
 
-    /** Returns whether code after the offset may run before it, because of a loop or jump. */
+    /** Returns whether a loop or GOTO may run a later statement before the statement at this offset. */
     boolean mayLoopBackTo(int offset) {
         return firstLoop < offset;
     }
 
-    /** Records a branch. A GOTO may jump anywhere, so with one, any statement may run again. */
+    /** Records a control-flow keyword. A GOTO may jump anywhere, so it makes all of the code count as a loop. */
     private void add(Token token) {
         offsets.add(token.start());
         boolean loops = LOOPS.contains(token.value().toUpperCase(Locale.ROOT));
@@ -150,7 +156,10 @@ public final class Branches {
                                 && !code.is(i - 1, ":")));
     }
 
-    /** Matches the IF of {@code DROP TABLE IF EXISTS name} or {@code CREATE TABLE IF NOT EXISTS name}. */
+    /**
+     * Returns whether the IF at index {@code at} belongs to {@code DROP TABLE IF EXISTS name} or {@code CREATE TABLE IF
+     * NOT EXISTS name}.
+     */
     private boolean isExistenceClause(int at) {
         int exists = code.is(at + 1, "NOT") ? at + 2 : at + 1;
         return code.is(exists, "EXISTS") && !code.is(exists + 1, "(");

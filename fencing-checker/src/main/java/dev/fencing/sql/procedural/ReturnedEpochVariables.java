@@ -101,7 +101,10 @@ final class ReturnedEpochVariables {
         return code.is(i, ";") || code.is(i, "UPDATE");
     }
 
-    /** Returns whether the column at {@code i} is set to its old value plus one. */
+    /**
+     * Returns whether the assignment that starts at token {@code i} adds 1 to its column, as {@code epoch = epoch + 1}
+     * does.
+     */
     private boolean isIncremented(int i) {
         int value = code.is(i + 2, "LAST_INSERT_ID") && code.is(i + 3, "(") ? i + 4 : i + 2;
         int old = code.is(value + 1, ".") ? value + 2 : value;

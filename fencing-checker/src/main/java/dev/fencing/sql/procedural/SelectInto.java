@@ -26,7 +26,7 @@ final class SelectInto {
     }
 
     /**
-     * The selected expressions.
+     * The select list of a {@code SELECT … INTO}, with one expression for each variable.
      *
      * @param isCertain whether the query always returns a row
      */
@@ -42,7 +42,7 @@ final class SelectInto {
         }
     }
 
-    /** Processes the token at index {@code i}. Must be called for each token in order. */
+    /** Records the token at index {@code i} if it starts or ends a SELECT. Must be called for each token in order. */
     void accept(int i) {
         if (code.is(i, "SELECT")) {
             selects.put(code.enclosing(i), i);
@@ -65,8 +65,9 @@ final class SelectInto {
     }
 
     /**
-     * Returns the item's whole expression. The parser reads {@code a = b} as SQL Server's {@code alias = expression},
-     * but SQL Server has no {@code SELECT … INTO variable}, so here it is a comparison and {@code a} is part of it.
+     * Returns the expression of a select item. For {@code SELECT a = b INTO v}, that is the whole comparison {@code a =
+     * b}. The query parser takes {@code a} for an alias, as SQL Server does, but SQL Server has no {@code SELECT … INTO
+     * variable}.
      */
     private Tokens value(SelectItem item) {
         Range value = code.rangeOf(item.value());

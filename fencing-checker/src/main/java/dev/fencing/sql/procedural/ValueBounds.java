@@ -12,7 +12,10 @@ final class ValueBounds {
     private static final Set<String> BEFORE_STATEMENT =
             words("BEGIN DECLARE THEN ELSE LOOP REPEAT DO IS AS EXCEPTION ATOMIC");
 
-    /** Keywords that start a statement in which an equals sign does not assign a variable. */
+    /**
+     * Keywords that start a statement other than an assignment. In {@code IF x = 1}, for example, the equals sign is a
+     * comparison.
+     */
     private static final Set<String> VERBS = words("""
             SELECT UPDATE DELETE INSERT MERGE WITH IF ELSIF ELSEIF WHILE UNTIL RETURN EXECUTE EXEC CASE WHEN FOR
             CREATE ALTER PERFORM RAISE CALL FETCH OPEN CLOSE END EXIT CONTINUE CURSOR TYPE PROCEDURE FUNCTION
@@ -30,7 +33,7 @@ final class ValueBounds {
         return isOneOf(code, i, VERBS);
     }
 
-    /** Returns the index after the expression that starts at {@code from}. */
+    /** Returns the index of the first token after the assigned value that starts at index {@code from}. */
     static int end(TokenCursor code, int from) {
         int i = from;
         while (i < code.size() && !code.isAny(i, ";", ",", ")") && (i == from || !startsClause(code, i))) {
@@ -40,8 +43,9 @@ final class ValueBounds {
     }
 
     /**
-     * Returns whether the token at {@code i} starts a new clause or statement, and so ends an assigned value. A keyword
-     * that follows an operator does not if it opens a call or a CASE, as in {@code a || REPLACE(…)}.
+     * Returns whether the token at {@code i} starts a new clause or statement, and so ends an assigned value. After an
+     * operator, a keyword that begins a function call or a CASE expression is still part of the value, as in {@code a
+     * || REPLACE(…)}.
      */
     private static boolean startsClause(TokenCursor code, int i) {
         boolean afterOperator = code.isKind(i - 1, TokenKind.SYMBOL) && !code.is(i - 1, ")");

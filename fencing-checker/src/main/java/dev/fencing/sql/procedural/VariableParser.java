@@ -47,7 +47,7 @@ final class VariableParser {
     }
 
     /**
-     * Parses the code.
+     * Finds the assignments in a routine body, block or batch.
      *
      * @param parameters the names of the routine's parameters
      * @param bareNames whether names without an {@code @} prefix can be variables
@@ -58,7 +58,7 @@ final class VariableParser {
         return parser;
     }
 
-    /** Returns the assigned values. */
+    /** Returns all assignments that were found, with their expressions. */
     AssignedValues values() {
         return new AssignedValues(values, branches);
     }
@@ -74,7 +74,7 @@ final class VariableParser {
         return counts.keySet();
     }
 
-    /** Classifies the variables by whether they hold the caller's epoch. */
+    /** Classifies the variables and parameters by whether they may hold the epoch that the caller passed in. */
     Variables variables() {
         Set<String> epochs = new HashSet<>(parameters);
         epochs.removeAll(assigned.keySet());
@@ -90,11 +90,11 @@ final class VariableParser {
         overwritten.retainAll(assigned.keySet());
         Map<String, String> counters = new HashMap<>(ReturnedEpochVariables.in(code));
         counters.keySet().removeIf(name -> parameters.contains(name) || assigned.getOrDefault(name, 1) > 1);
-        return new Variables(epochs, others, overwritten, Map.of(), only(others), counters);
+        return new Variables(epochs, others, overwritten, Map.of(), singleValues(others), counters);
     }
 
-    /** Maps each of the named variables that is assigned exactly once to the assigned expression. */
-    private Map<String, Tokens> only(Set<String> names) {
+    /** Returns the assigned expression of each variable in {@code names} that is assigned exactly once. */
+    private Map<String, Tokens> singleValues(Set<String> names) {
         Map<String, Tokens> only = new HashMap<>();
         for (AssignedValues.Value value : values) {
             boolean once = assigned.getOrDefault(value.name(), 0) == 1 && !parameters.contains(value.name());
@@ -195,7 +195,7 @@ final class VariableParser {
             }
         } else if (code.is(i + 1, ":=")) {
             assign(token, i + 2, ValueBounds.end(code, i + 2));
-        } else if (code.is(i + 1, "=") && assignsBefore(i)) {
+        } else if (code.is(i + 1, "=") && isAssignmentTarget(i)) {
             assign(token, i + 2, ValueBounds.end(code, i + 2));
         } else if (i + 1 < code.size() && isCompound(code.get(i + 1))) {
             assigned.merge(name(token), 1, Integer::sum);
@@ -214,7 +214,8 @@ final class VariableParser {
     }
 
     /**
-     * Parses {@code FOREACH x IN ARRAY ARRAY[a, b] LOOP}. If the elements are listed, the variable holds one of them.
+     * Records the values of the loop variable of PostgreSQL's {@code FOREACH x IN ARRAY … LOOP}. If the array is
+     * written out, as {@code ARRAY[a, b]} is, each element is a possible value.
      */
     private void elements(Token variable, int from) {
         if (!code.is(from, "ARRAY") || !code.is(from + 1, "[")) {
@@ -248,7 +249,7 @@ final class VariableParser {
         return token.is("+=") || token.is("-=") || token.is("*=") || token.is("/=") || token.is("%=");
     }
 
-    private boolean assignsBefore(int i) {
+    private boolean isAssignmentTarget(int i) {
         return selectLists.contains(i) || code.isAny(i - 1, "SET", ",", "=");
     }
 

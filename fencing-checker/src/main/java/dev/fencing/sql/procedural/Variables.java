@@ -12,13 +12,15 @@ import java.util.Set;
 
 /**
  * Classifies the variables and parameters of procedural SQL by whether they may hold the caller's epoch. A name
- * qualifies if it holds the unchanged value of a parameter. Names are spelled as {@link Tokens#nameOf} returns them.
+ * qualifies if it holds the unchanged value of a parameter, as {@code v} does after {@code v := p_epoch}. Names are
+ * spelled as {@link Tokens#nameOf} returns them.
  *
- * @param epochs the names that may hold the epoch (the fencing token): parameters that the code never assigns, and
- *     variables that it assigns once, from a parameter or placeholder
+ * @param epochs the names that may hold the epoch: parameters that the code never assigns, and variables that it
+ *     assigns once, from a parameter or placeholder
  * @param others variables and parameters that hold something else
  * @param overwritten the parameters that the code assigns; they may hold the caller's value or the assigned one
- * @param bound for the parameters of dynamic SQL, the name of the epoch that the executing code binds to each
+ * @param bound maps a parameter of dynamic SQL to the epoch variable that is bound to it, such as {@code $1} to
+ *     {@code p_epoch} in {@code EXECUTE '… $1' USING p_epoch}
  * @param values the expression assigned to each variable that is assigned only once
  * @param counters for each variable that receives an incremented column, as in {@code SET epoch = epoch + 1 RETURNING
  *     epoch INTO v}, the name of the column's table
@@ -87,7 +89,10 @@ public record Variables(
         return VariableParser.parse(code, Set.of(), bareNames).values();
     }
 
-    /** Returns these variables combined with those of a nested scope. If both have a name, the nested scope wins. */
+    /**
+     * Returns these variables combined with those of a nested scope. A variable of the nested scope hides an outer
+     * variable of the same name.
+     */
     public Variables and(Variables inner) {
         Set<String> allOthers = new HashSet<>(others);
         allOthers.removeAll(inner.epochs);
@@ -111,8 +116,8 @@ public record Variables(
     }
 
     /**
-     * Returns a copy in which a variable counts as an epoch if it received the incremented column of one of the given
-     * claim tables.
+     * Returns a copy in which a variable also counts as an epoch if a claim on one of the given claim tables assigned
+     * it, as in {@code UPDATE jobs SET epoch = epoch + 1 … RETURNING epoch INTO v}.
      */
     public Variables claiming(Set<String> tables) {
         Set<String> claimed = new HashSet<>();

@@ -1,4 +1,4 @@
-/** Follows the values of variables in routines and blocks. */
+/** Determines which values the variables of stored routines, anonymous blocks and SQL batches may hold. */
 @NullMarked
 package dev.fencing.sql.procedural;
 

@@ -21,7 +21,10 @@ public sealed interface BooleanExpression {
                 BooleanExpression.class, pipesMayBeOr, () -> new BooleanExpressionParser(code, pipesMayBeOr).parse());
     }
 
-    /** Splits a condition at its outermost ANDs. Returns it whole if it has, or may have, an OR at that level. */
+    /**
+     * Splits a condition at its outermost ANDs. If it has an OR outside parentheses, or text that is added at run time
+     * may contain one, returns the whole condition as the only element.
+     */
     static List<Tokens> conjuncts(Tokens condition) {
         return new BooleanExpressionParser(TokenCursor.of(condition), true).conjuncts();
     }
@@ -29,7 +32,8 @@ public sealed interface BooleanExpression {
     /**
      * Conditions joined by AND.
      *
-     * @param certain false if it uses {@code &&}, which means AND only in MySQL
+     * @param certain false if the operator is written {@code &&}, which means AND in MySQL but something else in other
+     *     databases
      */
     record And(List<BooleanExpression> parts, boolean certain) implements BooleanExpression {
         public And {
@@ -40,7 +44,8 @@ public sealed interface BooleanExpression {
     /**
      * Conditions joined by OR.
      *
-     * @param certain false if it uses {@code ||}, which means OR only in MySQL
+     * @param certain false if the operator is written {@code ||}, which means OR in MySQL but concatenation in other
+     *     databases
      */
     record Or(List<BooleanExpression> parts, boolean certain) implements BooleanExpression {
         public Or {
@@ -50,7 +55,7 @@ public sealed interface BooleanExpression {
 
     record Not(BooleanExpression part) implements BooleanExpression {}
 
-    /** A truth test such as {@code (…) IS TRUE} or {@code (…) IS NOT FALSE}. */
+    /** A truth test of a condition in parentheses, such as {@code (a < b) IS TRUE} or {@code (a < b) IS NOT FALSE}. */
     record Is(BooleanExpression part, boolean truth, boolean negated) implements BooleanExpression {}
 
     record Comparison(Tokens left, Operator operator, Tokens right) implements BooleanExpression {}
@@ -76,7 +81,8 @@ public sealed interface BooleanExpression {
     record Between(Tokens operand, Tokens low, Tokens high, boolean negated) implements BooleanExpression {}
 
     /**
-     * A condition that the parser does not understand. The checks can conclude nothing from it.
+     * A condition that the parser leaves as tokens, such as {@code a LIKE b}. It proves nothing, unless a check
+     * recognises it with {@link InPredicate}, {@link TruthPredicate} or {@link Query#inExists}.
      *
      * @param why the reason to report if the condition is malformed or unsafe, and not merely unsupported
      */

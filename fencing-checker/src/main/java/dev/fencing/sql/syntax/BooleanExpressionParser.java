@@ -76,7 +76,7 @@ final class BooleanExpressionParser {
         return parts.size() == 1 ? parts.get(0) : new BooleanExpression.And(parts, tokens.find(from, to, "&&") == to);
     }
 
-    /** Splits at each AND that does not belong to a BETWEEN. */
+    /** Splits the range of tokens at each AND, except the AND of {@code x BETWEEN a AND b}. */
     private List<Range> operandsOfAnd(int from, int to) {
         List<Range> operands = new ArrayList<>();
         boolean between = false;
@@ -243,8 +243,8 @@ final class BooleanExpressionParser {
     }
 
     /**
-     * Whether the token and the previous one form a single name, as {@code stock_} does with a suffix that is computed
-     * at run time.
+     * Whether the token at {@code index} and the token before it are parts of one name, with no space between them. An
+     * example is the name that Java builds with {@code "stock_" + suffix}.
      */
     private boolean continuesName(int index) {
         Token before = tokens.get(index - 1);

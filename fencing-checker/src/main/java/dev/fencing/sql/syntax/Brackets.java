@@ -48,8 +48,8 @@ final class Brackets {
                     continue;
                 }
                 if (symbol == ')' && parentheses > 0) {
-                    // A closing parenthesis matches the last open one. Any other brackets that were opened since then
-                    // stay unmatched.
+                    // A ")" closes the latest "(", even if a CASE or another bracket was opened after it and never
+                    // closed, as in "(CASE a)". That CASE or bracket stays unmatched.
                     while (symbol(tokens, open[depth - 1]) != '(') {
                         depth--;
                     }
@@ -104,7 +104,7 @@ final class Brackets {
         };
     }
 
-    /** Returns the index of the other bracket of a pair, or {@link #NONE}. */
+    /** Returns the index of the bracket that matches the bracket at {@code index}, or {@link #NONE}. */
     int partner(int index) {
         return partners[index];
     }

@@ -18,13 +18,13 @@ public record CaseExpression(Optional<Tokens> operand, List<Branch> branches) {
     }
 
     /**
-     * One possible result.
+     * One {@code WHEN condition THEN value} or {@code ELSE value} of a CASE expression.
      *
      * @param condition what follows WHEN; empty for ELSE
      */
     public record Branch(Optional<Tokens> condition, Tokens value) {}
 
-    /** Parses the tokens if all of them form one well-formed CASE expression or IF call. */
+    /** Parses an expression that is exactly one CASE expression or IF call. Returns empty for anything else. */
     public static Optional<CaseExpression> of(Tokens expression) {
         if (!expression.is(0, "CASE") && !expression.is(0, "IF") && !expression.is(0, "IIF")) {
             return Optional.empty();

@@ -9,7 +9,7 @@ import java.util.Optional;
  * The tables of a FROM clause, of {@code DELETE … USING}, or of a MySQL multi-table UPDATE.
  *
  * @param tokens the clause without its keyword
- * @param items the sources in order; a join in parentheses is one item
+ * @param items the tables, subqueries and functions in order; a join in parentheses is one item
  */
 public record FromClause(Tokens tokens, List<TableSource> items) {
 
@@ -50,7 +50,9 @@ public record FromClause(Tokens tokens, List<TableSource> items) {
         }
     }
 
-    /** Whether the whole clause was understood, so that it reads nothing but its {@link #sources()}. */
+    /**
+     * Whether the parser understood the whole FROM clause, so that {@link #sources()} lists everything that it reads.
+     */
     public boolean isComplete() {
         return sources().stream()
                 .noneMatch(

@@ -5,13 +5,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The test {@code operand [NOT] IN (…)}. In a {@link BooleanExpression} it is an opaque leaf.
+ * The test {@code operand [NOT] IN (…)}. {@link BooleanExpression#of} leaves it unparsed, as a
+ * {@link BooleanExpression.Opaque}.
  *
  * @param list the values or the subquery, including the parentheses
  */
 public record InPredicate(Tokens operand, Tokens list, boolean negated) {
 
-    /** Parses a leaf of a condition. Returns empty unless the whole leaf is one IN test. */
+    /** Parses one test of a condition, without AND or OR. Returns empty unless it is exactly {@code a [NOT] IN (…)}. */
     public static Optional<InPredicate> of(Tokens leaf) {
         TokenCursor code = TokenCursor.of(leaf);
         int in = code.find(0, code.size(), "IN", "IS");

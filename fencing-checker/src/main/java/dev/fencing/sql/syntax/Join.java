@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How a table source is joined to the sources before it.
+ * How a table in a FROM clause is joined to the tables before it, as in {@code LEFT JOIN b ON a.id = b.id}.
  *
  * @param on the condition after ON
  * @param using the columns of {@code USING (…)}, in lower case

@@ -12,12 +12,15 @@ import java.util.Set;
  */
 public final class Keywords {
 
-    /** Keywords that must be followed by an operand, so that the next word cannot start a clause. */
+    /**
+     * Keywords that must be followed by an operand. In {@code AND offset = 0}, for example, {@code offset} must be a
+     * column, and cannot start an OFFSET clause.
+     */
     private static final Set<String> BEFORE_OPERAND = words("""
             AND OR XOR NOT IS IN LIKE ILIKE RLIKE REGEXP BETWEEN DIV MOD ESCAPE COLLATE INTERVAL AS
             CASE WHEN THEN ELSE SELECT DISTINCT FROM JOIN ON WHERE HAVING BY""");
 
-    /** Words that may follow a table and are not its alias. */
+    /** Keywords that may follow a table name and must not be taken for its alias, as in {@code FROM jobs WHERE …}. */
     private static final Set<String> AFTER_TABLE = words("""
             ON USING JOIN INNER LEFT RIGHT FULL CROSS NATURAL OUTER STRAIGHT_JOIN APPLY LATERAL
             WHERE SET ORDER GROUP HAVING LIMIT RETURNING RETURN OUTPUT OPTION FROM FETCH OFFSET FOR WINDOW LOG INTO
@@ -29,7 +32,10 @@ public final class Keywords {
 
     private Keywords() {}
 
-    /** Returns where the condition that begins at {@code from} ends, at {@code to} at the latest. */
+    /**
+     * Returns the index of the clause, such as ORDER BY, that ends the WHERE condition beginning at {@code from}.
+     * Returns {@code to} if no clause follows.
+     */
     public static int endOfCondition(TokenCursor code, int from, int to) {
         for (int i = code.next(from); i < to; i = code.next(i)) {
             if (startsClause(code, i) || (code.is(i, "WITH") && code.closing(i + 1) > 0)) {
@@ -39,7 +45,10 @@ public final class Keywords {
         return to;
     }
 
-    /** Returns the index of the next clause after the select list or FROM clause, or {@code to}. */
+    /**
+     * Returns the index of the first keyword from {@code from} on that starts a clause such as WHERE or ORDER BY, or
+     * {@code to} if there is none. The keyword FROM does not count.
+     */
     public static int nextClause(TokenCursor code, int from, int to) {
         int i = from;
         while (i < to && !startsClause(code, i)) {
@@ -48,7 +57,10 @@ public final class Keywords {
         return Math.min(i, to);
     }
 
-    /** Whether a set operator, or a clause that may follow the FROM clause, begins at {@code i}. */
+    /**
+     * Whether the token at {@code i} is a set operator such as UNION, or starts a clause that may follow the FROM
+     * clause, such as WHERE or ORDER BY.
+     */
     static boolean startsClause(TokenCursor code, int i) {
         if (!code.mayBeKeyword(i)) {
             return false;
@@ -92,7 +104,10 @@ public final class Keywords {
         return code.has(i) && !(code.mayBeKeyword(i) && BEFORE_OPERAND.contains(upperCase(code, i)));
     }
 
-    /** Returns the index after {@code TOP n [PERCENT] [WITH TIES]}, or {@code at} if there is no such clause. */
+    /**
+     * Returns the index after SQL Server's {@code TOP n [PERCENT] [WITH TIES]}, or {@code at} if there is no such
+     * clause.
+     */
     public static int afterTop(TokenCursor code, int at) {
         boolean count = code.is(at + 1, "(")
                 || code.isKind(at + 1, TokenKind.NUMBER)
@@ -106,7 +121,10 @@ public final class Keywords {
         return code.is(next, "WITH") && code.is(next + 1, "TIES") ? next + 2 : next;
     }
 
-    /** Returns the table alias at {@code at}, in lower case and without its optional AS. */
+    /**
+     * Parses {@code [AS] alias} after a table name, and returns the alias in lower case. Returns empty if there is no
+     * alias at index {@code at}.
+     */
     public static Optional<String> tableAlias(TokenCursor code, int at, int to) {
         int name = at < to && code.is(at, "AS") ? at + 1 : at;
         if (name >= to || !code.isName(name)) {

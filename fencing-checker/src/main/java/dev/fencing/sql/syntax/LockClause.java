@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param of all names after OF, in lower case: tables or aliases, or in Oracle columns with their qualifiers; empty if
  *     the clause locks all tables
  * @param skipLocked whether it has {@code SKIP LOCKED}
- * @param complete whether the clause has no further, unknown tokens
+ * @param complete whether the parser understood every token of the clause
  */
 public record LockClause(Mode mode, List<String> of, boolean skipLocked, boolean complete) {
 
@@ -20,7 +20,7 @@ public record LockClause(Mode mode, List<String> of, boolean skipLocked, boolean
         of = List.copyOf(of);
     }
 
-    /** The strength of a row lock, from weak to strong. */
+    /** The strength of a row lock, from weak to strong. Each name spells the SQL keywords after FOR. */
     public enum Mode {
         KEY_SHARE,
         SHARE,

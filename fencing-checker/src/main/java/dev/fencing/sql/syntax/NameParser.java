@@ -7,16 +7,20 @@ import dev.fencing.sql.Tokens;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Parses a dotted name whose parts may contain placeholders. */
+/**
+ * Parses a possibly qualified name, such as {@code app.jobs}. Its parts may contain placeholders for text that is
+ * filled in at run time, as in {@code app.stock_%s}.
+ */
 final class NameParser {
 
     private NameParser() {}
 
     /**
-     * One part of a dotted name. If {@code open}, it contains placeholders, and the strings are the known text before,
-     * between and after them. {@code end} is the index of the next token.
+     * One part of a qualified name, such as {@code stock_%s} in {@code app.stock_%s}. The strings are the known text
+     * before, between and after its placeholders; without placeholders, {@code prefix} and {@code suffix} are the whole
+     * part. {@code end} is the index of the token after the part.
      */
-    private record Part(String prefix, String middle, String suffix, boolean open, int end) {
+    private record Part(String prefix, String middle, String suffix, boolean hasPlaceholder, int end) {
 
         static Part literal(String text, int end) {
             return new Part(text, "", text, false, end);
@@ -51,8 +55,8 @@ final class NameParser {
             end += 2;
         }
         Tokens tokens = code.part(at, end);
-        Optional<String> qualifier = schema.filter(s -> !s.open).map(s -> lower(s.prefix));
-        if (name.open) {
+        Optional<String> qualifier = schema.filter(s -> !s.hasPlaceholder).map(s -> lower(s.prefix));
+        if (name.hasPlaceholder) {
             ObjectName.Pattern pattern =
                     new ObjectName.Pattern(lower(name.prefix), lower(name.middle), lower(name.suffix));
             return Optional.of(new ObjectName(tokens, qualifier, "", Optional.of(pattern), parts > 1));
@@ -62,7 +66,7 @@ final class NameParser {
                 : Optional.of(new ObjectName(tokens, qualifier, lower(name.prefix), Optional.empty(), parts > 1));
     }
 
-    /** Whether a name may begin at {@code at}. */
+    /** Whether the token at index {@code at} can be the start of a table or routine name. */
     static boolean startsAt(TokenCursor code, int at) {
         return part(code, at).isPresent();
     }
@@ -72,13 +76,13 @@ final class NameParser {
             return Optional.empty();
         }
         Token token = code.get(at);
-        if (opens(code, at)) {
-            return Optional.of(holes(code, at, ""));
+        if (isPlaceholderAt(code, at)) {
+            return Optional.of(withPlaceholders(code, at, ""));
         }
         return switch (token.kind()) {
             case WORD ->
-                code.touches(at, at + 1) && opens(code, at + 1)
-                        ? Optional.of(holes(code, at + 1, token.value()))
+                code.touches(at, at + 1) && isPlaceholderAt(code, at + 1)
+                        ? Optional.of(withPlaceholders(code, at + 1, token.value()))
                         : Optional.of(Part.literal(token.value(), at + 1));
             case QUOTED_NAME -> Optional.of(quoted(token.value(), at + 1));
             case STRING ->
@@ -87,8 +91,11 @@ final class NameParser {
         };
     }
 
-    /** Parses a name made of adjacent placeholders and words, whose first placeholder is at {@code at}. */
-    private static Part holes(TokenCursor code, int at, String prefix) {
+    /**
+     * Parses a name made of adjacent placeholders and words, such as {@code stock_%s_log}. Its first placeholder is at
+     * index {@code at}, and {@code prefix} is the text before that.
+     */
+    private static Part withPlaceholders(TokenCursor code, int at, String prefix) {
         Optional<NamePiece> next = NamePiece.at(code, at);
         String middle = "";
         String suffix = "";
@@ -144,13 +151,15 @@ final class NameParser {
         return last < 0 ? name.length() : last + 1;
     }
 
-    /** Whether {@code %s} or {@code %1$s} begins at the offset. */
+    /**
+     * Whether a {@code String.format} placeholder, {@code %s} or {@code %1$s}, begins at offset {@code at} of the name.
+     */
     private static boolean isFormat(String name, int at) {
         return name.startsWith("%s", at) || name.startsWith("%S", at) || name.startsWith("$s", at + 2);
     }
 
-    private static boolean opens(TokenCursor code, int at) {
-        return NamePiece.at(code, at).filter(NamePiece::open).isPresent();
+    private static boolean isPlaceholderAt(TokenCursor code, int at) {
+        return NamePiece.at(code, at).filter(NamePiece::hasPlaceholder).isPresent();
     }
 
     private static String lower(String text) {

@@ -8,13 +8,13 @@ import java.util.Optional;
  * One fragment of a name that is assembled at run time. For example, {@code stock_%s} has the fragments {@code stock_}
  * and {@code %s}.
  *
- * @param open whether it contains a placeholder
+ * @param hasPlaceholder whether the fragment contains a placeholder
  * @param text the literal text: the whole fragment, or the part after the placeholder
  * @param end the index after the fragment
  */
-record NamePiece(boolean open, String text, int end) {
+record NamePiece(boolean hasPlaceholder, String text, int end) {
 
-    /** Parses the fragment that begins at {@code at}. */
+    /** Parses the word, number or placeholder at token index {@code at}. Returns empty for any other token. */
     static Optional<NamePiece> at(TokenCursor code, int at) {
         if (ObjectName.isPlaceholder(code, at)) {
             return Optional.of(new NamePiece(true, dotted(code, at), at + 1));

@@ -23,12 +23,12 @@ public record ObjectName(
      */
     public record Pattern(String prefix, String middle, String suffix) {}
 
-    /** Parses the name that begins at {@code at}. */
+    /** Parses the table or routine name that begins at token index {@code at}. Returns empty if there is none. */
     public static Optional<ObjectName> at(TokenCursor code, int at) {
         return NameParser.name(code, at);
     }
 
-    /** Whether a name may begin at {@code at}. */
+    /** Whether the token at index {@code at} can be the start of a table or routine name. */
     public static boolean startsAt(TokenCursor code, int at) {
         return NameParser.startsAt(code, at);
     }
@@ -43,7 +43,10 @@ public record ObjectName(
                 || (code.isKind(at, TokenKind.PARAMETER) && code.firstCharacter(at) != '@');
     }
 
-    /** Returns the name if it is a single identifier, which may refer to an alias or a common table expression. */
+    /**
+     * Returns the name if it has no qualifier and no placeholder. Only such a name can refer to an alias or a common
+     * table expression.
+     */
     public Optional<String> simple() {
         return qualified || pattern.isPresent() ? Optional.empty() : Optional.of(name);
     }

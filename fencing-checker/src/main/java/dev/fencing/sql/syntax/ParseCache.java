@@ -7,8 +7,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
- * What all slices of a statement's tokens share: the dialect, the matched brackets, and the queries and conditions that
- * were already parsed.
+ * Caches the parse results of one statement, so that all checks and all slices of its tokens share them. It holds the
+ * dialect, the matched brackets, and the queries and conditions that were already parsed.
  */
 final class ParseCache {
 

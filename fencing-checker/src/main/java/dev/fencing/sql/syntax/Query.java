@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param tokens the query without enclosing parentheses
  * @param with the common table expressions
  * @param branches the operands of UNION, INTERSECT, EXCEPT and MINUS; each row of a VALUES list is one branch
- * @param hasSetOperator whether there is a set operator
+ * @param hasSetOperator whether the query has a UNION, INTERSECT, EXCEPT or MINUS
  * @param balanced whether all brackets of the query match
  */
 public record Query(
@@ -42,7 +42,7 @@ public record Query(
                 : Optional.empty();
     }
 
-    /** Whether the first keyword of a query is at {@code i}. */
+    /** Whether a query starts at token index {@code i}, with SELECT, WITH, VALUES or TABLE. */
     public static boolean startsAt(TokenCursor code, int i) {
         return code.isAny(i, "SELECT", "WITH", "VALUES", "TABLE") && !code.isAny(i + 1, ",", ")");
     }
@@ -60,8 +60,8 @@ public record Query(
     }
 
     /**
-     * Returns the branches if the whole query was understood, so that a check may rely on them: each is a SELECT or a
-     * VALUES row, and all brackets match. Otherwise returns empty.
+     * Returns the query's branches, such as both sides of a UNION, if the parser understood all of them: each is a
+     * SELECT or a VALUES row, and all brackets match. Otherwise returns empty, so that no check relies on them.
      */
     public Optional<List<Select>> knownBranches() {
         for (Select branch : branches) {
@@ -73,13 +73,14 @@ public record Query(
     }
 
     /**
-     * Returns the query's only branch; empty if it has several, or was not understood (see {@link #knownBranches()}).
+     * Returns the query's only SELECT or VALUES row; empty if it has several, as a UNION does, or was not understood
+     * (see {@link #knownBranches()}).
      */
     public Optional<Select> onlyBranch() {
         return branches.size() == 1 ? knownBranches().map(all -> all.get(0)) : Optional.empty();
     }
 
-    /** Returns the first branch, which names the columns of the result. */
+    /** Returns the query's first SELECT or VALUES row. In a UNION, it determines the names of the result columns. */
     public Select first() {
         return branches.get(0);
     }

@@ -29,7 +29,7 @@ public record Select(
         items = List.copyOf(items);
     }
 
-    /** The form of a branch. */
+    /** Whether a branch of a query is a SELECT, a VALUES row or something else. */
     public enum Kind {
         SELECT,
         /** One row of a VALUES list. Its values are the {@code items}, and all clauses are empty. */
@@ -78,7 +78,7 @@ public record Select(
         return selects;
     }
 
-    /** Returns a VALUES row with the given values. {@code tokens} gives its position in the statement. */
+    /** Creates a branch for one row of a VALUES list. {@code tokens} is only used as its position in the statement. */
     public static Select row(Tokens tokens, List<Tokens> values) {
         return withoutClauses(Kind.ROW, tokens, SelectItem.unnamed(values));
     }

@@ -15,7 +15,7 @@ import java.util.Optional;
  */
 public record SelectItem(Tokens value, Optional<String> alias) {
 
-    /** Parses a comma-separated list of items. */
+    /** Parses a select list or RETURNING list, such as {@code id, count(*) AS n}. */
     public static List<SelectItem> listOf(Tokens list) {
         TokenCursor code = TokenCursor.of(list);
         List<SelectItem> items = new ArrayList<>();
@@ -75,7 +75,7 @@ public record SelectItem(Tokens value, Optional<String> alias) {
         return isDottedName() ? nameAt(value.size() - 1) : Optional.empty();
     }
 
-    /** Returns the table or alias that directly qualifies a column or star, in lower case. */
+    /** Returns the qualifier of a column or star in lower case, such as {@code i} for {@code i.sku} or {@code i.*}. */
     public Optional<String> qualifier() {
         return isDottedName() ? nameAt(value.size() - 3) : Optional.empty();
     }

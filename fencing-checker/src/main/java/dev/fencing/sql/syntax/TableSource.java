@@ -29,14 +29,14 @@ public record TableSource(
         members = List.copyOf(members);
     }
 
-    /** The form of a source. */
+    /** What an item of a FROM clause is. */
     public enum Kind {
         /** A table, view or common table expression. */
         TABLE,
         /** A subquery in parentheses. Parse its {@code body} with {@link Query#of}. */
         SUBQUERY,
         FUNCTION,
-        /** SQL Server's table variable. */
+        /** A table variable of SQL Server, as in {@code FROM @rows}. */
         VARIABLE,
         /** A join in parentheses. It has no members if it is empty or nested deeper than {@link Limit#JOIN_DEPTH}. */
         JOIN,
@@ -45,8 +45,8 @@ public record TableSource(
     }
 
     /**
-     * Whether Oracle's {@code TABLE (SELECT …)} or its old form {@code THE (SELECT …)}, a nested table, is at
-     * {@code at}.
+     * Whether token index {@code at} starts Oracle's {@code TABLE (SELECT …)}, which reads a nested table. Old code
+     * spells it {@code THE (SELECT …)}.
      */
     public static boolean isCollection(TokenCursor code, int at) {
         return code.isAny(at, "TABLE", "THE") && code.closing(at + 1) > 0 && code.is(at + 2, "SELECT");
@@ -57,7 +57,9 @@ public record TableSource(
         return name.filter(known -> kind == Kind.TABLE && known.pattern().isEmpty());
     }
 
-    /** Returns the name that qualifies the source's columns, in lower case: its alias, or else its table's name. */
+    /**
+     * Returns the name by which the query refers to this FROM item, in lower case: its alias, or else its table's name.
+     */
     public Optional<String> exposedName() {
         return alias.or(() -> table().map(ObjectName::name));
     }

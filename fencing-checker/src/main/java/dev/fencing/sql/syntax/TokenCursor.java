@@ -127,7 +127,9 @@ public final class TokenCursor {
         return partner > i && partner < size ? partner : -1;
     }
 
-    /** Returns where the parenthesis or square bracket that opens at {@code i} closes, or -1. */
+    /**
+     * If a parenthesis or square bracket opens at {@code i}, returns the index of its closing bracket; otherwise -1.
+     */
     public int closing(int i) {
         int end = groupEnd(i);
         return end >= 0 && isAny(i, "(", "[") ? end : -1;
@@ -200,8 +202,8 @@ public final class TokenCursor {
     }
 
     /**
-     * Returns the indexes that {@code slice} occupies in this cursor. It must have been taken from this cursor's
-     * tokens, such as a clause that was parsed from them.
+     * Returns the start and end index of {@code slice} in this cursor. The slice must be a part of this cursor's
+     * tokens, such as a WHERE clause that was parsed from them.
      */
     public Range rangeOf(Tokens slice) {
         TokenList other = TokenList.of(slice);
@@ -211,7 +213,9 @@ public final class TokenCursor {
         return new Range(other.offset() - offset, other.offset() - offset + other.size());
     }
 
-    /** Removes all parentheses that enclose the whole range. */
+    /**
+     * Narrows the range to exclude the parentheses around all of it, so that {@code ((a + b))} becomes {@code a + b}.
+     */
     public Range withoutParentheses(Range range) {
         int from = range.from();
         int to = range.to();
@@ -242,7 +246,10 @@ public final class TokenCursor {
         return elements;
     }
 
-    /** Returns the names in the column list that opens at {@code open}, in lower case and without qualifiers. */
+    /**
+     * Returns the names in a column list such as {@code (id, t.sku)}, in lower case and without qualifiers.
+     * {@code open} is the index of its opening parenthesis.
+     */
     public List<String> columnNames(int open) {
         List<String> names = new ArrayList<>();
         for (Range column : ranges(open + 1, closing(open))) {

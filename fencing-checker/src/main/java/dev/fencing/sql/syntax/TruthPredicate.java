@@ -5,12 +5,15 @@ import java.util.Optional;
 
 /**
  * The test {@code operand IS [NOT] TRUE} or {@code operand IS [NOT] FALSE} of a value, such as {@code locked IS TRUE}.
- * In a {@link BooleanExpression} it is an opaque leaf. If the operand is a condition in parentheses, the test is a
- * {@link BooleanExpression.Is} instead.
+ * {@link BooleanExpression#of} leaves it unparsed, as a {@link BooleanExpression.Opaque}. If the operand is a condition
+ * in parentheses, the test is a {@link BooleanExpression.Is} instead.
  */
 public record TruthPredicate(Tokens operand, boolean truth, boolean negated) {
 
-    /** Parses a leaf of a condition. Returns empty unless the whole leaf is one truth test. */
+    /**
+     * Parses one test of a condition, without AND or OR. Returns empty unless it ends with {@code IS [NOT] TRUE} or
+     * {@code IS [NOT] FALSE}.
+     */
     public static Optional<TruthPredicate> of(Tokens leaf) {
         TokenCursor code = TokenCursor.of(leaf);
         int is = code.find(0, code.size(), "IN", "IS");

@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * The WITH clause of a query or write.
  *
- * @param end the index of the statement that follows the clause
+ * @param end the index of the first token after the clause, where the main query or write begins
  */
 public record WithClause(List<CommonTable> tables, int end) {
 
@@ -17,7 +17,7 @@ public record WithClause(List<CommonTable> tables, int end) {
     }
 
     /**
-     * A common table expression.
+     * A common table expression: {@code name [(columns)] AS (query)}.
      *
      * @param name in lower case
      * @param columns its column list in lower case; empty if it has none
@@ -30,7 +30,9 @@ public record WithClause(List<CommonTable> tables, int end) {
         }
     }
 
-    /** Parses the clause at {@code at}. Returns empty if there is none or it is malformed. */
+    /**
+     * Parses the WITH clause that begins at token index {@code at}. Returns empty if there is none or it is malformed.
+     */
     public static Optional<WithClause> at(TokenCursor code, int at, int to) {
         if (!code.is(at, "WITH")) {
             return Optional.empty();

@@ -37,7 +37,7 @@ class ClaimProofTest {
                 "id = ANY(ARRAY(SELECT id FROM jobs WHERE status = 'pending' FOR UPDATE))",
                 "id = (SELECT id FROM (SELECT id FROM jobs WHERE status = 'pending' LIMIT 1 FOR UPDATE) AS due)"
             })
-    void aClaimTakesWhatNobodyHolds(String condition) {
+    void claimOfAFreeOrExpiredJobIsAccepted(String condition) {
         assertThat(JOBS.claim(CLAIM + condition))
                 .isInstanceOfSatisfying(
                         ClaimVerdict.Sound.class,
@@ -64,12 +64,12 @@ class ClaimProofTest {
                 "id IN (SELECT id FROM jobs WHERE status = 'pending' FOR UPDATE) OR queue = :queue",
                 "id NOT IN (SELECT id FROM jobs WHERE status = 'pending' FOR UPDATE)"
             })
-    void aClaimThatMayTakeAHeldJobIsUnfenced(String condition) {
+    void claimThatMayTakeAHeldJobIsUnfenced(String condition) {
         assertThat(JOBS.claim(CLAIM + condition)).isInstanceOf(ClaimVerdict.UnfencedClaim.class);
     }
 
     @Test
-    void theNextDueJobsMayBeLockedByACommonTableExpression() {
+    void claimMayLockItsJobsInACommonTableExpression() {
         String claim = "UPDATE jobs j SET status = 'claimed', lease_epoch = j.lease_epoch + 1 ";
         claims("WITH due AS MATERIALIZED (" + DUE + "FOR UPDATE SKIP LOCKED) " + claim
                 + "FROM due WHERE j.id = due.id");
@@ -91,7 +91,7 @@ class ClaimProofTest {
                 "NEXT VALUE FOR claims",
                 "claims.NEXTVAL"
             })
-    void aClaimIncrementsTheEpoch(String next) {
+    void claimThatRaisesTheEpochIsAccepted(String next) {
         claims("UPDATE jobs SET status = 'claimed', lease_epoch = " + next + " WHERE id = :id AND status = 'pending'");
     }
 
@@ -107,62 +107,65 @@ class ClaimProofTest {
                 "random()",
                 "now()"
             })
-    void aClaimThatDoesNotIncrementTheEpochIsUnfenced(String epoch) {
+    void claimThatMayNotRaiseTheEpochIsUnfenced(String epoch) {
         unfencedClaim("UPDATE jobs SET status = 'claimed', lease_epoch = " + epoch
                 + " WHERE id = :id AND status = 'pending'");
     }
 
     @Test
-    void aStatusFromOutsideMayBeAClaimedOne() {
+    void storingAnUnknownStatusMayClaimTheJob() {
         unfencedClaim("UPDATE jobs SET status = :status WHERE id = :id");
         unfencedClaim("UPDATE jobs SET status = CASE WHEN retry THEN 'pending' ELSE 'running' END WHERE id = :id");
         acknowledges("UPDATE jobs SET status = :status WHERE id = :id AND lease_epoch = :epoch");
-        free("UPDATE jobs SET status = CASE WHEN retry THEN 'pending' ELSE 'dead' END"
+        needsNoClaim("UPDATE jobs SET status = CASE WHEN retry THEN 'pending' ELSE 'dead' END"
                 + " WHERE status IN ('claimed', 'running') AND lease_expires_at < now()");
     }
 
     @Test
-    void anAcknowledgementCarriesTheEpochOfItsClaim() {
+    void acknowledgementMustCompareTheClaimsEpoch() {
         acknowledges("UPDATE jobs SET status = 'done' WHERE id = :id AND lease_epoch = :epoch");
         acknowledges("UPDATE jobs SET status = 'done' WHERE (id, lease_epoch) = (:id, :epoch)");
         acknowledges("UPDATE jobs SET status = 'done' WHERE id = :id AND NOT (lease_epoch <> :epoch)");
         acknowledges("DELETE FROM jobs WHERE :epoch = lease_epoch AND id = :id");
         acknowledges("UPDATE jobs j SET status = 'done' FROM (VALUES (:a, :e), (:b, :f)) v (id, epoch)"
                 + " WHERE j.id = v.id AND j.lease_epoch = v.epoch");
-        unacknowledged("UPDATE jobs SET status = 'done' WHERE id = :id");
-        unacknowledged("UPDATE jobs SET status = 'done' WHERE id = :id AND worker = :worker");
-        unacknowledged("UPDATE jobs SET status = 'done' WHERE id = :id AND lease_epoch >= :epoch");
-        unacknowledged("UPDATE jobs SET status = 'done' WHERE id = :id AND lease_epoch = 7");
-        unacknowledged("UPDATE jobs SET status = 'done' WHERE id = :id AND lease_epoch = :epoch OR worker = :worker");
-        unacknowledged(
+        unfencedAcknowledgement("UPDATE jobs SET status = 'done' WHERE id = :id");
+        unfencedAcknowledgement("UPDATE jobs SET status = 'done' WHERE id = :id AND worker = :worker");
+        unfencedAcknowledgement("UPDATE jobs SET status = 'done' WHERE id = :id AND lease_epoch >= :epoch");
+        unfencedAcknowledgement("UPDATE jobs SET status = 'done' WHERE id = :id AND lease_epoch = 7");
+        unfencedAcknowledgement(
+                "UPDATE jobs SET status = 'done' WHERE id = :id AND lease_epoch = :epoch OR worker = :worker");
+        unfencedAcknowledgement(
                 "UPDATE jobs SET status = 'done' WHERE lease_epoch = (SELECT lease_epoch FROM jobs WHERE id = :id)");
-        unacknowledged("UPDATE jobs SET status = 'done' FROM jobs o WHERE jobs.id = o.id AND o.lease_epoch = :epoch");
-        unacknowledged("TRUNCATE jobs");
+        unfencedAcknowledgement(
+                "UPDATE jobs SET status = 'done' FROM jobs o WHERE jobs.id = o.id AND o.lease_epoch = :epoch");
+        unfencedAcknowledgement("TRUNCATE jobs");
         unfencedClaim("UPDATE jobs SET lease_epoch = 0 WHERE id = :id AND lease_epoch = :epoch");
     }
 
     @Test
-    void whatNobodyHoldsMayBeCleanedUp() {
-        free("DELETE FROM jobs WHERE status IN ('done', 'failed')");
-        free(
+    void jobsThatNoWorkerHoldsMayBeChangedWithoutAnEpoch() {
+        needsNoClaim("DELETE FROM jobs WHERE status IN ('done', 'failed')");
+        needsNoClaim(
                 "DELETE FROM jobs WHERE id IN (SELECT id FROM jobs WHERE status = 'done' LIMIT 100 FOR UPDATE SKIP LOCKED)");
-        free("UPDATE jobs SET status = 'pending' WHERE status = 'running' AND lease_expires_at <= clock_timestamp()");
-        unacknowledged("DELETE FROM jobs WHERE status <> 'pending'");
-        unacknowledged("DELETE FROM jobs WHERE status = :status");
-        unacknowledged("UPDATE jobs SET status = 'pending' WHERE lease_expires_at IS NULL");
-        unacknowledged("UPDATE jobs SET status = 'pending' WHERE lease_expires_at < :now");
+        needsNoClaim(
+                "UPDATE jobs SET status = 'pending' WHERE status = 'running' AND lease_expires_at <= clock_timestamp()");
+        unfencedAcknowledgement("DELETE FROM jobs WHERE status <> 'pending'");
+        unfencedAcknowledgement("DELETE FROM jobs WHERE status = :status");
+        unfencedAcknowledgement("UPDATE jobs SET status = 'pending' WHERE lease_expires_at IS NULL");
+        unfencedAcknowledgement("UPDATE jobs SET status = 'pending' WHERE lease_expires_at < :now");
     }
 
     @Test
-    void enqueuingIsFree() {
-        free("INSERT INTO jobs (id, status) VALUES (:id, 'pending')");
-        free("INSERT INTO jobs (id, status, lease_epoch) VALUES (:id, 'pending', 0) ON CONFLICT DO NOTHING");
-        free("INSERT INTO jobs (id, status) VALUES (:id, 'pending')"
+    void insertingAWaitingJobNeedsNoClaim() {
+        needsNoClaim("INSERT INTO jobs (id, status) VALUES (:id, 'pending')");
+        needsNoClaim("INSERT INTO jobs (id, status, lease_epoch) VALUES (:id, 'pending', 0) ON CONFLICT DO NOTHING");
+        needsNoClaim("INSERT INTO jobs (id, status) VALUES (:id, 'pending')"
                 + " ON CONFLICT (id) DO UPDATE SET status = EXCLUDED.status WHERE jobs.status = 'done'");
-        free("COPY jobs (id, status) FROM '/var/lib/jobs.csv'");
-        unacknowledged(
+        needsNoClaim("COPY jobs (id, status) FROM '/var/lib/jobs.csv'");
+        unfencedAcknowledgement(
                 "INSERT INTO jobs (id, status) VALUES (:id, 'pending') ON CONFLICT (id) DO UPDATE SET status = 'pending'");
-        unacknowledged("COPY jobs FROM '/var/lib/jobs.csv'");
+        unfencedAcknowledgement("COPY jobs FROM '/var/lib/jobs.csv'");
         unfencedClaim("INSERT INTO jobs (id, status, lease_epoch) VALUES (:id, 'pending', :epoch)");
         unfencedClaim("INSERT INTO jobs (id, status, lease_epoch) VALUES (:id, 'pending', 0), (:id, 'pending', 1)");
     }
@@ -183,7 +186,7 @@ class ClaimProofTest {
         });
     }
 
-    private static void free(String sql) {
+    private static void needsNoClaim(String sql) {
         assertThat(JOBS.claim(sql))
                 .as(sql)
                 .isEqualTo(new ClaimVerdict.Sound(java.util.Optional.empty(), false, java.util.List.of(), false));
@@ -193,7 +196,7 @@ class ClaimProofTest {
         assertThat(JOBS.claim(sql)).as(sql).isInstanceOf(ClaimVerdict.UnfencedClaim.class);
     }
 
-    private static void unacknowledged(String sql) {
+    private static void unfencedAcknowledgement(String sql) {
         assertThat(JOBS.claim(sql)).as(sql).isInstanceOf(ClaimVerdict.UnfencedAcknowledgement.class);
     }
 }

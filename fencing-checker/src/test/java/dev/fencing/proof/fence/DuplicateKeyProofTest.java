@@ -24,7 +24,10 @@ final class DuplicateKeyProofTest {
         assertThat(verdict(condition, epoch)).isInstanceOf(Verdict.Fenced.class);
     }
 
-    /** In the last row, MySQL has already set {@code quantity} to 0 when it evaluates the condition again. */
+    /**
+     * In the last case, the first assignment sets {@code quantity} to 0, so the same condition is false when MySQL
+     * evaluates it again for the epoch.
+     */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             writer_epoch < :e                  | IF(writer_epoch < :e AND open, :e, writer_epoch)

@@ -109,7 +109,7 @@ class FenceProofTest {
     }
 
     @Test
-    void aSequenceOrdersTheWritesOfOneExecution() {
+    void sequenceNumberAllowsSeveralWritesWithOneEpoch() {
         String update = "UPDATE inventory SET quantity = 0, writer_epoch = :epoch, writer_seq = :step WHERE ";
         fenced(ProofFixture.SEQUENCED, update + "(writer_epoch, writer_seq) < (:epoch, :step)");
         fenced(ProofFixture.SEQUENCED, update + "ROW(:epoch, :step) > ROW(writer_epoch, writer_seq)");
@@ -228,10 +228,11 @@ class FenceProofTest {
     void comparedEpochMustBelongToTheWrittenRow() {
         String update = "UPDATE inventory i SET quantity = 0, writer_epoch = :epoch FROM report_line l WHERE ";
         fenced(ProofFixture.STRICT, update + "i.writer_epoch < :epoch");
-        missing(update + "l.writer_epoch < :epoch");
-        missing(update + "inventory.writer_epoch < :epoch");
-        missing("UPDATE inventory SET writer_epoch = :epoch FROM archive.inventory AS x WHERE x.writer_epoch < :epoch");
-        missing(
+        missingPredicate(update + "l.writer_epoch < :epoch");
+        missingPredicate(update + "inventory.writer_epoch < :epoch");
+        missingPredicate(
+                "UPDATE inventory SET writer_epoch = :epoch FROM archive.inventory AS x WHERE x.writer_epoch < :epoch");
+        missingPredicate(
                 "UPDATE app.inventory SET writer_epoch = :epoch FROM archive.inventory WHERE archive.inventory.writer_epoch < :epoch");
     }
 
@@ -254,19 +255,19 @@ class FenceProofTest {
 
     @Test
     void dynamicPartIsSafeOnlyWhereItCannotAddAnOr() {
-        holes("fenced", "UPDATE inventory SET quantity = ", ", writer_epoch = ? WHERE writer_epoch < ?");
-        holes("fenced", "DELETE FROM inventory WHERE writer_epoch < ? AND sku IN (", ")");
-        holes("fenced", "DELETE FROM inventory WHERE (", ") AND writer_epoch < ?");
-        holes("fenced", "DELETE FROM inventory WHERE sku = ", " AND writer_epoch < ?");
-        holes("fenced", "DELETE FROM inventory WHERE sku = '", "' AND writer_epoch < ?");
-        holes("fenced", "DELETE FROM inventory WHERE ", " = ? AND writer_epoch < ?");
-        holes("fenced", "DELETE FROM inventory WHERE quantity BETWEEN 0 AND ", " AND writer_epoch < ?");
-        holes("fenced", "DELETE FROM inventory WHERE stock_", "_id = 5 AND writer_epoch < ?");
-        holes("missing", "DELETE FROM inventory WHERE ", " AND writer_epoch < ?");
-        holes("missing", "DELETE FROM inventory WHERE writer_epoch < ? AND ", "");
-        holes("missing", "DELETE FROM inventory WHERE writer_epoch < ? ", "");
-        holes("missing", "DELETE FROM inventory WHERE NOT ", " AND writer_epoch < ?");
-        holes("claim", "DELETE FROM inventory WHERE writer_epoch < ", "");
+        verdictWithHole("fenced", "UPDATE inventory SET quantity = ", ", writer_epoch = ? WHERE writer_epoch < ?");
+        verdictWithHole("fenced", "DELETE FROM inventory WHERE writer_epoch < ? AND sku IN (", ")");
+        verdictWithHole("fenced", "DELETE FROM inventory WHERE (", ") AND writer_epoch < ?");
+        verdictWithHole("fenced", "DELETE FROM inventory WHERE sku = ", " AND writer_epoch < ?");
+        verdictWithHole("fenced", "DELETE FROM inventory WHERE sku = '", "' AND writer_epoch < ?");
+        verdictWithHole("fenced", "DELETE FROM inventory WHERE ", " = ? AND writer_epoch < ?");
+        verdictWithHole("fenced", "DELETE FROM inventory WHERE quantity BETWEEN 0 AND ", " AND writer_epoch < ?");
+        verdictWithHole("fenced", "DELETE FROM inventory WHERE stock_", "_id = 5 AND writer_epoch < ?");
+        verdictWithHole("missing", "DELETE FROM inventory WHERE ", " AND writer_epoch < ?");
+        verdictWithHole("missing", "DELETE FROM inventory WHERE writer_epoch < ? AND ", "");
+        verdictWithHole("missing", "DELETE FROM inventory WHERE writer_epoch < ? ", "");
+        verdictWithHole("missing", "DELETE FROM inventory WHERE NOT ", " AND writer_epoch < ?");
+        verdictWithHole("claim", "DELETE FROM inventory WHERE writer_epoch < ", "");
     }
 
     @Test
@@ -285,14 +286,14 @@ class FenceProofTest {
     }
 
     @Test
-    void positionalParametersAreOneEpochUnlessBindingsAreChecked() {
+    void positionalParametersHoldTheSameEpochOnlyIfTheRulesAssumeIt() {
         String update = "UPDATE inventory SET writer_epoch = ? WHERE writer_epoch < ?";
         fenced(ProofFixture.STRICT, update);
         assertThat(ProofFixture.STRICT.under(new ProofRules(true, false)).verdict(update))
                 .isInstanceOf(Verdict.NotAdvanced.class);
     }
 
-    private static void holes(String expected, String before, String after) {
+    private static void verdictWithHole(String expected, String before, String after) {
         SqlText text = SqlText.builder()
                 .append(before, 0)
                 .hole(before.length())
@@ -325,7 +326,7 @@ class FenceProofTest {
         assertThat(fixture.verdict(sql)).as(sql).isInstanceOf(Verdict.Fenced.class);
     }
 
-    private static void missing(String sql) {
+    private static void missingPredicate(String sql) {
         assertThat(ProofFixture.STRICT.verdict(sql)).as(sql).isInstanceOf(Verdict.MissingPredicate.class);
     }
 

@@ -9,10 +9,11 @@ import net.jqwik.api.Tuple;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A generated condition, with its SQL and its three-valued result for a row and parameters.
+ * A randomly generated SQL condition: its text, and a function that evaluates it for a given row and parameters.
  *
- * @param precedence the precedence of its outermost operator, from 0 for OR to 3 for what needs no parentheses
- * @param value TRUE, FALSE, or null for unknown
+ * @param precedence the precedence of its outermost operator, from 0 for OR to 3 for a comparison or anything else that
+ *     never needs parentheses
+ * @param value returns true, false, or null for SQL's NULL
  */
 record GeneratedCondition(String text, int precedence, Function<Situation, @Nullable Boolean> value) {
 
@@ -25,7 +26,7 @@ record GeneratedCondition(String text, int precedence, Function<Situation, @Null
             int other,
             int step) {}
 
-    /** An operand with its SQL and its value. */
+    /** One side of a comparison: its SQL text, and a function that computes its value. */
     record Operand(String text, Function<Situation, @Nullable Integer> value) {}
 
     private static final List<String> OPERATORS = List.of("<", "<=", "=", "<>", ">=", ">");
@@ -190,8 +191,7 @@ record GeneratedCondition(String text, int precedence, Function<Situation, @Null
                 s -> not(and(compare(s.epoch, "<>", 1), compare(s.epoch, "<>", bound.value.apply(s))))));
     }
 
-    // Three-valued AND, as defined by the SQL standard.
-
+    /** Evaluates SQL's AND, where null stands for NULL. */
     private static @Nullable Boolean and(@Nullable Boolean a, @Nullable Boolean b) {
         if (Boolean.FALSE.equals(a) || Boolean.FALSE.equals(b)) {
             return false;

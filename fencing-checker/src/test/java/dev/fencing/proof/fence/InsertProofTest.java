@@ -82,9 +82,10 @@ class InsertProofTest {
         fenced(UPSERT + update + ":epoch WHERE EXCLUDED.writer_epoch > inventory.writer_epoch");
         fenced(UPSERT + update + "EXCLUDED.writer_epoch WHERE inventory.writer_epoch < :epoch");
         fenced(UPSERT + "ON CONFLICT DO NOTHING");
-        missing(UPSERT + update + "EXCLUDED.writer_epoch");
-        missing(UPSERT + update + "EXCLUDED.writer_epoch WHERE EXCLUDED.writer_epoch < :epoch");
-        missing(UPSERT + update + "EXCLUDED.writer_epoch WHERE inventory.writer_epoch <= EXCLUDED.writer_epoch");
+        missingPredicate(UPSERT + update + "EXCLUDED.writer_epoch");
+        missingPredicate(UPSERT + update + "EXCLUDED.writer_epoch WHERE EXCLUDED.writer_epoch < :epoch");
+        missingPredicate(
+                UPSERT + update + "EXCLUDED.writer_epoch WHERE inventory.writer_epoch <= EXCLUDED.writer_epoch");
         notAdvanced(UPSERT + update + "EXCLUDED.quantity WHERE inventory.writer_epoch < EXCLUDED.writer_epoch");
         notFromClaim("INSERT INTO inventory (sku, quantity, writer_epoch) VALUES (:sku, 1, 5) " + update
                 + "EXCLUDED.writer_epoch WHERE inventory.writer_epoch < EXCLUDED.writer_epoch");
@@ -93,19 +94,20 @@ class InsertProofTest {
     }
 
     @Test
-    void mergeProvesTheFenceInEachBranch() {
+    void eachBranchOfAMergeMustBeFenced() {
         String merge = "MERGE INTO inventory t USING (VALUES (:sku, :epoch)) s (sku, epoch) ON t.sku = s.sku ";
         String update = "WHEN MATCHED AND t.writer_epoch < s.epoch THEN UPDATE SET writer_epoch = s.epoch ";
         String insert = "WHEN NOT MATCHED THEN INSERT (sku, writer_epoch) VALUES (s.sku, s.epoch)";
         fenced(merge + update + insert);
         fenced(merge + "WHEN MATCHED AND t.writer_epoch < s.epoch THEN DELETE");
-        missing(merge + "WHEN MATCHED THEN DELETE " + insert);
-        missing(merge + update + "WHEN MATCHED THEN DELETE");
+        missingPredicate(merge + "WHEN MATCHED THEN DELETE " + insert);
+        missingPredicate(merge + update + "WHEN MATCHED THEN DELETE");
         notFromClaim(merge + update + "WHEN NOT MATCHED THEN INSERT (sku, writer_epoch) VALUES (s.sku, 7)");
         fenced("MERGE INTO inventory t USING d ON t.sku = d.sku AND t.writer_epoch < :epoch WHEN MATCHED THEN DELETE");
-        missing("MERGE INTO inventory t USING d ON t.sku = d.sku AND t.writer_epoch < :epoch WHEN MATCHED THEN DELETE "
-                + "WHEN NOT MATCHED THEN INSERT (sku, writer_epoch) VALUES (d.sku, :epoch)");
-        missing("MERGE INTO inventory t USING d ON t.sku = d.sku AND t.writer_epoch < :epoch"
+        missingPredicate(
+                "MERGE INTO inventory t USING d ON t.sku = d.sku AND t.writer_epoch < :epoch WHEN MATCHED THEN DELETE "
+                        + "WHEN NOT MATCHED THEN INSERT (sku, writer_epoch) VALUES (d.sku, :epoch)");
+        missingPredicate("MERGE INTO inventory t USING d ON t.sku = d.sku AND t.writer_epoch < :epoch"
                 + " WHEN NOT MATCHED BY SOURCE THEN DELETE");
     }
 
@@ -120,7 +122,7 @@ class InsertProofTest {
     }
 
     @Test
-    void mysqlKeepsTheOldValuesUnlessTheFenceHolds() {
+    void mysqlUpsertMustKeepOldValuesUnlessTheEpochIsNewer() {
         String guarded = UPSERT
                 + "ON DUPLICATE KEY UPDATE quantity = IF(writer_epoch < VALUES(writer_epoch), VALUES(quantity), quantity)";
         fenced(MYSQL, guarded + ", writer_epoch = GREATEST(writer_epoch, VALUES(writer_epoch))");
@@ -170,7 +172,7 @@ class InsertProofTest {
         assertThat(fixture.verdict(sql)).as(sql).isInstanceOf(Verdict.Fenced.class);
     }
 
-    private static void missing(String sql) {
+    private static void missingPredicate(String sql) {
         assertThat(ProofFixture.STRICT.verdict(sql)).as(sql).isInstanceOf(Verdict.MissingPredicate.class);
     }
 

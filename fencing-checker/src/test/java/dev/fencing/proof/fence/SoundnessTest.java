@@ -18,8 +18,8 @@ import net.jqwik.api.Provide;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the soundness of the proofs: each generated condition that is proved fenced is evaluated in three-valued logic
- * for every row and epoch of a small domain.
+ * Checks the soundness of the proofs: if a generated condition is proved to be fenced, it is evaluated for every
+ * combination of a few small column and parameter values, including NULL. It must never match a row with a newer epoch.
  */
 class SoundnessTest {
 
@@ -69,7 +69,7 @@ class SoundnessTest {
     }
 
     @Property(tries = TRIES, edgeCases = EdgeCasesMode.NONE)
-    void aFencedUpdateNeverMovesAnEpochBackwards(
+    void fencedUpdateNeverLowersAnEpoch(
             @ForAll("conditions") GeneratedCondition condition, @ForAll("stored") Operand stored) {
         String sql = "UPDATE inventory SET quantity = 0, writer_epoch = " + stored.text() + " WHERE " + condition;
         if (ProofFixture.STRICT.verdict(sql) instanceof Verdict.Fenced fenced) {
@@ -89,8 +89,8 @@ class SoundnessTest {
     }
 
     @Property(tries = TRIES, edgeCases = EdgeCasesMode.NONE)
-    void dynamicSqlNeverWidensAProvedCondition(@ForAll("conditions") GeneratedCondition condition) {
-        // A proof must still hold after a parenthesised part is added with AND.
+    void addingAndKeepsTheVerdictAndAddingOrBreaksTheFence(@ForAll("conditions") GeneratedCondition condition) {
+        // Adding a test with AND must not change the verdict. After adding it with OR, the write is never fenced.
         String sql = "DELETE FROM inventory WHERE ";
         boolean alone = ProofFixture.STRICT.verdict(sql + condition) instanceof Verdict.Fenced;
         boolean narrowed =
@@ -111,21 +111,24 @@ class SoundnessTest {
     private static boolean isOlder(Situation s, Verdict.Fenced fenced) {
         return s.epoch() == null
                 || (epochParameters(fenced).stream().allMatch(t -> s.epoch() < value(t, s))
-                        && reliesOnNullEpoch(s, fenced));
+                        && isNullOrCompared(s, fenced));
     }
 
     private static boolean isAtMost(Situation s, Verdict.Fenced fenced) {
         return s.epoch() == null
                 || (epochParameters(fenced).stream().allMatch(t -> s.epoch() <= value(t, s))
-                        && reliesOnNullEpoch(s, fenced));
+                        && isNullOrCompared(s, fenced));
     }
 
     private static boolean isInSequence(Situation s, Verdict.Fenced fenced) {
         return s.seq() != null && s.seq() < s.step() && isAtMost(s, fenced);
     }
 
-    /** A proof that uses no claim epoch relies on the row's epoch being NULL. */
-    private static boolean reliesOnNullEpoch(Situation s, Verdict.Fenced fenced) {
+    /**
+     * Whether the row's epoch is NULL or the proof compares it with a parameter. A proof without parameters, as for
+     * {@code WHERE writer_epoch IS NULL}, may only match rows whose epoch is NULL.
+     */
+    private static boolean isNullOrCompared(Situation s, Verdict.Fenced fenced) {
         return s.epoch() == null || !fenced.uses().isEmpty();
     }
 

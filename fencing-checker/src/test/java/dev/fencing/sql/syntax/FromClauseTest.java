@@ -44,7 +44,7 @@ final class FromClauseTest {
     }
 
     @Test
-    void anAliasIsNoHint() {
+    void aliasIsNotMistakenForATableHint() {
         assertThat(parse("a x WITH (ROWLOCK, UPDLOCK)").sources().get(0).hasHint("UPDLOCK"))
                 .isTrue();
         assertThat(parse("a updlock").sources().get(0).hasHint("UPDLOCK")).isFalse();
@@ -58,7 +58,7 @@ final class FromClauseTest {
     }
 
     @Test
-    void aNameWithAPlaceholderIsAPattern() {
+    void tableNameWithAPlaceholderKeepsItsKnownText() {
         TableSource source = parse("${prefix}Jobs j").sources().get(0);
 
         assertThat(source.table()).isEmpty();

@@ -43,10 +43,11 @@ final class JSqlParserComparisonTest {
                 SqlText text = SqlText.of(Files.readString(file));
                 for (Statement statement : Statements.split(text, Dialects.detect(text))) {
                     for (Select select : Select.allIn(statement.tokens())) {
-                        // In a T-SQL batch a query may run into the next keyword, which JSqlParser takes for an alias.
+                        // SQL Server needs no semicolons, so END, GO or COMMIT may directly follow a table name.
+                        // Skip such a query, because JSqlParser takes that keyword for an alias.
                         Tokens from = select.from().tokens();
                         boolean runsOn = TokenCursor.of(from).isAny(from.size() - 1, "END", "GO", "COMMIT");
-                        // JSqlParser also takes a placeholder such as $table$ for a plain name.
+                        // Also skip placeholders such as $table$, which JSqlParser takes for plain table names.
                         boolean dynamic = select.from().sources().stream()
                                 .anyMatch(source -> source.name()
                                         .flatMap(ObjectName::pattern)
@@ -71,7 +72,7 @@ final class JSqlParserComparisonTest {
         assertThat(compared).isGreaterThan(600);
     }
 
-    /** Returns whether JSqlParser accepted the query, so that it was compared. */
+    /** Asserts that both parsers find the same tables and aliases. Returns false if JSqlParser rejects the query. */
     private static boolean compare(Select ours) {
         String sql = ours.tokens().asWritten();
         PlainSelect theirs;

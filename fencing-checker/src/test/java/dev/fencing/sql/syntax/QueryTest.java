@@ -29,7 +29,7 @@ final class QueryTest {
     }
 
     @Test
-    void findsIntoAtTheEnd() {
+    void findsAnIntoClauseAfterTheCondition() {
         Select select = Sql.select("SELECT a FROM t WHERE b INTO x FOR UPDATE");
 
         assertThat(select.where()).hasToString("b");
@@ -45,7 +45,7 @@ final class QueryTest {
                 "a AND 2 * window > 1 OR lock IN (1)",
                 "a < :t::timestamp WITH TIME ZONE OR b"
             })
-    void aColumnThatIsNamedLikeAClauseDoesNotEndTheCondition(String condition) {
+    void columnNamedLikeAKeywordDoesNotEndTheCondition(String condition) {
         assertThat(Sql.select("SELECT 1 FROM t WHERE " + condition + " ORDER BY a")
                         .where())
                 .hasToString(condition);
@@ -71,7 +71,7 @@ final class QueryTest {
     }
 
     @Test
-    void anEqualsSignIsAComparisonOutsideSqlServer() {
+    void equalsSignInASelectListIsAComparisonOutsideSqlServer() {
         assertThat(Query.of(Sql.tokens("SELECT a = 1", "mysql"))
                         .first()
                         .values()
@@ -80,7 +80,7 @@ final class QueryTest {
     }
 
     @Test
-    void aStarHidesTheValuesUnlessItReadsArrays() {
+    void selectStarHasKnownValuesOnlyForUnnest() {
         assertThat(Sql.select("SELECT a, t.* FROM t").values()).isEmpty();
         assertThat(Sql.written(Sql.select("SELECT * FROM unnest(:a, :b) r").values()))
                 .containsExactly(":a", ":b");
@@ -112,7 +112,7 @@ final class QueryTest {
                 "VALUES (1) unknown",
                 "SELECT 1 UNION (SELECT 2 EXCEPT SELECT 3)"
             })
-    void unknownSyntaxLeavesNoBranchesForAProof(String sql) {
+    void queryWithUnknownSyntaxHasNoKnownBranches(String sql) {
         assertThat(Query.of(Sql.tokens(sql)).knownBranches()).isEmpty();
     }
 
@@ -164,7 +164,7 @@ final class QueryTest {
             USE INDEX          | (
             SELECT 1 UNION (   | ]
             """)
-    void survivesDeepNesting(String open, String close) {
+    void deepNestingDoesNotOverflowTheStack(String open, String close) {
         int depth = 20_000;
         Tokens sql = Sql.tokens("SELECT * FROM t, " + (open + " ").repeat(depth) + "x" + (" " + close).repeat(depth));
 

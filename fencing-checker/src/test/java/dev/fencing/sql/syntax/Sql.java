@@ -7,7 +7,7 @@ import dev.fencing.sql.dialect.Dialects;
 import dev.fencing.sql.lex.Lexer;
 import java.util.List;
 
-/** Lexes the examples of the syntax tests. */
+/** Turns the SQL strings of the tests in this package into tokens and queries. */
 final class Sql {
 
     private Sql() {}

@@ -33,12 +33,12 @@ final class TokenCursorTest {
     }
 
     @Test
-    void aParenthesisClosesAroundAnUnclosedCase() {
+    void parenthesesMatchAroundACaseWithoutEnd() {
         assertThat(Sql.cursor("(CASE a) b").closing(0)).isEqualTo(3);
     }
 
     @Test
-    void aSliceSeesOnlyItsOwnBrackets() {
+    void sliceMatchesOnlyBracketsThatAreInsideIt() {
         TokenCursor whole = Sql.cursor("a (b (c) d) e (");
         TokenCursor cut = TokenCursor.of(whole.part(1, 6));
         TokenCursor inner = TokenCursor.of(whole.part(2, 7));
@@ -53,7 +53,7 @@ final class TokenCursorTest {
     }
 
     @Test
-    void aWordAfterADotIsNoKeyword() {
+    void wordAfterADotIsNotAKeyword() {
         TokenCursor code = Sql.cursor("t.limit = 1 LIMIT 2");
 
         assertThat(code.find(0, code.size(), "LIMIT")).isEqualTo(5);
