@@ -11,3 +11,11 @@ ON DUPLICATE KEY UPDATE total = :total;
 
 -- expect: UnfencedWrite
 REPLACE INTO ledger (id, total) VALUES (:id, :total);
+
+-- An index hint does not change which row is locked.
+-- expect: none
+DELETE FROM ledger
+ WHERE EXISTS (SELECT 1 FROM jobs FORCE INDEX (PRIMARY) WHERE id = :job AND lease_epoch = :epoch FOR SHARE);
+
+-- expect: UnfencedWrite
+DELETE FROM ledger WHERE EXISTS (SELECT 1 FROM jobs USE INDEX (PRIMARY) WHERE id = :job AND lease_epoch = :epoch);

@@ -138,3 +138,7 @@ UPDATE ledger SET total = :total WHERE id = :id
 -- expect: UnfencedWrite
 UPDATE ledger SET total = :total WHERE id = :id
    AND EXISTS (SELECT 1 FROM jobs WHERE (id = :job OR queue = :queue) AND lease_epoch = :epoch FOR SHARE);
+
+-- ONLY is not the name of the table.
+-- expect: none
+DELETE FROM ledger WHERE EXISTS (SELECT 1 FROM ONLY jobs WHERE id = :job AND lease_epoch = :epoch FOR SHARE);

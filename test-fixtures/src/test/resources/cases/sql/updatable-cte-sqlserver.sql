@@ -50,3 +50,29 @@ UPDATE r SET state = 'short';
 -- expect: MissingEpochPredicate
 WITH r AS (SELECT r.state, i.quantity FROM dbo.reservation r JOIN dbo.inventory i ON i.sku = r.sku)
 UPDATE r SET quantity = 0;
+
+-- expect: MissingEpochPredicate
+WITH r AS (SELECT r.state, dbo.inventory.quantity FROM dbo.reservation r JOIN dbo.inventory ON inventory.sku = r.sku)
+UPDATE r SET quantity = 0;
+
+-- expect: none
+WITH r AS (SELECT r.* FROM dbo.reservation r JOIN (SELECT sku FROM dbo.inventory) i ON i.sku = r.sku)
+UPDATE r SET state = 'short';
+
+-- Every branch of a UNION ALL is written, and its columns are matched by position.
+-- expect: MissingEpochPredicate
+WITH u AS (SELECT * FROM dbo.archive UNION ALL SELECT * FROM dbo.inventory) DELETE FROM u;
+
+-- expect: none
+WITH u AS (SELECT * FROM dbo.archive UNION ALL SELECT * FROM dbo.inventory) DELETE FROM u WHERE writer_epoch < @epoch;
+
+-- expect: MissingEpochPredicate
+WITH u AS (SELECT sku, writer_epoch FROM dbo.archive UNION ALL SELECT writer_epoch, sku FROM dbo.inventory)
+DELETE FROM u WHERE writer_epoch < @epoch;
+
+-- A column list renames by position too.
+-- expect: MissingEpochPredicate
+WITH c (sku, writer_epoch) AS (SELECT sku, created_at FROM dbo.inventory) DELETE FROM c WHERE writer_epoch < @epoch;
+
+-- expect: none
+WITH c (id, writer_epoch) AS (SELECT sku, writer_epoch FROM dbo.inventory) DELETE FROM c WHERE writer_epoch < @epoch;

@@ -19,3 +19,9 @@ UPDATE wrapped SET quantity = 0;
 -- The comma in the array does not start another action.
 -- expect: none
 ALTER TABLE inventory ALTER history TYPE bigint[] USING ARRAY[history, writer_epoch];
+
+-- PostgreSQL cannot write through a UNION, so the view's first table is not written.
+CREATE VIEW combined AS (SELECT * FROM inventory) UNION (SELECT * FROM archive);
+
+-- expect: none
+UPDATE combined SET quantity = 0;

@@ -27,7 +27,7 @@ final class AlterParser {
         }
         switch (kind) {
             case "TABLE" -> table(at, name.get(), cursor, dialect, into);
-            case "VIEW" -> view(at, name.get(), cursor, into);
+            case "VIEW" -> view(at, name.get(), cursor, dialect, into);
             case "SCHEMA" -> transfer(at, name.get(), cursor, into);
             case "FUNCTION", "PROCEDURE", "PROC" -> {
                 // In SQL Server, ALTER gives the routine a new body. In other databases it only changes an option,
@@ -51,11 +51,11 @@ final class AlterParser {
         return cursor.rest().list().stream().anyMatch(t -> t.is("AS"));
     }
 
-    private static void view(Tokens at, TableName name, DdlCursor cursor, List<SchemaChange> into) {
+    private static void view(Tokens at, TableName name, DdlCursor cursor, Dialect dialect, List<SchemaChange> into) {
         if (cursor.take("RENAME", "TO")) {
             cursor.takeName().ifPresent(to -> into.add(rename(at, name, to)));
         } else if (hasBody(cursor)) {
-            into.add(new SchemaChange.CreateView(at, name, ViewParser.parse(cursor)));
+            into.add(new SchemaChange.CreateView(at, name, ViewParser.parse(cursor, dialect)));
         }
     }
 

@@ -3,6 +3,8 @@ package dev.fencing.schema;
 import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.Range;
+import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.table.TableName;
 import java.util.ArrayList;
 import java.util.List;
@@ -197,13 +199,10 @@ final class ColumnParser {
     /** Parses a default value and returns whether it is 0. */
     private static boolean isZero(DdlCursor cursor) {
         Optional<Tokens> inside = cursor.takeParentheses();
-        // Remove any number of parentheses, because SQL Server's tools generate DEFAULT ((0)).
-        while (inside.isPresent()) {
-            DdlCursor nested = new DdlCursor(inside.get());
-            inside = nested.takeParentheses();
-            if (inside.isEmpty()) {
-                return isZero(nested);
-            }
+        if (inside.isPresent()) {
+            // SQL Server's tools generate DEFAULT ((0)).
+            Tokens value = withoutParentheses(inside.get());
+            return !value.isEmpty() && value.get(0).value().equals("0");
         }
         boolean zero = cursor.peek().filter(t -> t.value().equals("0")).isPresent();
         if (!cursor.atEnd()) {
@@ -280,18 +279,14 @@ final class ColumnParser {
         return ForeignKey.Action.REFUSE;
     }
 
-    /** Returns the column if the CHECK condition is exactly {@code column IS NOT NULL}. */
-    private static Optional<String> notNullCheck(Tokens inside) {
-        DdlCursor cursor = new DdlCursor(inside);
-        Optional<Tokens> nested = cursor.takeParentheses();
-        if (nested.isPresent()) {
-            return cursor.atEnd() ? notNullCheckUnnested(nested.get()) : Optional.empty();
-        }
-        return notNullCheckUnnested(inside);
+    private static Tokens withoutParentheses(Tokens expression) {
+        TokenCursor code = TokenCursor.of(expression);
+        return code.part(code.withoutParentheses(new Range(0, code.size())));
     }
 
-    private static Optional<String> notNullCheckUnnested(Tokens inside) {
-        DdlCursor cursor = new DdlCursor(inside);
+    /** Returns the column if the CHECK condition is exactly {@code column IS NOT NULL}. */
+    private static Optional<String> notNullCheck(Tokens inside) {
+        DdlCursor cursor = new DdlCursor(withoutParentheses(inside));
         Optional<String> column = cursor.takeColumn();
         return column.isPresent() && cursor.take("IS", "NOT", "NULL") && cursor.atEnd() ? column : Optional.empty();
     }

@@ -1,6 +1,8 @@
 package dev.fencing.schema;
 
+import dev.fencing.sql.Dialect;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.Query;
 import dev.fencing.sql.syntax.Select;
 import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.table.TableName;
@@ -13,7 +15,8 @@ final class CreateParser {
 
     private CreateParser() {}
 
-    static void parse(Tokens at, String kind, boolean temporary, DdlCursor cursor, List<SchemaChange> into) {
+    static void parse(
+            Tokens at, String kind, boolean temporary, DdlCursor cursor, Dialect dialect, List<SchemaChange> into) {
         boolean onlyIfMissing = cursor.sees("IF");
         cursor.skipIfExists();
         boolean body = kind.equals("PACKAGE") && cursor.take("BODY");
@@ -35,7 +38,7 @@ final class CreateParser {
                             .orElseGet(() -> table(at, name, onlyIfMissing, cursor)));
                 }
             }
-            case "VIEW" -> into.add(new SchemaChange.CreateView(at, name, ViewParser.parse(cursor)));
+            case "VIEW" -> into.add(new SchemaChange.CreateView(at, name, ViewParser.parse(cursor, dialect)));
             case "SYNONYM" -> {
                 if (cursor.take("FOR")) {
                     cursor.takeName().ifPresent(of -> into.add(new SchemaChange.CreateSynonym(at, name, of)));
@@ -76,7 +79,7 @@ final class CreateParser {
             cursor.takeName().ifPresent(copied::add);
         }
         Optional<Tokens> inside = cursor.takeParentheses();
-        if (inside.isPresent() && !new DdlCursor(inside.get()).seesOneOf("SELECT", "WITH", "TABLE", "VALUES")) {
+        if (inside.isPresent() && !Query.startsAt(TokenCursor.of(inside.get()), 0)) {
             ColumnParser.Elements elements = ColumnParser.elements(name, inside.get());
             columns.addAll(elements.columns());
             foreignKeys.addAll(elements.foreignKeys());

@@ -33,6 +33,7 @@ public final class Schema {
     /** Maps the unqualified name of a function to the triggers that call it. */
     final Map<String, List<Definition>> callers = new HashMap<>();
 
+    /** A view. One that is defined by a writable UNION ALL has one entry per SELECT. */
     record View(TableName name, ViewQuery query) {}
 
     record Synonym(TableName name, TableName of) {}

@@ -83,9 +83,8 @@ public final class SchemaBuilder {
                     detach.child(), child -> schema.tables(detach.parent()).forEach(parent -> detach(child, parent)));
         } else if (change instanceof SchemaChange.CreateView create) {
             dropView(create.view());
-            schema.views
-                    .computeIfAbsent(create.view().name(), n -> new ArrayList<>())
-                    .add(new Schema.View(create.view(), create.query()));
+            List<Schema.View> views = schema.views.computeIfAbsent(create.view().name(), n -> new ArrayList<>());
+            create.branches().forEach(branch -> views.add(new Schema.View(create.view(), branch)));
         } else if (change instanceof SchemaChange.DropView drop) {
             dropView(drop.view());
         } else if (change instanceof SchemaChange.CreateSynonym create) {

@@ -94,8 +94,16 @@ public sealed interface SchemaChange {
 
     record DetachChild(Tokens at, TableName parent, TableName child) implements SchemaChange {}
 
-    /** Defines a view or replaces its query: {@code CREATE VIEW} or {@code ALTER VIEW … AS}. */
-    record CreateView(Tokens at, TableName view, ViewQuery query) implements SchemaChange {}
+    /**
+     * Defines a view or replaces its query: {@code CREATE VIEW} or {@code ALTER VIEW … AS}.
+     *
+     * @param branches the view's query; for a UNION ALL that can be written, one query per SELECT
+     */
+    record CreateView(Tokens at, TableName view, List<ViewQuery> branches) implements SchemaChange {
+        public CreateView {
+            branches = List.copyOf(branches);
+        }
+    }
 
     record DropView(Tokens at, TableName view) implements SchemaChange {}
 

@@ -190,7 +190,7 @@ public final class SchemaChanges {
             cursor.skip();
         }
         switch (part.get(0).value().toUpperCase(Locale.ROOT)) {
-            case "CREATE" -> CreateParser.parse(part, kind, isTemporary(part, object), cursor, into);
+            case "CREATE" -> CreateParser.parse(part, kind, isTemporary(part, object), cursor, dialect, into);
             case "ALTER" -> AlterParser.parse(part, kind, cursor, dialect, into);
             case "DROP" -> DropParser.parse(part, kind, cursor, into);
             default -> throw new AssertionError("unknown schema change: " + part.get(0));

@@ -2,7 +2,9 @@ package dev.fencing.schema;
 
 import dev.fencing.schema.ViewQuery.From;
 import dev.fencing.schema.ViewQuery.Item;
+import dev.fencing.sql.Dialect;
 import dev.fencing.sql.Tokens;
+import dev.fencing.sql.syntax.Keywords;
 import dev.fencing.sql.syntax.Query;
 import dev.fencing.sql.syntax.Select;
 import dev.fencing.sql.syntax.SelectItem;
@@ -20,30 +22,63 @@ final class ViewParser {
 
     private ViewParser() {}
 
-    /** Parses the part of a view definition after its name. */
-    static ViewQuery parse(DdlCursor cursor) {
+    /**
+     * Parses the part of a view definition after its name. Returns one query, or one per SELECT if the view is a UNION
+     * ALL that the database can write through, as SQL Server does with a partitioned view.
+     */
+    static List<ViewQuery> parse(DdlCursor cursor, Dialect dialect) {
         Optional<List<String>> names = cursor.takeColumns();
         while (!cursor.atEnd() && !cursor.take("AS")) {
             if (cursor.takeParentheses().isEmpty()) {
                 cursor.skip();
             }
         }
-        return query(names, cursor.rest());
+        Query query = unwrap(cursor.rest());
+        boolean writable = !query.hasSetOperator() || (dialect.updatesThroughUnions() && hasOnlyUnionAll(query));
+        if (!writable || !query.with().isEmpty()) {
+            return List.of(NOT_WRITABLE);
+        }
+        List<ViewQuery> branches = new ArrayList<>(List.of(branch(names, query.first())));
+        // The first SELECT of a UNION names the columns, and the others supply them by position.
+        Optional<List<String>> unionNames = names.or(() -> columnNames(query.first()));
+        query.branches().stream().skip(1).forEach(select -> branches.add(branch(unionNames, select)));
+        return branches;
     }
 
     /** Returns the table if the query is {@code SELECT * FROM table} or {@code TABLE table}. */
     static Optional<TableName> allColumnsOf(Tokens query) {
-        ViewQuery parsed = query(Optional.empty(), query);
+        Query whole = unwrap(query);
+        if (!whole.with().isEmpty() || whole.hasSetOperator() || whole.first().hasTop()) {
+            return Optional.empty();
+        }
+        ViewQuery parsed = branch(Optional.empty(), whole.first());
         boolean all = parsed.from().size() == 1
                 && parsed.items().size() == 1
                 && parsed.items().get(0) instanceof Item.Star;
         return all ? Optional.of(parsed.from().get(0).table()) : Optional.empty();
     }
 
-    private static ViewQuery query(Optional<List<String>> names, Tokens tokens) {
-        Query query = unwrap(tokens);
-        Select select = query.first();
-        if (!query.with().isEmpty() || query.hasSetOperator() || !isUpdatable(select)) {
+    private static boolean hasOnlyUnionAll(Query query) {
+        TokenCursor code = TokenCursor.of(query.tokens());
+        for (int i = 0; i < code.size(); i = code.next(i)) {
+            if (Keywords.isSetOperator(code, i) && !(code.is(i, "UNION") && code.is(i + 1, "ALL"))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Returns the names of the result columns; empty if a {@code *} hides them. */
+    private static Optional<List<String>> columnNames(Select select) {
+        return select.hasStar()
+                ? Optional.empty()
+                : Optional.of(select.items().stream()
+                        .map(item -> item.name().orElse(""))
+                        .toList());
+    }
+
+    private static ViewQuery branch(Optional<List<String>> names, Select select) {
+        if (!isUpdatable(select)) {
             return NOT_WRITABLE;
         }
         List<From> tables = new ArrayList<>();
@@ -68,10 +103,10 @@ final class ViewParser {
         return query;
     }
 
+    /** Whether a database may write through the SELECT. Unlike LIMIT, SQL Server's TOP does not prevent that. */
     private static boolean isUpdatable(Select select) {
         return (select.kind() == Select.Kind.SELECT || select.kind() == Select.Kind.TABLE)
                 && !select.isDistinct()
-                && !select.hasTop()
                 && select.clause("GROUP", "HAVING", "LIMIT", "OFFSET", "FETCH", "WINDOW", "CONNECT")
                         .isEmpty();
     }

@@ -9,7 +9,8 @@ import java.util.Optional;
  *
  * @param names the view's column list, as in {@code CREATE VIEW v (a, b)}, if it has one
  * @param items the select list
- * @param from the tables that it reads; empty if it is not updatable (grouping, DISTINCT, UNION, a limit)
+ * @param from the tables that it reads; empty if it is not updatable (for example, because it has GROUP BY, DISTINCT or
+ *     LIMIT)
  */
 public record ViewQuery(Optional<List<String>> names, List<Item> items, List<From> from) {
 

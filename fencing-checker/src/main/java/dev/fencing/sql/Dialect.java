@@ -153,6 +153,11 @@ public interface Dialect {
         return false;
     }
 
+    /** Whether a write to a view or query of the form {@code … UNION ALL …} writes the tables of its branches. */
+    default boolean updatesThroughUnions() {
+        return false;
+    }
+
     /**
      * Whether {@code WITH c AS (…) UPDATE c} always means the common table expression, even if a table is also named
      * {@code c}.

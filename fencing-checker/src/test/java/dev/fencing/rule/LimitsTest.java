@@ -141,6 +141,16 @@ final class LimitsTest {
     }
 
     @Test
+    void ctesThatMultiplyTheirTablesStopAtTheLimit() {
+        String ctes = each(18, i -> ", c" + (i + 1) + " AS (SELECT * FROM c" + i + " a, c" + i + " b, c" + i + " c)");
+
+        assertThat(rules(
+                        Examples.in("sqlserver"),
+                        "SELECT 1 FROM inventory; WITH c0 AS (SELECT * FROM unrelated)" + ctes + " DELETE FROM c18"))
+                .containsExactly(Rule.UnreadInput);
+    }
+
+    @Test
     void unreadSqlThatCannotWriteIsNotReported() {
         assertThat(rules(POSTGRESQL, blocks(12, "PERFORM 1 FROM inventory"))).isEmpty();
         assertThat(rules(

@@ -29,6 +29,7 @@ final class SchemaChangesTest {
             postgresql | ALTER TABLE inventory ALTER COLUMN e DROP NOT NULL                | set inventory.e null
             postgresql | ALTER TABLE inventory ALTER COLUMN e SET DEFAULT 0                |
             postgresql | ALTER TABLE inventory ADD CONSTRAINT c CHECK (e IS NOT NULL)      | set inventory.e not null
+            postgresql | ALTER TABLE inventory ADD CHECK (((e IS NOT NULL)))               | set inventory.e not null
             postgresql | ALTER TABLE inventory RENAME COLUMN e TO version                  | rename inventory.e version
             postgresql | ALTER TABLE inventory RENAME e TO version                         | rename inventory.e version
             postgresql | ALTER TABLE app.inventory RENAME TO stock                         | rename app.inventory app.stock

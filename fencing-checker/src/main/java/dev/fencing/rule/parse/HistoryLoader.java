@@ -84,8 +84,8 @@ public final class HistoryLoader {
                 link(rename.from(), rename.to());
                 link(rename.to(), rename.from());
             } else if (change instanceof SchemaChange.CreateView create) {
-                for (ViewQuery.From from : create.query().from()) {
-                    link(from.table(), create.view());
+                for (ViewQuery branch : create.branches()) {
+                    branch.from().forEach(from -> link(from.table(), create.view()));
                 }
             } else if (change instanceof SchemaChange.CreateSynonym create) {
                 link(create.of(), create.synonym());

@@ -92,6 +92,11 @@ final class AnyDialect implements Dialect {
     }
 
     @Override
+    public boolean updatesThroughUnions() {
+        return true;
+    }
+
+    @Override
     public boolean queriesHideTables() {
         return false;
     }

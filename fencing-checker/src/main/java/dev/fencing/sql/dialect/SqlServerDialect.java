@@ -61,6 +61,11 @@ final class SqlServerDialect implements Dialect {
     }
 
     @Override
+    public boolean updatesThroughUnions() {
+        return true;
+    }
+
+    @Override
     public String parameter(String name) {
         return "@" + name;
     }

@@ -198,7 +198,8 @@ final class InsertParser {
         }
         List<WriteTarget> written = new ArrayList<>();
         Tokens query = view.items().get(0).subquery().get();
-        QueryTargets.resolve(context, query, Optional.empty(), Set.of(), List.of(), List.of(), written);
+        QueryTargets.resolve(
+                context, view.items().get(0), query, Optional.empty(), Set.of(), List.of(), List.of(), written);
         int source = code.next(open);
         for (WriteTarget table : written) {
             Optional<List<String>> columns = Optional.of(Query.of(query).first().items().stream()

@@ -8,8 +8,6 @@ import dev.fencing.sql.procedural.Variables;
 import dev.fencing.sql.script.Batch;
 import dev.fencing.sql.syntax.Range;
 import dev.fencing.sql.syntax.TokenCursor;
-import dev.fencing.table.TableName;
-import dev.fencing.write.Target;
 import dev.fencing.write.WriteScope;
 import java.util.HashSet;
 import java.util.Optional;
@@ -281,16 +279,12 @@ final class RoutineParser {
         }
         WriteScope scope = new WriteScope(
                 WriteScope.Kind.TRIGGER,
-                table.flatMap(RoutineParser::known),
+                table.flatMap(TableNames.Found::known),
                 triggerName.map(f -> code.part(f.start(), f.end()).asWritten()));
         context.enter(scope.with(Variables.in(code.part(body, code.size()), Set.of())));
         int executes = code.find(body, Math.min(code.size(), body + MAX_HEADER), "EXECUTE");
         boolean calls = code.isAny(executes + 1, "FUNCTION", "PROCEDURE");
         return calls && executes < code.size() ? skipStatement(at) : Optional.of(new Result(body, body));
-    }
-
-    private static Optional<TableName> known(TableNames.Found table) {
-        return table.name() instanceof Target.Name.Known known ? Optional.of(known.table()) : Optional.empty();
     }
 
     /** Parses PostgreSQL's {@code CREATE RULE … AS ON event TO table [WHERE …] DO [ALSO | INSTEAD] …}. */
@@ -300,7 +294,7 @@ final class RoutineParser {
         int action = code.find(to, code.size(), "DO");
         Optional<String> name =
                 code.has(kind + 1) ? Optional.of(code.get(kind + 1).value()) : Optional.empty();
-        context.setScope(new WriteScope(WriteScope.Kind.RULE, table.flatMap(RoutineParser::known), name));
+        context.setScope(new WriteScope(WriteScope.Kind.RULE, table.flatMap(TableNames.Found::known), name));
         return new Result(Math.min(action, code.size()), Math.max(at + 1, Math.min(action, code.size())));
     }
 

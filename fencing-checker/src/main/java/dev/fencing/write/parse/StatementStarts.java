@@ -1,6 +1,7 @@
 package dev.fencing.write.parse;
 
 import dev.fencing.sql.TokenKind;
+import dev.fencing.sql.syntax.Keywords;
 import dev.fencing.sql.syntax.ObjectName;
 import dev.fencing.sql.syntax.TokenCursor;
 import java.util.Locale;
@@ -119,7 +120,7 @@ final class StatementStarts {
     }
 
     private static boolean followsSetOperator(TokenCursor code, int i) {
-        return code.isAny(i - 1, "UNION", "ALL", "EXCEPT", "INTERSECT", "MINUS");
+        return Keywords.isSetOperator(code, i - 1) || code.is(i - 1, "ALL");
     }
 
     /** Whether the INSERT at {@code verb} already has its VALUES, query or EXEC before {@code i}. */

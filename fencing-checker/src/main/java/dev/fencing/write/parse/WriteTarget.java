@@ -235,15 +235,15 @@ record WriteTarget(
             List<WriteTarget> into) {
         if (item.table().isEmpty()) {
             item.subquery()
-                    .ifPresent(query ->
-                            QueryTargets.resolve(context, query, item.alias(), assigned, conditions, others, into));
+                    .ifPresent(query -> QueryTargets.resolve(
+                            context, item, query, item.alias(), assigned, conditions, others, into));
             return;
         }
         TableNames.Found table = item.table().get();
         Optional<Tokens> cte = table.simple().map(context.ctes()::get).map(WithClause.CommonTable::query);
         if (cte.isPresent() && context.dialect().updatesThroughQueries()) {
             QueryTargets.resolve(
-                    context, cte.get(), item.alias().or(table::simple), assigned, conditions, others, into);
+                    context, item, cte.get(), item.alias().or(table::simple), assigned, conditions, others, into);
             boolean same = into.stream().anyMatch(w -> sameTable(w.target().name(), table.name()));
             if (same || context.dialect().queriesHideTables()) {
                 return;
