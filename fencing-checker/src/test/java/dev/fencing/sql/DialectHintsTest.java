@@ -17,6 +17,11 @@ class DialectHintsTest {
         "'SELECT   a::text', postgresql",
         "'SELECT 1 GO', auto",
         "'SELECT my_sysdate', auto",
+        "'SELECT `jsonb` FROM t', mysql",
+        "'SELECT 1;~.mode csv', sqlite",
+        "'SELECT t~ .mode', auto",
+        "'select 1 from  dual', oracle",
+        "'SELECT `a` FROM DUAL', mysql",
         "'SELECT `a`, GETDATE()', auto"
     })
     void hintsMatchOnlyAtTheStartOfALineWordOrSymbol(String text, String dialect) {

@@ -14,7 +14,6 @@ import dev.fencing.sql.lex.Lexer;
 import dev.fencing.sql.psql.PsqlVariables;
 import dev.fencing.sql.script.RowChunks;
 import dev.fencing.sql.script.Statement;
-import dev.fencing.sql.script.Statements;
 import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.write.ParsedStatement;
 import dev.fencing.write.Write;
@@ -60,7 +59,7 @@ public final class ParsedSql {
     private final Map<String, ParsedSql> rewrites = new HashMap<>();
     private final Map<String, List<Tokens>> skippedPsqlValues = new HashMap<>();
     private PsqlVariables.@Nullable Filled substituted;
-    private @Nullable List<Statement> statements;
+
     private @Nullable Tokens tokens;
 
     private ParsedSql(SqlText text, Dialect dialect, Kind kind) {
@@ -140,10 +139,7 @@ public final class ParsedSql {
     }
 
     List<Statement> statements() {
-        if (statements == null) {
-            statements = Statements.split(substitutedText(), dialect);
-        }
-        return statements;
+        return substituted().statements();
     }
 
     /** Returns the writes and schema changes of a statement, from the cache if possible. */

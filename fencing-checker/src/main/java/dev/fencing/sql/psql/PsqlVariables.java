@@ -52,20 +52,21 @@ public final class PsqlVariables {
     }
 
     /**
-     * A script after substitution.
+     * A script after substitution, and its statements.
      *
      * @param unfilled the values that were not substituted because of {@link Limit#PSQL_SUBSTITUTION}, by their offset
      *     in {@code text}
      */
-    public record Filled(SqlText text, NavigableMap<Integer, String> unfilled) {}
+    public record Filled(SqlText text, List<Statement> statements, NavigableMap<Integer, String> unfilled) {}
 
     /** Substitutes the variables of a script. A script without psql commands is returned unchanged. */
     public static Filled fillIn(SqlText script, Dialect dialect) {
         boolean psql = dialect.clientCommands() == Dialect.ClientCommands.PSQL
                 || dialect.clientCommands() == Dialect.ClientCommands.ANY;
+        List<Statement> statements = Statements.split(script, dialect);
         return psql && PsqlCommands.areIn(script.chars())
-                ? new PsqlVariables(script).filledIn(Statements.split(script, dialect), dialect)
-                : new Filled(script, Collections.emptyNavigableMap());
+                ? new PsqlVariables(script).filledIn(statements, dialect)
+                : new Filled(script, statements, Collections.emptyNavigableMap());
     }
 
     private Filled filledIn(List<Statement> statements, Dialect dialect) {
@@ -84,13 +85,12 @@ public final class PsqlVariables {
             before = Lexer.exceeded(next).isEmpty() ? next : Tokens.none(script);
             from = statement.copyData() ? afterCopyData(next.end()) : next.end();
         }
-        return new Filled(
-                filled == 0
-                        ? script
-                        : substituted
-                                .append(script.slice(copied, text.length()))
-                                .build(),
-                unfilled);
+        if (filled == 0) {
+            return new Filled(script, statements, unfilled);
+        }
+        // A value may contain semicolons, so the result is split again.
+        SqlText result = substituted.append(script.slice(copied, text.length())).build();
+        return new Filled(result, Statements.split(result, dialect), unfilled);
     }
 
     private void fillStatement(Statement statement, Dialect dialect) {
