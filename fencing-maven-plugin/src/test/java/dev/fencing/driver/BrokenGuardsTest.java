@@ -117,6 +117,28 @@ class BrokenGuardsTest extends MigratedProject {
     }
 
     @Test
+    void liquibaseChangesDisableAndEnableAGuard() throws IOException {
+        resource("db/master.xml", "<databaseChangeLog><includeAll path='db/changes'/></databaseChangeLog>");
+        resource("db/changes/1.sql", CREATE);
+        migrate("postgresql");
+        String changelog = """
+                <databaseChangeLog>
+                  <changeSet id="1" author="a">
+                    <disableTrigger triggerName="audit"/>
+                    <disableTrigger tableName="account" triggerName="zz_fencing_guard_update"/>
+                    <enableTrigger tableName="account" triggerName="ENABLED"/>
+                  </changeSet>
+                </databaseChangeLog>
+                """;
+
+        resource("db/changes/3.xml", changelog.replace("ENABLED", "audit"));
+        assertThat(findings(project())).containsExactly(RESOURCES + "db/changes/3.xml:4:5 BrokenGuard");
+
+        resource("db/changes/3.xml", changelog.replace("ENABLED", "zz_fencing_guard_update"));
+        assertThat(findings(project())).isEmpty();
+    }
+
+    @Test
     void onlyWritesBeforeTheFirstGuardsAreExempt() throws IOException {
         resource("db/migration/V1.1__seed.sql", "INSERT INTO account VALUES (1, 0);");
         resource("db/migration/V1__init.sql", CREATE);

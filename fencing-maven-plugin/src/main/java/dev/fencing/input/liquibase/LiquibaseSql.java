@@ -41,8 +41,6 @@ final class LiquibaseSql {
             "disableCheckConstraint",
             "validCheckSums",
             "setViewRemarks",
-            "enableTrigger",
-            "disableTrigger",
             "addAutoIncrement",
             "dropDefaultValue",
             "addDefaultValue",
@@ -110,6 +108,8 @@ final class LiquibaseSql {
                         "CREATE VIEW " + name(change, "schemaName", "newViewName") + " AS SELECT * FROM "
                                 + name(change, "schemaName", "oldViewName")));
             case "dropView", "dropProcedure", "dropTrigger", "dropFunction", "dropPackage" -> all(drop(change));
+            case "enableTrigger" -> Optional.of(switchTrigger(change, "ENABLE"));
+            case "disableTrigger" -> Optional.of(switchTrigger(change, "DISABLE"));
             case "createSynonym" ->
                 all(at(
                         change,
@@ -187,6 +187,12 @@ final class LiquibaseSql {
                         + (change.is("deleteCascade") ? " ON DELETE CASCADE" : "")
                         + change.value("onDelete").map(a -> " ON DELETE " + a).orElse("")
                         + change.value("onUpdate").map(a -> " ON UPDATE " + a).orElse(""));
+    }
+
+    /** The table is required on PostgreSQL, the only database on which a guard can be disabled. */
+    private static List<SqlText> switchTrigger(DocumentNode change, String action) {
+        String sql = "ALTER TABLE " + table(change) + " " + action + " TRIGGER " + value(change, "triggerName");
+        return change.value("tableName").isPresent() ? List.of(at(change, sql)) : List.of();
     }
 
     private static SqlText drop(DocumentNode change) {
