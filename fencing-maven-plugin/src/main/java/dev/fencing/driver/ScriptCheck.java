@@ -9,6 +9,7 @@ import dev.fencing.rule.context.SqlOrigin;
 import dev.fencing.sql.SqlFiles;
 import dev.fencing.sql.SqlSource;
 import java.util.List;
+import java.util.concurrent.ForkJoinTask;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -35,7 +36,18 @@ final class ScriptCheck {
         boolean small = scripts.stream().allMatch(script -> script.text().length() <= LONGEST_IN_PARALLEL);
         return SharedAllowances.of(
                 scripts,
-                (small ? scripts.parallelStream() : scripts.stream()).map(check).toList());
+                small ? inParallel(scripts, check) : scripts.stream().map(check).toList());
+    }
+
+    /**
+     * Runs one task per script. A parallel stream would divide the list into a few equal parts, which leaves cores idle
+     * because scripts differ greatly in size.
+     */
+    private static List<CheckResult> inParallel(List<SqlSource> scripts, Function<SqlSource, CheckResult> check) {
+        List<ForkJoinTask<CheckResult>> tasks = scripts.stream()
+                .map(script -> ForkJoinTask.adapt(() -> check.apply(script)))
+                .toList();
+        return ForkJoinTask.invokeAll(tasks).stream().map(ForkJoinTask::join).toList();
     }
 
     private static CheckResult of(SqlSource script, FenceChecker checker) {

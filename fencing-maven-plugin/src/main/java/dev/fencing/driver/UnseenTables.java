@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Warns about probable misspellings: declared tables that no input mentions, and undeclared tables in
@@ -106,7 +107,7 @@ final class UnseenTables {
     }
 
     private static Chars withoutAnnotations(Chars text) {
-        return ANNOTATIONS.stream().allMatch(name -> text.indexOf(name, 0) < 0)
+        return text.indexOf('@') < 0 || ANNOTATIONS.stream().allMatch(name -> text.indexOf(name, 0) < 0)
                 ? text
                 : SqlText.of(text).replace(ANNOTATION, "").chars();
     }
@@ -142,26 +143,30 @@ final class UnseenTables {
         return name.replace("_", "").toLowerCase(Locale.ROOT);
     }
 
+    /** Returns the sorted names that the inputs use as tables, from which a correction is suggested. */
     private Set<String> tablesOfTexts() {
+        return texts.parallelStream()
+                .flatMap(text -> tablesIn(withoutAnnotations(text)).stream())
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private static Set<String> tablesIn(Chars text) {
         Set<String> tables = new HashSet<>();
-        for (Chars written : texts) {
-            Chars text = withoutAnnotations(written);
-            Matcher table = TABLE.matcher(text);
-            int start = 0;
-            for (int at = 0; at < text.length(); at++) {
-                char c = text.charAt(at);
-                if ((c < 'a' || c > 'z') && (c < 'A' || c > 'Z') && c != '_') {
-                    if (at > start
-                            && c <= ' '
-                            && precedesTable(text, start, at)
-                            && table.region(at, text.length()).lookingAt()) {
-                        tables.add(table.group(1).toLowerCase(Locale.ROOT));
-                    }
-                    start = at + 1;
+        Matcher table = TABLE.matcher(text);
+        int start = 0;
+        for (int at = 0, length = text.length(); at < length; at++) {
+            char c = text.charAt(at);
+            if ((c < 'a' || c > 'z') && (c < 'A' || c > 'Z') && c != '_') {
+                if (at > start
+                        && c <= ' '
+                        && precedesTable(text, start, at)
+                        && table.region(at, length).lookingAt()) {
+                    tables.add(table.group(1).toLowerCase(Locale.ROOT));
                 }
+                start = at + 1;
             }
         }
-        return new TreeSet<>(tables);
+        return tables;
     }
 
     private static boolean precedesTable(Chars text, int start, int end) {

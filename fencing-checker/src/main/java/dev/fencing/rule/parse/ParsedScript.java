@@ -29,8 +29,8 @@ public final class ParsedScript {
     private final Map<Integer, Step> schemaSteps = new LinkedHashMap<>();
 
     /**
-     * The indexes of the statements in which the advance parse found no write and no schema change. They are not parsed
-     * again.
+     * The indexes of the statements in which the advance parse found no write and no schema change, if the text is too
+     * long for that parse to be cached. They are not parsed again.
      */
     private final BitSet readOnly = new BitSet();
 
@@ -56,7 +56,7 @@ public final class ParsedScript {
                 if (!step.changes().isEmpty()
                         || step.writes().stream().anyMatch(ParsedScript::exceedsDynamicSqlLimit)) {
                     script.schemaSteps.put(i, step);
-                } else if (step.writes().isEmpty()) {
+                } else if (step.writes().isEmpty() && !sql.isShort()) {
                     script.readOnly.set(i);
                 }
             }

@@ -144,14 +144,25 @@ public final class ParsedSql {
 
     /** Returns the writes and schema changes of a statement, from the cache if possible. */
     Effects effects(int index) {
-        Statement statement = statements().get(index);
-        boolean keep = text.length() <= SHORT_TEXT && (kind != Kind.SCRIPT || !statement.dataOnly());
-        return keep ? effects.computeIfAbsent(index, key -> parse(statement)) : parse(statement);
+        Effects known = effects.get(index);
+        if (known == null) {
+            Statement statement = statements().get(index);
+            known = parse(statement);
+            if (isShort() && (kind != Kind.SCRIPT || !statement.dataOnly())) {
+                effects.put(index, known);
+            }
+        }
+        return known;
+    }
+
+    /** Whether the text is short enough for its parsed statements to be cached. */
+    boolean isShort() {
+        return text.length() <= SHORT_TEXT;
     }
 
     /** Parses a statement, or each chunk of its rows if it is a long INSERT. */
     void forEachChunk(int index, Consumer<Effects> action) {
-        if (text.length() <= SHORT_TEXT) {
+        if (isShort()) {
             action.accept(effects(index));
         } else {
             RowChunks.forEach(statements().get(index), dialect, chunk -> action.accept(parse(chunk)));

@@ -3,10 +3,9 @@ package dev.fencing.rule.parse;
 import dev.fencing.sql.Chars;
 import dev.fencing.sql.SqlText;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -54,8 +53,8 @@ public final class TableNamePrefilter {
             "copy",
             "join");
 
-    private final Map<Integer, List<String>> relevantWords = new HashMap<>();
-    private final Map<Integer, List<String>> beforeTable = new HashMap<>();
+    private final Words relevantWords = new Words();
+    private final Words beforeTable = new Words();
     private final List<String> unusualNames = new ArrayList<>();
 
     private TableNamePrefilter() {}
@@ -63,13 +62,12 @@ public final class TableNamePrefilter {
     /** Creates a filter for these table names, which are in lower case and have no schemas. */
     public static TableNamePrefilter forNames(Set<String> names) {
         TableNamePrefilter prefilter = new TableNamePrefilter();
-        Stream.concat(EXECUTING.stream(), ALLOWANCE_PREFIXES.stream())
-                .forEach(word -> put(prefilter.relevantWords, word));
-        BEFORE_TABLE.forEach(word -> put(prefilter.beforeTable, word));
+        Stream.concat(EXECUTING.stream(), ALLOWANCE_PREFIXES.stream()).forEach(prefilter.relevantWords::add);
+        BEFORE_TABLE.forEach(prefilter.beforeTable::add);
         for (String name : names) {
             boolean word = !name.isEmpty() && name.chars().allMatch(c -> isWordPart((char) c));
             if (word) {
-                put(prefilter.relevantWords, name);
+                prefilter.relevantWords.add(name);
             } else {
                 prefilter.unusualNames.add(name);
             }
@@ -96,14 +94,14 @@ public final class TableNamePrefilter {
             }
             int start = i;
             int hash = 0;
-            while (i < length && isWordPart(text.charAt(i))) {
-                hash = 31 * hash + lower(text.charAt(i));
-                i++;
+            while (isWordPart(c)) {
+                hash = 31 * hash + lower(c);
+                c = ++i < length ? text.charAt(i) : ' ';
             }
-            if (has(relevantWords, hash, text, start, i)) {
+            if (relevantWords.contains(hash, text, start, i)) {
                 return true;
             }
-            if (has(beforeTable, hash, text, start, i) && isFollowedByPlaceholder(text, i)) {
+            if (beforeTable.contains(hash, text, start, i) && isFollowedByPlaceholder(text, i)) {
                 return true;
             }
         }
@@ -124,23 +122,6 @@ public final class TableNamePrefilter {
         return i < text.length() && ":$#@&%?{<".indexOf(text.charAt(i)) >= 0;
     }
 
-    private static boolean has(Map<Integer, List<String>> words, int hash, Chars text, int start, int end) {
-        List<String> candidates = words.get(hash);
-        if (candidates == null) {
-            return false;
-        }
-        String word = text.substring(start, end).toLowerCase(Locale.ROOT);
-        return candidates.contains(word);
-    }
-
-    private static void put(Map<Integer, List<String>> words, String word) {
-        int hash = 0;
-        for (int i = 0; i < word.length(); i++) {
-            hash = 31 * hash + lower(word.charAt(i));
-        }
-        words.computeIfAbsent(hash, key -> new ArrayList<>(1)).add(word);
-    }
-
     private static int lower(char c) {
         return c < 128 ? (c >= 'A' && c <= 'Z' ? c + 32 : c) : Character.toLowerCase(c);
     }
@@ -151,5 +132,28 @@ public final class TableNamePrefilter {
                 || (c >= '0' && c <= '9')
                 || c == '_'
                 || (c >= 128 && c != SqlText.HOLE && Character.isLetterOrDigit(c));
+    }
+
+    /** A set of lower-case words that rejects most other words by their hash, without copying them out of the text. */
+    private static final class Words {
+
+        private static final int HASH_MASK = (1 << 12) - 1;
+
+        private final boolean[] hashes = new boolean[HASH_MASK + 1];
+        private final Set<String> words = new HashSet<>();
+
+        void add(String word) {
+            int hash = 0;
+            for (int i = 0; i < word.length(); i++) {
+                hash = 31 * hash + lower(word.charAt(i));
+            }
+            hashes[hash & HASH_MASK] = true;
+            words.add(word);
+        }
+
+        boolean contains(int hash, Chars text, int start, int end) {
+            return hashes[hash & HASH_MASK]
+                    && words.contains(text.substring(start, end).toLowerCase(Locale.ROOT));
+        }
     }
 }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.CharBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.Charset;
 import java.nio.charset.CharsetDecoder;
@@ -32,6 +33,13 @@ record Decoded(Chars text, OptionalInt malformed) {
     /** Decodes a file into text, starting at the channel's current position. */
     static Decoded of(FileChannel file, Charset encoding) throws IOException {
         if (file.size() <= MAX_BYTES_ON_HEAP) {
+            // Decoding in one call is much faster, but does not tell a replaced byte from a U+FFFD in the file.
+            long start = file.position();
+            String whole = new String(Channels.newInputStream(file).readAllBytes(), encoding);
+            if (whole.indexOf('\uFFFD') < 0) {
+                return new Decoded(Chars.of(whole), OptionalInt.empty());
+            }
+            file.position(start);
             CharArrayWriter text = new CharArrayWriter((int) file.size());
             OptionalInt malformed = decode(file, encoding, block -> text.write(block.array(), 0, block.limit()));
             return new Decoded(Chars.of(text.toString()), malformed);

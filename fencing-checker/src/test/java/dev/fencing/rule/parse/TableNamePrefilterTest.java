@@ -1,0 +1,36 @@
+package dev.fencing.rule.parse;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.fencing.sql.Chars;
+import java.util.Set;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class TableNamePrefilterTest {
+
+    private final TableNamePrefilter prefilter =
+            TableNamePrefilter.forNames(Set.of("inventory", "größe", "order line"));
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "inventory",
+                "DELETE FROM app.\"Inventory\";",
+                "DELETE FROM GRÖßE",
+                "DELETE FROM [Order Line]",
+                "DELETE FROM :target",
+                "DELETE FROM ${prefix}stock",
+                "EXECUTE statement",
+                "-- fencing:allow stock because it is empty"
+            })
+    void acceptsTextThatMayAffectADeclaredTable(String sql) {
+        assertThat(prefilter.mayBeRelevant(Chars.of(sql))).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "DELETE FROM inventory_log", "DELETE FROM old_inventory", "UPDATE stock SET n = :n"})
+    void rejectsOtherText(String sql) {
+        assertThat(prefilter.mayBeRelevant(Chars.of(sql))).isFalse();
+    }
+}
