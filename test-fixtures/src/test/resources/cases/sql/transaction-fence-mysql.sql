@@ -19,3 +19,13 @@ DELETE FROM ledger
 
 -- expect: UnfencedWrite
 DELETE FROM ledger WHERE EXISTS (SELECT 1 FROM jobs USE INDEX (PRIMARY) WHERE id = :job AND lease_epoch = :epoch);
+
+-- expect: none
+DELETE FROM ledger
+ WHERE EXISTS (SELECT 1 FROM jobs j USE INDEX FOR ORDER BY (PRIMARY)
+                WHERE j.id = :job AND j.lease_epoch = :epoch LOCK IN SHARE MODE);
+
+-- An old version of the job's row says nothing about the current claim.
+-- expect: UnfencedWrite
+DELETE FROM ledger
+ WHERE EXISTS (SELECT 1 FROM jobs FOR SYSTEM_TIME ALL WHERE id = :job AND lease_epoch = :epoch LOCK IN SHARE MODE);

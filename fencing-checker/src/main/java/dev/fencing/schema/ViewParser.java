@@ -11,8 +11,12 @@ import dev.fencing.sql.syntax.SelectItem;
 import dev.fencing.sql.syntax.TableSource;
 import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.table.TableName;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Parses the query of a view to find the tables that can be written through it, and the names of their columns. */
@@ -34,15 +38,58 @@ final class ViewParser {
             }
         }
         Query query = unwrap(cursor.rest());
-        boolean writable = !query.hasSetOperator() || (dialect.updatesThroughUnions() && hasOnlyUnionAll(query));
-        if (!writable || !query.with().isEmpty()) {
+        boolean subqueries = dialect.updatesThroughSubqueriesOfViews();
+        if (!hasWritableBranches(query, dialect)
+                || (!subqueries && !query.with().isEmpty())) {
             return List.of(NOT_WRITABLE);
         }
         List<ViewQuery> branches = new ArrayList<>(List.of(branch(names, query.first())));
         // The first SELECT of a UNION names the columns, and the others supply them by position.
         Optional<List<String>> unionNames = names.or(() -> columnNames(query.first()));
         query.branches().stream().skip(1).forEach(select -> branches.add(branch(unionNames, select)));
+        if (subqueries) {
+            branches.addAll(subqueries(query, dialect));
+        }
         return branches;
+    }
+
+    /**
+     * Returns the writable SELECTs of the subqueries and CTEs that a view selects from, at any depth. Their columns are
+     * not followed, so a write through them cannot be proved to be fenced.
+     */
+    private static List<ViewQuery> subqueries(Query view, Dialect dialect) {
+        List<ViewQuery> found = new ArrayList<>();
+        // Each CTE is removed at its first use, so the time is linear. Scopes are ignored, which can only add tables.
+        Map<String, List<Tokens>> unvisitedCtes = new HashMap<>();
+        Deque<Query> pending = new ArrayDeque<>(List.of(view));
+        for (boolean nested = false; !pending.isEmpty(); nested = true) {
+            Query query = pending.remove();
+            query.with()
+                    .forEach(cte -> unvisitedCtes
+                            .computeIfAbsent(cte.name(), name -> new ArrayList<>())
+                            .add(cte.query()));
+            for (Select select : hasWritableBranches(query, dialect) ? query.branches() : List.<Select>of()) {
+                if (!isUpdatable(select)) {
+                    continue;
+                }
+                if (nested) {
+                    found.add(new ViewQuery(Optional.empty(), List.of(), tables(select)));
+                }
+                for (TableSource source : select.from().sources()) {
+                    List<Tokens> bodies = source.kind() == TableSource.Kind.SUBQUERY
+                            ? List.of(source.body())
+                            : source.table()
+                                    .map(table -> unvisitedCtes.remove(table.name()))
+                                    .orElse(List.of());
+                    bodies.forEach(body -> pending.add(Query.of(body)));
+                }
+            }
+        }
+        return found;
+    }
+
+    private static boolean hasWritableBranches(Query query, Dialect dialect) {
+        return !query.hasSetOperator() || (dialect.updatesThroughUnions() && hasOnlyUnionAll(query));
     }
 
     /** Returns the table if the query is {@code SELECT * FROM table} or {@code TABLE table}. */
@@ -81,6 +128,11 @@ final class ViewParser {
         if (!isUpdatable(select)) {
             return NOT_WRITABLE;
         }
+        return new ViewQuery(
+                names, select.items().stream().map(ViewParser::item).toList(), tables(select));
+    }
+
+    private static List<From> tables(Select select) {
         List<From> tables = new ArrayList<>();
         for (TableSource source : select.from().sources()) {
             source.table()
@@ -88,8 +140,7 @@ final class ViewParser {
                             new TableName(table.schema(), table.name()),
                             source.alias().orElse(table.name()))));
         }
-        return new ViewQuery(
-                names, select.items().stream().map(ViewParser::item).toList(), tables);
+        return tables;
     }
 
     /** Parses a query that options may follow, as in {@code (SELECT …) WITH CHECK OPTION}. */

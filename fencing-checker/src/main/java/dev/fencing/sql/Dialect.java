@@ -153,6 +153,13 @@ public interface Dialect {
         return false;
     }
 
+    /**
+     * Whether a write to a view also reaches the tables of the view's CTEs and of the subqueries in its FROM clause.
+     */
+    default boolean updatesThroughSubqueriesOfViews() {
+        return updatesThroughQueries();
+    }
+
     /** Whether a write to a view or query of the form {@code … UNION ALL …} writes the tables of its branches. */
     default boolean updatesThroughUnions() {
         return false;

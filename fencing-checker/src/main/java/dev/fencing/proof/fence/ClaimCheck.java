@@ -15,7 +15,6 @@ import dev.fencing.sql.syntax.LockClause;
 import dev.fencing.sql.syntax.Query;
 import dev.fencing.sql.syntax.Select;
 import dev.fencing.sql.syntax.TableSource;
-import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableName;
@@ -265,9 +264,7 @@ public final class ClaimCheck {
         return select.from()
                 .onlySource()
                 .filter(source -> source.table().isPresent() && source.columns().isEmpty())
-                .filter(source -> TokenCursor.of(source.tokens())
-                                .indexOf(0, source.tokens().size(), "FOR")
-                        < 0);
+                .filter(source -> !source.mayReadOldVersions());
     }
 
     /**

@@ -59,4 +59,9 @@ final class OracleDialect implements Dialect {
     public boolean mergeConditionsStandBehind() {
         return true;
     }
+
+    @Override
+    public boolean updatesThroughSubqueriesOfViews() {
+        return true;
+    }
 }

@@ -1,13 +1,16 @@
 package dev.fencing.sql.procedural;
 
 import dev.fencing.sql.TokenKind;
+import dev.fencing.sql.syntax.ReturningClause;
 import dev.fencing.sql.syntax.SelectItem;
 import dev.fencing.sql.syntax.TokenCursor;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Finds the variables that receive the new value of a counter, which is a column that an UPDATE increments by 1.
@@ -36,7 +39,8 @@ final class ReturnedEpochVariables {
         this.code = code;
     }
 
-    private record Counter(String table, String column, boolean setsLastInsertId) {}
+    /** A column that is incremented by the UPDATE whose keyword is at index {@code verb}. */
+    private record Counter(int verb, String table, String column, boolean setsLastInsertId) {}
 
     /**
      * Maps each variable that receives a counter's new value to the unqualified name of the counter's table. A variable
@@ -90,7 +94,7 @@ final class ReturnedEpochVariables {
                 if (code.is(i - 1, "=") && code.get(i - 2).kind() == TokenKind.PARAMETER) {
                     tables.put(name(i - 2), table.get());
                 }
-                return Optional.of(new Counter(table.get(), name(i), code.is(i + 2, "LAST_INSERT_ID")));
+                return Optional.of(new Counter(verb, table.get(), name(i), code.is(i + 2, "LAST_INSERT_ID")));
             }
         }
         return Optional.empty();
@@ -119,21 +123,28 @@ final class ReturnedEpochVariables {
      * {@code RETURNING * INTO job}.
      */
     private void recordTargets(Counter counter, int into) {
-        List<String> items = new ArrayList<>();
-        for (SelectItem item : SelectItem.listOf(code.part(returning + 1, into))) {
-            items.add(item.isStar() ? "*" : item.column().orElse(""));
-        }
+        ReturningClause clause = ReturningClause.at(code, counter.verb(), returning, into);
+        List<SelectItem> items = clause.items();
         List<String> targets = new ArrayList<>();
         int target = code.is(into + 1, "STRICT") ? into + 2 : into + 1;
         while (target < code.size() && code.get(target).isName()) {
             targets.add(name(target));
             target += code.is(target + 1, ",") ? 2 : code.size();
         }
-        int position = items.indexOf(counter.column());
-        if (targets.size() == 1 && (items.size() > 1 || items.contains("*"))) {
-            tables.put(targets.get(0) + "." + counter.column(), counter.table());
-        } else if (position >= 0 && position < targets.size()) {
-            tables.put(targets.get(position), counter.table());
+        boolean intoRow =
+                targets.size() == 1 && (items.size() > 1 || items.stream().anyMatch(SelectItem::isStar));
+        // If two fields of a row have the same name, the name refers to the first.
+        Set<String> fields = new HashSet<>();
+        for (int i = 0; i < items.size(); i++) {
+            SelectItem item = items.get(i);
+            boolean isCounter =
+                    clause.isOfNewRow(item) && (item.isStar() || item.column().equals(Optional.of(counter.column())));
+            String field = item.isStar() ? counter.column() : item.name().orElse("");
+            if (fields.add(field) && isCounter && intoRow) {
+                tables.put(targets.get(0) + "." + field, counter.table());
+            } else if (isCounter && !intoRow && !item.isStar() && i < targets.size()) {
+                tables.put(targets.get(i), counter.table());
+            }
         }
         returning = -1;
     }

@@ -4,6 +4,7 @@ import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.dialect.Dialects;
 import dev.fencing.sql.procedural.Variables;
+import dev.fencing.sql.syntax.ReturningClause;
 import dev.fencing.sql.syntax.Select;
 import dev.fencing.sql.syntax.SelectItem;
 import dev.fencing.sql.syntax.TokenCursor;
@@ -34,12 +35,16 @@ record PsqlRow(Map<String, Boolean> columns, boolean hasStar) {
         Set<String> incremented = incrementedColumns(code);
         Map<String, Boolean> columns = new HashMap<>();
         boolean hasStar = false;
-        for (SelectItem item : items(code)) {
+        Optional<ReturningClause> returning = returning(code);
+        for (SelectItem item : returning.map(ReturningClause::items).orElseGet(() -> selected(code))) {
             hasStar |= item.isStar();
-            boolean isEpoch = item.column().filter(incremented::contains).isPresent()
-                    || Variables.singleToken(item.value())
-                            .filter(only -> only.kind() == TokenKind.PARAMETER)
-                            .isPresent();
+            boolean isNewValue =
+                    returning.map(clause -> clause.isOfNewRow(item)).orElse(true);
+            boolean isEpoch =
+                    (isNewValue && item.column().filter(incremented::contains).isPresent())
+                            || Variables.singleToken(item.value())
+                                    .filter(only -> only.kind() == TokenKind.PARAMETER)
+                                    .isPresent();
             if (!item.isStar()) {
                 item.alias().or(() -> defaultName(item.value())).ifPresent(name -> columns.put(name, isEpoch));
             }
@@ -47,11 +52,16 @@ record PsqlRow(Map<String, Boolean> columns, boolean hasStar) {
         return new PsqlRow(Map.copyOf(columns), hasStar);
     }
 
-    private static List<SelectItem> items(TokenCursor code) {
-        int returning = code.indexOf(0, code.size(), "RETURNING");
-        if (returning >= 0) {
-            return SelectItem.listOf(code.part(returning + 1, code.size()));
+    private static Optional<ReturningClause> returning(TokenCursor code) {
+        int keyword = code.indexOf(0, code.size(), "RETURNING");
+        if (keyword < 0) {
+            return Optional.empty();
         }
+        int verb = code.find(0, keyword, "UPDATE", "INSERT", "MERGE");
+        return Optional.of(ReturningClause.at(code, verb, keyword, code.size()));
+    }
+
+    private static List<SelectItem> selected(TokenCursor code) {
         int select = code.indexOf(0, code.size(), "SELECT");
         return select < 0 ? List.of() : Select.at(code, select).items();
     }

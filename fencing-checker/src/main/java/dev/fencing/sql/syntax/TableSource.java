@@ -80,4 +80,18 @@ public record TableSource(
         }
         return false;
     }
+
+    /**
+     * Whether the source has a clause such as {@code FOR SYSTEM_TIME}. The FOR of MySQL's index hints, as in {@code USE
+     * INDEX FOR JOIN (…)}, is not one.
+     */
+    public boolean mayReadOldVersions() {
+        TokenCursor code = TokenCursor.of(tokens);
+        for (int i = 0; i < code.size(); i = code.next(i)) {
+            if (code.is(i, "FOR") && !code.isAny(i + 1, "JOIN", "ORDER", "GROUP")) {
+                return true;
+            }
+        }
+        return false;
+    }
 }
