@@ -20,7 +20,6 @@ public final class SqlMaps {
     private static final Pattern VALUE = Pattern.compile("#([\\w.\\[\\]]{1,200})(?::[^#\\n]{0,200})?#");
     private static final Pattern TEXT = Pattern.compile("\\$([\\w.\\[\\]]{1,200})\\$");
     private static final Pattern ESCAPED_MARK = Pattern.compile("##|\\$\\$");
-    private static final Pattern MYBATIS_PARAMETER = Pattern.compile("#\\{([^}]{1,200})}");
 
     /** Maps each conditional tag to its negation. */
     private static final Map<String, String> OPPOSITES = Map.of(
@@ -37,11 +36,6 @@ public final class SqlMaps {
     /** Converts the root element of a file to a MyBatis mapper. */
     public static Element asMapper(Element root) {
         return new Element("mapper", root.attributes(), toMyBatis(root.children()), root.start(), root.end());
-    }
-
-    /** Translates the MyBatis syntax in a message back to iBATIS syntax. */
-    public static String inItsWords(String message) {
-        return MYBATIS_PARAMETER.matcher(message).replaceAll("#$1#").replace("<if> or <choose>", "dynamic element");
     }
 
     private static List<XmlNode> toMyBatis(List<XmlNode> children) {

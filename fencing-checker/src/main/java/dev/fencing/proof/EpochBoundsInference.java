@@ -175,7 +175,7 @@ public final class EpochBoundsInference {
         }
         boolean foreign = scope.isForeignEpoch(left.term()) || scope.isForeignEpoch(right.term());
         return foreign
-                ? EpochBounds.nothing("its condition compares the " + scope.epoch() + " of a different row")
+                ? EpochBounds.nothing("its condition compares the " + scope.epochInMessages() + " of a different row")
                 : EpochBounds.nothing();
     }
 
@@ -284,8 +284,10 @@ public final class EpochBoundsInference {
         boolean query = opaque.tokens().list().stream().anyMatch(token -> token.is("SELECT"));
         return EpochBounds.nothing(
                 query
-                        ? scope.epoch() + " is compared in a subquery, which does not constrain the written row"
-                        : scope.epoch() + " is used in an expression that is not a recognised epoch predicate");
+                        ? scope.epochInMessages()
+                                + " is compared in a subquery, which does not constrain the written row"
+                        : scope.epochInMessages()
+                                + " is used in an expression that is not a recognised epoch predicate");
     }
 
     /**

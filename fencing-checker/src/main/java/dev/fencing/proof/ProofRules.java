@@ -1,5 +1,6 @@
 package dev.fencing.proof;
 
+import dev.fencing.table.Wording;
 import java.util.Set;
 
 /**
@@ -14,13 +15,15 @@ import java.util.Set;
  * @param writesTakeTurns whether the database serialises writes, as SQLite does, so that a subquery's result still
  *     holds when the row is written
  * @param claimTables the names of the declared claim tables
+ * @param wording how the reason in a verdict writes names and quotes SQL; it never affects what is proved
  */
 public record ProofRules(
         boolean newRowsStartAtZero,
         boolean placeholdersAreOneEpoch,
         boolean pipesMayBeOr,
         boolean writesTakeTurns,
-        Set<String> claimTables) {
+        Set<String> claimTables,
+        Wording wording) {
 
     public static final ProofRules SCRIPT = new ProofRules(true, true);
     public static final ProofRules ROUTINE = new ProofRules(false, true);
@@ -28,16 +31,24 @@ public record ProofRules(
 
     /** Creates the rules for SQL whose database is unknown: {@code ||} may mean OR, and writes may run concurrently. */
     public ProofRules(boolean newRowsStartAtZero, boolean placeholdersAreOneEpoch) {
-        this(newRowsStartAtZero, placeholdersAreOneEpoch, true, false, Set.of());
+        this(newRowsStartAtZero, placeholdersAreOneEpoch, true, false, Set.of(), Wording.PLAIN);
     }
 
     /** Returns a copy that records whether the database runs only one write at a time, as SQLite does. */
     public ProofRules withWritesTakingTurns(boolean writesTakeTurns) {
-        return new ProofRules(newRowsStartAtZero, placeholdersAreOneEpoch, pipesMayBeOr, writesTakeTurns, claimTables);
+        return new ProofRules(
+                newRowsStartAtZero, placeholdersAreOneEpoch, pipesMayBeOr, writesTakeTurns, claimTables, wording);
     }
 
     /** Returns a copy with the given claim tables. */
     public ProofRules withClaimTables(Set<String> names) {
-        return new ProofRules(newRowsStartAtZero, placeholdersAreOneEpoch, pipesMayBeOr, writesTakeTurns, names);
+        return new ProofRules(
+                newRowsStartAtZero, placeholdersAreOneEpoch, pipesMayBeOr, writesTakeTurns, names, wording);
+    }
+
+    /** Returns a copy whose verdicts write names and quote SQL as {@code other} does. */
+    public ProofRules withWording(Wording other) {
+        return new ProofRules(
+                newRowsStartAtZero, placeholdersAreOneEpoch, pipesMayBeOr, writesTakeTurns, claimTables, other);
     }
 }

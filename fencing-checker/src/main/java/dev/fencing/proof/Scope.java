@@ -2,6 +2,7 @@ package dev.fencing.proof;
 
 import dev.fencing.sql.Tokens;
 import dev.fencing.table.TableName;
+import dev.fencing.table.Wording;
 import dev.fencing.write.Parts;
 import dev.fencing.write.TableReference;
 import dev.fencing.write.Target;
@@ -63,6 +64,15 @@ public record Scope(
                         write.writeScope().with(write.writeScope().variables().claiming(rules.claimTables())),
                         rules,
                         epoch));
+    }
+
+    public Wording wording() {
+        return epochNames.rules().wording();
+    }
+
+    /** Returns the name by which messages refer to the epoch column. */
+    public String epochInMessages() {
+        return wording().column(epoch);
     }
 
     /** Returns a copy that also knows the derived table {@code name}, given the values of each of its columns. */

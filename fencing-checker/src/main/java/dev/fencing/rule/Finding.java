@@ -69,10 +69,23 @@ public record Finding(
         return new Finding(other, path, start, end, table, message, remedy, edits, statement);
     }
 
+    /** Returns a copy for another table. The message and the fix are unchanged. */
+    public Finding withTable(String declared) {
+        return new Finding(rule, path, start, end, Optional.of(declared), message, remedy, edits, statement);
+    }
+
+    /** Returns a copy whose fix is only shown, and cannot be applied automatically. */
+    public Finding withoutEdits() {
+        return new Finding(rule, path, start, end, table, message, remedy, List.of(), statement);
+    }
+
     /**
-     * Returns a copy that names the table {@code declared}. It is for a JPQL query, whose finding first has the name of
-     * the entity.
+     * Returns a copy for the table {@code declared}, whose name also replaces the old one in the message and the fix.
+     *
+     * @deprecated It also replaces unrelated words that equal the old name. Findings about a JPQL query already name
+     *     the entity's table. To change only {@link #table}, use {@link #withTable}.
      */
+    @Deprecated
     public Finding of(String declared) {
         String named = table.orElse(declared);
         return new Finding(
@@ -88,9 +101,12 @@ public record Finding(
     }
 
     /**
-     * Returns a copy with {@code word} replaced by {@code other} in the message, fix and edits. For example, a JPQL
-     * finding must name the entity's attribute instead of the column.
+     * Returns a copy with {@code word} replaced by {@code other} in the message, fix and edits.
+     *
+     * @deprecated It also replaces the word in string literals and parameter names. Findings about a JPQL query already
+     *     name the entity's attributes.
      */
+    @Deprecated
     public Finding calling(String word, String other) {
         Pattern whole = Pattern.compile("\\b" + Pattern.quote(word) + "\\b");
         String with = Matcher.quoteReplacement(other);

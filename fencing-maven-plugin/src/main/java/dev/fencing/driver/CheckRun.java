@@ -223,9 +223,10 @@ public final class CheckRun {
                 afterwards,
                 progress.counting("script", inputs.scripts().size())));
         progress.now("checking mappers and queries");
-        MapperCheck mappers = new MapperCheck(
-                afterwards, declarations, inputs.statements().isEmpty() ? Map.of() : sources.mapperMethods());
-        results.add(mappers.of(inputs.statements()));
+        MapperCheck.Result mappers = new MapperCheck(
+                        afterwards, declarations, inputs.statements().isEmpty() ? Map.of() : sources.mapperMethods())
+                .check(inputs.statements());
+        results.add(mappers.found());
         results.add(sources.checkMappers(
                 inputs.statements().stream().map(MapperStatement::method).collect(Collectors.toSet())));
         results.add(sources.checkQueries(inputs.entityWrites(), declarations, today));
@@ -235,7 +236,7 @@ public final class CheckRun {
                 declarations,
                 afterwards,
                 today,
-                mappers.answering(inputs.statements()),
+                mappers.methodsWithUpdateCount(),
                 progress.counting("Java file", sources.size()))));
         return TemplateStatements.resolve(ResultMerger.all(results), inputs.texts());
     }

@@ -4,33 +4,45 @@ import dev.fencing.input.mybatis.MapperStatement;
 import dev.fencing.rule.Bindings;
 import dev.fencing.rule.CheckResult;
 import dev.fencing.rule.FenceChecker;
+import dev.fencing.rule.InternalAccess;
 import dev.fencing.rule.JavaPlace;
+import dev.fencing.rule.Notation;
 import dev.fencing.rule.Rule;
-import dev.fencing.rule.WriteContext;
 import dev.fencing.rule.allowance.SharedAllowances;
+import dev.fencing.rule.check.SqlChecker;
 import dev.fencing.rule.check.UpdateCountRules;
 import dev.fencing.rule.parse.ParsedSql;
 import dev.fencing.rule.result.ResultMerger;
 import dev.fencing.rule.result.UnprovedWrites;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.table.Declarations;
+import dev.fencing.table.Wording;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** Checks every variant of each mapper statement, and reports each problem once. */
 final class MapperCheck {
 
-    private static final Set<Rule> OF_STATEMENTS =
+    /** The rules whose fix is to bind the claim's epoch to the statement. */
+    private static final Set<Rule> NEED_EPOCH =
             EnumSet.of(Rule.MissingEpochPredicate, Rule.EpochNotFromClaim, Rule.EpochNotAdvanced);
 
-    private final FenceChecker checker;
-    private final UpdateCountRules outcomes;
+    private final SqlChecker checker;
+    private final UpdateCountRules updateCounts;
     private final Map<String, JavaPlace> methods;
+
+    /**
+     * The result for a list of mapper statements.
+     *
+     * @param methodsWithUpdateCount the mapper methods whose callers must test the update count, because the method's
+     *     statement is correct and its count shows whether the worker was fenced out
+     */
+    record Result(CheckResult found, Set<String> methodsWithUpdateCount) {}
 
     /**
      * Creates a check.
@@ -38,56 +50,51 @@ final class MapperCheck {
      * @param methods the mapper interface methods in the sources, by fully qualified name
      */
     MapperCheck(FenceChecker checker, Declarations declarations, Map<String, JavaPlace> methods) {
-        this.checker = checker;
-        this.outcomes = new UpdateCountRules(declarations);
+        this.checker = InternalAccess.engine(checker);
+        this.updateCounts = new UpdateCountRules(declarations);
         this.methods = methods;
     }
 
-    CheckResult of(List<MapperStatement> statements) {
-        return SharedAllowances.of(
-                statements.stream().map(each -> each.variants().get(0)).toList(),
-                statements.stream().map(this::of).toList());
-    }
-
-    /** Returns the methods whose statement is valid and whose update count shows whether it was fenced out. */
-    Set<String> answering(List<MapperStatement> statements) {
-        return statements.stream()
-                .filter(each -> methods.containsKey(each.method()))
-                .filter(each -> each.variants().stream()
-                        .anyMatch(variant -> outcomes.matters(ParsedSql.ofString(variant), context(each))))
-                .filter(each -> UnprovedWrites.countMatters(of(each)))
-                .map(MapperStatement::method)
-                .collect(Collectors.toUnmodifiableSet());
-    }
-
-    /** The provider runs this statement itself and cannot bind an epoch, so the findings become UnfencedWrite. */
-    private static CheckResult withoutPlace(CheckResult found) {
-        return new CheckResult(
-                found.findings().stream()
-                        .map(each -> OF_STATEMENTS.contains(each.rule()) ? each.as(Rule.UnfencedWrite) : each)
-                        .toList(),
-                found.sites());
-    }
-
-    private WriteContext context(MapperStatement statement) {
-        return Optional.ofNullable(methods.get(statement.method()))
-                .map(JavaPlace::context)
-                .orElse(WriteContext.NONE);
-    }
-
-    private CheckResult of(MapperStatement statement) {
-        Optional<JavaPlace> method = Optional.ofNullable(methods.get(statement.method()));
-        List<CheckResult> variants = new ArrayList<>();
-        for (SqlSource variant : statement.variants()) {
-            CheckResult found = method.map(place -> withBindings(variant, place, statement))
-                    .orElseGet(() -> checker.mapper(variant, method, statement.notation()));
-            variants.add(statement.ofProvider() ? withoutPlace(found) : found);
+    Result check(List<MapperStatement> statements) {
+        List<CheckResult> results = new ArrayList<>();
+        Set<String> methodsWithUpdateCount = new HashSet<>();
+        for (MapperStatement statement : statements) {
+            List<ParsedSql> variants =
+                    statement.variants().stream().map(ParsedSql::ofString).toList();
+            JavaPlace method = methods.get(statement.method());
+            CheckResult found = check(statement, variants, Optional.ofNullable(method));
+            results.add(found);
+            if (method != null
+                    && UnprovedWrites.countMatters(found)
+                    && variants.stream().anyMatch(variant -> updateCounts.matters(variant, method.context()))) {
+                methodsWithUpdateCount.add(statement.method());
+            }
         }
-        return statement.inItsWords(statement.withTags(ResultMerger.merged(variants, statement.notation())));
+        List<SqlSource> texts =
+                statements.stream().map(each -> each.variants().get(0)).toList();
+        return new Result(SharedAllowances.of(texts, results), Set.copyOf(methodsWithUpdateCount));
     }
 
-    /** An epoch that cannot be traced to a parameter of the method proves nothing. */
-    private CheckResult withBindings(SqlSource variant, JavaPlace method, MapperStatement statement) {
+    private CheckResult check(MapperStatement statement, List<ParsedSql> variants, Optional<JavaPlace> method) {
+        List<CheckResult> results = new ArrayList<>();
+        for (ParsedSql variant : variants) {
+            CheckResult found = method.map(place -> checkWithMethod(statement, variant, place))
+                    .orElseGet(() -> checkVariant(statement, variant, Optional.empty()));
+            results.add(statement.ofProvider() ? asUnfencedWrites(found) : found);
+        }
+        return statement.withTags(ResultMerger.merged(results, statement.notation()));
+    }
+
+    private CheckResult checkVariant(MapperStatement statement, ParsedSql variant, Optional<JavaPlace> method) {
+        Wording.Host host = statement.notation() == Notation.SQL_MAP ? Wording.Host.IBATIS_XML : Wording.Host.XML;
+        return checker.mapper(statement.path(), variant, method, statement.notation(), Wording.in(host));
+    }
+
+    /**
+     * Checks a variant together with its mapper method. If the SQL is correct but its epoch parameter cannot be traced
+     * to a parameter of the method, reports {@code UnverifiableEpoch}.
+     */
+    private CheckResult checkWithMethod(MapperStatement statement, ParsedSql variant, JavaPlace method) {
         List<Bindings.Source> epochs = new ArrayList<>();
         Bindings recorded = (name, ordinal) -> {
             Bindings.Source source = method.bindings().boundTo(name, ordinal);
@@ -102,9 +109,21 @@ final class MapperCheck {
                 recorded,
                 method.method(),
                 method.context());
-        CheckResult found = checker.mapper(variant, Optional.of(place), statement.notation());
+        CheckResult found = checkVariant(statement, variant, Optional.of(place));
         return UnprovedWrites.looksFenced(found) && epochs.contains(new Bindings.Source.Unknown())
                 ? UnprovedWrites.unknownEpoch(found, "Use the name of the mapper method's @FencingEpoch parameter.")
                 : found;
+    }
+
+    /**
+     * Hibernate runs a statement such as {@code <sql-update>} itself, so no code can bind the claim's epoch to it. The
+     * findings that ask for an epoch therefore become {@code UnfencedWrite}.
+     */
+    private static CheckResult asUnfencedWrites(CheckResult found) {
+        return new CheckResult(
+                found.findings().stream()
+                        .map(each -> NEED_EPOCH.contains(each.rule()) ? each.as(Rule.UnfencedWrite) : each)
+                        .toList(),
+                found.sites());
     }
 }

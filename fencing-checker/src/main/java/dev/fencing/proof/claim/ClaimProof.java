@@ -87,7 +87,8 @@ public final class ClaimProof {
         if (write instanceof Write.NeverFenced never && addsRowsWithoutEpoch(never)) {
             return ClaimVerdict.Sound.UNCLAIMED;
         }
-        return new ClaimVerdict.UnfencedAcknowledgement("it cannot have a condition on " + table.epochColumn());
+        return new ClaimVerdict.UnfencedAcknowledgement(
+                "it cannot have a condition on " + rules.wording().column(table.epochColumn()));
     }
 
     private Scope scope(List<TableReference> others) {
@@ -173,7 +174,8 @@ public final class ClaimProof {
     private ClaimVerdict added(List<String> columns, List<Select> rows, Scope scope, ClaimVerdict existing) {
         if (rows.isEmpty() || rows.stream().anyMatch(row -> row.values().size() != columns.size())) {
             return columns.contains(table.epochColumn())
-                    ? new ClaimVerdict.UnfencedClaim("the " + table.epochColumn() + " of its new rows is unknown")
+                    ? new ClaimVerdict.UnfencedClaim(
+                            "the " + rules.wording().column(table.epochColumn()) + " of its new rows is unknown")
                     : existing;
         }
         boolean takesOver = existing instanceof ClaimVerdict.Sound sound && sound.claims();

@@ -69,7 +69,7 @@ record NewRow(
         }
         if (EpochChange.isPositive(epoch) && takeoverUsesSequence()) {
             return new ClaimVerdict.UnfencedClaim(
-                    "it starts " + table.epochColumn() + " at a constant that its sequence may issue again");
+                    "it starts " + scope.epochInMessages() + " at a constant that its sequence may issue again");
         }
         boolean mayClaim = claimed || leased || (status == StatusValue.UNKNOWN && change.setsLease());
         if (epoch instanceof Term.NextValue || (mayClaim && EpochChange.isPositive(epoch))) {
@@ -89,8 +89,8 @@ record NewRow(
                 && column.name().equals(table.epochColumn());
         return copied
                 ? ClaimVerdict.Sound.UNCLAIMED
-                : new ClaimVerdict.UnfencedClaim("it starts " + table.epochColumn() + " at "
-                        + row.values().get(index).asWritten()
+                : new ClaimVerdict.UnfencedClaim("it starts " + scope.epochInMessages() + " at "
+                        + scope.wording().quote(row.values().get(index))
                         + (mayClaim
                                 ? ", which is neither a constant nor the next value of a sequence"
                                 : " instead of 0 for an unclaimed row"));

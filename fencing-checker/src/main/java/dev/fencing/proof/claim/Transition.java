@@ -11,11 +11,13 @@ import dev.fencing.table.ClaimTable;
 import dev.fencing.write.Assignment;
 import dev.fencing.write.Condition;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -81,11 +83,12 @@ final class Transition {
         for (Assignment assignment : epochs) {
             EpochChange.Effect effect = epoch.of(assignment);
             if (effect == EpochChange.Effect.MAY_LOWER) {
-                return new ClaimVerdict.UnfencedClaim("it sets " + table.epochColumn() + " to "
-                        + (assignment.value().isEmpty()
-                                ? "a value"
-                                : assignment.value().asWritten())
-                        + ", which may not be greater than the stored epoch");
+                return new ClaimVerdict.UnfencedClaim(
+                        "it sets " + change.scope().epochInMessages() + " to "
+                                + (assignment.value().isEmpty()
+                                        ? "a value"
+                                        : change.scope().wording().quote(assignment.value()))
+                                + ", which may not be greater than the stored epoch");
             }
             if (effect == EpochChange.Effect.KEEPS) {
                 raises = false;
@@ -162,14 +165,18 @@ final class Transition {
         if (table.hasHeartbeat()
                 && always(row -> row.ownEpoch() || !row.isHeld(table) || row.lease() == RowState.Lease.JUST_PASSED)
                 && !always(row -> row.ownEpoch() || !row.isHeld(table))) {
-            return Optional.of(
-                    table.leaseColumn() + " holds a heartbeat, which is in the past even while its holder is alive");
+            return Optional.of(change.scope().wording().column(table.leaseColumn())
+                    + " holds a heartbeat, which is in the past even while its holder is alive");
         }
         return Optional.of(locked.rejectedJoin())
                 .filter(columns -> !columns.isEmpty())
-                .map(columns -> "it joins its locking query on " + String.join(", ", columns) + " instead of the key ("
-                        + String.join(", ", table.declaredKey())
+                .map(columns -> "it joins its locking query on " + inMessages(columns) + " instead of the key ("
+                        + inMessages(table.declaredKey())
                         + "), which also selects rows that the query did not test");
+    }
+
+    private String inMessages(Collection<String> columns) {
+        return columns.stream().map(change.scope().wording()::column).collect(Collectors.joining(", "));
     }
 
     /** Checks a write that may assign the job to a worker or set its lease, but does not raise the epoch. */
@@ -188,8 +195,8 @@ final class Transition {
                 && !always(row -> row.ownEpoch() || !row.isHeld(table));
         return byHolder
                 ? notCompared()
-                : new ClaimVerdict.UnfencedClaim(
-                        "it may give the row a new holder or lease without raising " + table.epochColumn());
+                : new ClaimVerdict.UnfencedClaim("it may give the row a new holder or lease without raising "
+                        + change.scope().epochInMessages());
     }
 
     /**
@@ -221,6 +228,7 @@ final class Transition {
         return new ClaimVerdict.UnfencedAcknowledgement(flaw().orElse(
                         byCaller
                                 ? "it tests expiry by the caller's clock, which may be ahead of the database's"
-                                : "it does not compare " + table.epochColumn() + " with the claim's epoch"));
+                                : "it does not compare " + change.scope().epochInMessages()
+                                        + " with the claim's epoch"));
     }
 }

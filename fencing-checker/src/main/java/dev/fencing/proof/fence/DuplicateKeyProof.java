@@ -62,7 +62,7 @@ final class DuplicateKeyProof {
                     new Path(EpochBounds.nothing(), AffectedRows.everywhere()),
                     0);
             if (!own.isEmpty() && !epoch.isEmpty()) {
-                return missing("it assigns " + assignment.column() + " after " + table.epochColumn()
+                return missing("it assigns " + assignment.column() + " after " + scope.epochInMessages()
                         + ", and MySQL assigns from left to right: the comparison already sees the new epoch");
             }
             if (assignment.column().equals(table.epochColumn())) {
@@ -85,7 +85,7 @@ final class DuplicateKeyProof {
                 .toList();
         List<Verdict> unfenced = predicates.stream()
                 .filter(predicate -> !predicate.holds())
-                .map(PredicateResult::missing)
+                .map(fence -> fence.missing(scope.wording()))
                 .toList();
         if (!unfenced.isEmpty()) {
             return Verdicts.mostSevere(unfenced);
@@ -95,11 +95,11 @@ final class DuplicateKeyProof {
         predicates.forEach(
                 predicate -> common.keySet().retainAll(predicate.proved().keySet()));
         if (common.isEmpty()) {
-            return missing("its assignments compare " + table.epochColumn() + " with different tokens");
+            return missing("its assignments compare " + scope.epochInMessages() + " with different tokens");
         }
         if (!epoch.isEmpty() && !changes.stream().allMatch(change -> isCovered(change, epoch))) {
             return new Verdict.NotAdvanced(
-                    "it changes rows in which it does not store the new " + table.epochColumn(),
+                    "it changes rows in which it does not store the new " + scope.epochInMessages(),
                     predicates.get(0).uses());
         }
         List<Verdict> stored = new ArrayList<>();

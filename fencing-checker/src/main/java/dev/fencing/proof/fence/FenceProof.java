@@ -30,7 +30,7 @@ public final class FenceProof {
         }
         if (write instanceof Write.Delete delete) {
             Scope scope = scope(delete, table, rules, delete.others());
-            return delete(new EpochBoundsInference(scope).where(delete.condition()), table);
+            return delete(scope, new EpochBoundsInference(scope).where(delete.condition()), table);
         }
         if (write instanceof Write.Insert insert) {
             return new InsertProof(insert, table, rules, declarations).verdict();
@@ -38,7 +38,8 @@ public final class FenceProof {
         if (write instanceof Write.Merge merge) {
             return new MergeProof(merge, table, rules, declarations).verdict();
         }
-        return new Verdict.MissingPredicate("it cannot have a condition on " + table.epochColumn());
+        return new Verdict.MissingPredicate(
+                "it cannot have a condition on " + rules.wording().column(table.epochColumn()));
     }
 
     static Scope scope(Write.ToTable write, FencedTable table, ProofRules rules, List<TableReference> others) {
@@ -51,14 +52,16 @@ public final class FenceProof {
      */
     static Verdict update(Scope scope, EpochBounds facts, List<Assignment> assignments, FencedTable table) {
         PredicateResult predicate = PredicateResult.of(facts, table);
-        return predicate.holds() ? new StoredEpoch(scope, predicate).verdict(assignments) : predicate.missing();
+        return predicate.holds()
+                ? new StoredEpoch(scope, predicate).verdict(assignments)
+                : predicate.missing(scope.wording());
     }
 
     /**
      * Checks that a delete has an epoch predicate. {@code facts} is what its condition proves about the row's epoch.
      */
-    static Verdict delete(EpochBounds facts, FencedTable table) {
+    static Verdict delete(Scope scope, EpochBounds facts, FencedTable table) {
         PredicateResult predicate = PredicateResult.of(facts, table);
-        return predicate.holds() ? new Verdict.Fenced(predicate.uses()) : predicate.missing();
+        return predicate.holds() ? new Verdict.Fenced(predicate.uses()) : predicate.missing(scope.wording());
     }
 }

@@ -36,13 +36,16 @@ public final class InsertProof {
     Verdict verdict() {
         if (insert.columns().isEmpty() && !hasNoValues()) {
             return new Verdict.NotAdvanced(
-                    "it has no column list, so the value of " + table.epochColumn() + " cannot be determined",
+                    "it has no column list, so the value of " + rules.wording().column(table.epochColumn())
+                            + " cannot be determined",
                     List.of());
         }
         Optional<List<Select>> rows = rows(insert.source());
         if (rows.isEmpty()) {
             return new Verdict.NotAdvanced(
-                    "the value that its query stores in " + table.epochColumn() + " cannot be determined", List.of());
+                    "the value that its query stores in " + rules.wording().column(table.epochColumn())
+                            + " cannot be determined",
+                    List.of());
         }
         Scope sourceScope = FenceProof.scope(insert, table, rules, sources());
         InsertedRows inserted = new InsertedRows(

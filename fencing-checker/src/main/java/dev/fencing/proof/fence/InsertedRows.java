@@ -45,15 +45,15 @@ public record InsertedRows(
         if (epoch < 0) {
             return fresh && rules.newRowsStartAtZero()
                     ? new Verdict.Fenced(List.of())
-                    : notAdvanced("it omits " + table.epochColumn());
+                    : notAdvanced("it omits " + scope.epochInMessages());
         }
         List<Verdict> verdicts = new ArrayList<>();
         for (Select row : rows) {
             verdicts.add(
                     row.values().size() == columns.size()
                             ? verdictOnEpoch(row, row.values().get(epoch))
-                            : notAdvanced(
-                                    "the value that it stores in " + table.epochColumn() + " cannot be determined"));
+                            : notAdvanced("the value that it stores in " + scope.epochInMessages()
+                                    + " cannot be determined"));
         }
         return Verdicts.mostSevere(verdicts);
     }
@@ -97,7 +97,7 @@ public record InsertedRows(
             return new Verdict.Fenced(List.of());
         }
         if (term instanceof Term.Default) {
-            return notAdvanced("it uses the default for " + table.epochColumn());
+            return notAdvanced("it uses the default for " + scope.epochInMessages());
         }
         if (term instanceof Term.Column column) {
             Optional<Verdict> requiredEqual = requiredEqual(row, column);
@@ -111,7 +111,8 @@ public record InsertedRows(
         }
         return new Verdict.NotFromClaim(
                 value.tokens(),
-                "it sets " + table.epochColumn() + " to " + value.tokens().asWritten() + ", which is " + value.kind());
+                "it sets " + scope.epochInMessages() + " to " + scope.wording().quote(value.tokens()) + ", which is "
+                        + value.kind());
     }
 
     /**

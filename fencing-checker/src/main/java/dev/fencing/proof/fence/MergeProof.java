@@ -45,7 +45,7 @@ public final class MergeProof {
                 EpochBounds deleted = facts.where(deletes.condition()).and(matched);
                 // In Oracle's UPDATE SET … DELETE WHERE …, only rows that were just updated can be deleted, so the
                 // update's condition also applies to the delete.
-                verdicts.add(FenceProof.delete(deletesUpdated() ? deleted.and(updated) : deleted, table));
+                verdicts.add(FenceProof.delete(scope, deletesUpdated() ? deleted.and(updated) : deleted, table));
             } else if (branch instanceof Write.Branch.Inserts inserts) {
                 verdicts.add(inserted(inserts));
             }
@@ -56,7 +56,8 @@ public final class MergeProof {
     private Verdict inserted(Write.Branch.Inserts inserts) {
         if (inserts.columns().isEmpty()) {
             return new Verdict.NotAdvanced(
-                    "its INSERT has no column list, so the value of " + table.epochColumn() + " cannot be determined",
+                    "its INSERT has no column list, so the value of " + scope.epochInMessages()
+                            + " cannot be determined",
                     List.of());
         }
         Select row = Select.row(merge.at(), inserts.values());

@@ -5,6 +5,7 @@ import dev.fencing.proof.EpochBounds.Bound;
 import dev.fencing.proof.EpochUse;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.FencedTable.Comparison;
+import dev.fencing.table.Wording;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,25 +47,24 @@ record PredicateResult(FencedTable table, EpochBounds facts, Map<String, Bound> 
     }
 
     /** Returns a failing verdict that explains why the write's condition is not a valid epoch predicate. */
-    Verdict missing() {
+    Verdict missing(Wording wording) {
+        String epoch = wording.column(table.epochColumn());
         Optional<Bound> bound = facts.anyValue();
         if (bound.isPresent() && bound.get().culprit().isPresent() && isSufficient(bound.get(), table)) {
             EpochBounds.Culprit culprit = bound.get().culprit().get();
             return new Verdict.NotFromClaim(
                     culprit.value(),
-                    "it compares " + table.epochColumn() + " with "
-                            + culprit.value().asWritten() + ", which is " + culprit.why());
+                    "it compares " + epoch + " with " + wording.quote(culprit.value()) + ", which is " + culprit.why());
         }
         if (bound.isPresent() && !isSufficient(bound.get(), table)) {
-            return new Verdict.MissingPredicate("its condition also matches an equal epoch, and " + table.name()
-                    + " is strict (one write per row and epoch)");
+            return new Verdict.MissingPredicate("its condition also matches an equal epoch, and "
+                    + wording.table(table.name()) + " is strict (one write per row and epoch)");
         }
         if (bound.isPresent()) {
-            return new Verdict.MissingPredicate(
-                    "the branches of its OR compare " + table.epochColumn() + " with different tokens");
+            return new Verdict.MissingPredicate("the branches of its OR compare " + epoch + " with different tokens");
         }
-        return new Verdict.MissingPredicate(facts.why()
-                .orElse("its condition does not compare " + table.epochColumn() + " with the claim's epoch"));
+        return new Verdict.MissingPredicate(
+                facts.why().orElse("its condition does not compare " + epoch + " with the claim's epoch"));
     }
 
     private static boolean isSufficient(Bound bound, FencedTable table) {

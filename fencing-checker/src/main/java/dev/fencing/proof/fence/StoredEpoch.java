@@ -49,7 +49,7 @@ public final class StoredEpoch {
                     && KeptEpoch.areKnown(assignments)) {
                 return new Verdict.Fenced(equalUses.get());
             }
-            return notAdvanced("it compares " + scope.epoch() + " but does not set it");
+            return notAdvanced("it compares " + scope.epochInMessages() + " but does not set it");
         }
         // Check every assignment to the epoch column: if there are several, databases differ in which one takes effect.
         Set<EpochUse> uses = new LinkedHashSet<>();
@@ -67,10 +67,12 @@ public final class StoredEpoch {
         if (assignment.added().isPresent()) {
             Tokens added = assignment.added().get();
             return new Verdict.NotFromClaim(
-                    added, "it adds " + added.asWritten() + " to " + scope.epoch() + " instead of storing the token");
+                    added,
+                    "it adds " + scope.wording().quote(added) + " to " + scope.epochInMessages()
+                            + " instead of storing the token");
         }
         if (assignment.value().isEmpty()) {
-            return notAdvanced("the value that it stores in " + scope.epoch() + " cannot be determined");
+            return notAdvanced("the value that it stores in " + scope.epochInMessages() + " cannot be determined");
         }
         Operand value = values.parse(assignment.value());
         Optional<EpochRef> ref = value.epoch().or(() -> greatest(value));
@@ -78,14 +80,15 @@ public final class StoredEpoch {
             return stored(ref.get(), all);
         }
         if (value.term() instanceof Term.Default || scope.isEpoch(value.term())) {
-            return notAdvanced("it leaves " + scope.epoch() + " unchanged");
+            return notAdvanced("it leaves " + scope.epochInMessages() + " unchanged");
         }
         if (predicate.facts().isNull() && isZero(value.term())) {
             return new Verdict.Fenced(List.of());
         }
         return new Verdict.NotFromClaim(
                 value.tokens(),
-                "it sets " + scope.epoch() + " to " + value.tokens().asWritten() + ", which is " + value.kind());
+                "it sets " + scope.epochInMessages() + " to " + scope.wording().quote(value.tokens()) + ", which is "
+                        + value.kind());
     }
 
     private Verdict stored(EpochRef ref, List<Assignment> all) {
@@ -96,12 +99,12 @@ public final class StoredEpoch {
         Bound bound = predicate.proved().get(ref.key());
         if (bound == null) {
             return new Verdict.NotAdvanced(
-                    "it compares " + scope.epoch() + " with one value and sets it to another",
+                    "it compares " + scope.epochInMessages() + " with one value and sets it to another",
                     Stream.concat(predicate.uses().stream(), stored.stream()).toList());
         }
         if (bound.strength() == Strength.IN_SEQUENCE && !storesSequence(bound.sequence(), all)) {
-            return notAdvanced(
-                    "it does not store the " + scope.sequence().orElse("sequence number") + " that it compares");
+            return notAdvanced("it does not store the "
+                    + scope.sequence().map(scope.wording()::column).orElse("sequence number") + " that it compares");
         }
         return new Verdict.Fenced(
                 Stream.concat(bound.uses().stream(), stored.stream()).toList());

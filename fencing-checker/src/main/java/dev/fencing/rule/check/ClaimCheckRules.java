@@ -13,6 +13,7 @@ import dev.fencing.table.ClaimTable;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableOptions;
+import dev.fencing.table.Wording;
 import dev.fencing.write.Write;
 import java.util.List;
 import java.util.Optional;
@@ -44,7 +45,7 @@ final class ClaimCheckRules {
     private Optional<Diagnostic> diagnoseTransaction(DeclaredWrite declared, FencedTable table) {
         Write.ToTable write = declared.write();
         String kind = WriteKindNames.of(write);
-        String subject = "This " + kind + " writes " + table.name();
+        String subject = "This " + kind + " writes " + declared.tableInMessages();
         if (isInTransaction(declared)) {
             return WriteKindNames.isDdl(write) && !origin.context().generated()
                     ? Optional.of(Diagnostic.of(
@@ -55,7 +56,8 @@ final class ClaimCheckRules {
         }
         ClaimCheck.Result result = ClaimCheck.of(write, declared.proofRules(), declarations);
         if (result instanceof ClaimCheck.Checked checked) {
-            return bindings.other(checked.uses()).map(value -> Messages.boundToOther(kind, table.name(), value));
+            return bindings.other(checked.uses())
+                    .map(value -> Messages.boundToOther(kind, table.name(), value, declared.wording()));
         }
         String problem = result instanceof ClaimCheck.Flawed flawed
                 ? ", and its claim check " + flawed.why() + "."
@@ -91,8 +93,8 @@ final class ClaimCheckRules {
                                 : "it does not check the claim");
         return problem.map(reason -> Diagnostic.of(
                 Rule.UnfencedInsert,
-                "A stale worker can add a row to " + table.name() + " with this " + WriteKindNames.of(write) + ": "
-                        + reason + ".",
+                "A stale worker can add a row to " + declared.tableInMessages() + " with this "
+                        + WriteKindNames.of(write) + ": " + reason + ".",
                 advice(write)));
     }
 
@@ -118,13 +120,14 @@ final class ClaimCheckRules {
                 + (declarations.claims().isEmpty() ? " and declare the claim table: " : ": ");
         Optional<ClaimTable> claims = declarations.claims().stream().findFirst();
 
+        Wording wording = claims.map(table -> origin.wording(table.name())).orElse(Wording.PLAIN);
         List<String> key = claims.map(ClaimTable::keyColumns).orElse(List.of("id"));
         String job = key.stream()
-                .map(column -> column + " = " + origin.parameter(key.size() == 1 ? "job" : column))
+                .map(column -> wording.column(column) + " = " + origin.parameter(key.size() == 1 ? "job" : column))
                 .collect(Collectors.joining(" AND "));
         String exists = "EXISTS (SELECT 1 FROM "
                 + claims.map(table -> table.name().toString()).orElse("jobs") + " WHERE " + job + " AND "
-                + claims.map(ClaimTable::epochColumn).orElse(TableOptions.CLAIM_EPOCH_COLUMN) + " = ";
+                + wording.column(claims.map(ClaimTable::epochColumn).orElse(TableOptions.CLAIM_EPOCH_COLUMN)) + " = ";
         boolean merge = write instanceof Write.Merge;
         String clause = write instanceof Write.Insert
                 ? "INSERT INTO … SELECT … WHERE "

@@ -22,6 +22,7 @@ import dev.fencing.sql.Dialect;
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.lex.Lexer;
 import dev.fencing.table.ClaimTable;
+import dev.fencing.table.Wording;
 import dev.fencing.write.Write;
 import java.util.HashMap;
 import java.util.List;
@@ -62,8 +63,9 @@ final class ClaimRules {
         ClaimTable target = exposed.withLease(table.leaseKind());
         ClaimVerdict verdict = ClaimProof.check(write, target, declared.proofRules(), setting);
         if (verdict instanceof ClaimVerdict.Sound sound) {
-            return WriteOutcome.of(check(write, table, sound));
+            return WriteOutcome.of(check(write, table, sound, declared.wording()));
         }
+        Wording wording = declared.wording();
         FixAdvisor advisor = declared.advisor(origin);
         Predicate<Write.ToTable> isSound = corrected ->
                 ClaimProof.check(corrected, target, declared.proofRules(), ClaimSetting.NONE.with(setting.locks()))
@@ -71,11 +73,12 @@ final class ClaimRules {
                         && !(fixed.acknowledges() && omitsKey(corrected, table));
         Diagnostic diagnostic;
         if (verdict instanceof ClaimVerdict.UnfencedClaim claim) {
-            diagnostic = advisor.forClaimTable(ClaimMessages.claim(table, write, claim.why()), target, true, isSound);
+            diagnostic = advisor.forClaimTable(
+                    ClaimMessages.claim(table, write, claim.why(), wording), target, true, isSound);
         } else if (verdict instanceof ClaimVerdict.UnfencedAcknowledgement acknowledgement) {
-            Diagnostic plain = ClaimMessages.acknowledgement(table, write, acknowledgement.why());
-            diagnostic =
-                    ClaimMessages.orCancellation(table, write, advisor.forClaimTable(plain, target, false, isSound));
+            Diagnostic plain = ClaimMessages.acknowledgement(table, write, acknowledgement.why(), wording);
+            diagnostic = ClaimMessages.orCancellation(
+                    table, write, advisor.forClaimTable(plain, target, false, isSound), wording);
         } else {
             throw new AssertionError("unknown verdict: " + verdict);
         }
@@ -139,7 +142,7 @@ final class ClaimRules {
      * Checks a write whose SQL is correct by itself: that a claim is in a {@code @ClaimStatement} method, that the
      * claim's epoch is bound, that a DELETE does not restart the epoch, and that an acknowledgement tests the key.
      */
-    Optional<Diagnostic> check(Write.ToTable write, ClaimTable table, ClaimVerdict.Sound sound) {
+    Optional<Diagnostic> check(Write.ToTable write, ClaimTable table, ClaimVerdict.Sound sound, Wording wording) {
         if (sound.startsAtConstant()) {
             evidence.addConstantClaim(table.name());
         }
@@ -147,18 +150,18 @@ final class ClaimRules {
                 && origin instanceof SqlOrigin.Code code
                 && code.java().moduleHasClaims()
                 && !code.java().claims()) {
-            return Optional.of(ClaimMessages.claimOutside(table, code.java().method()));
+            return Optional.of(ClaimMessages.claimOutside(table, code.java().method(), wording));
         }
         return bindings.other(sound.uses().stream()
                         .filter(use -> use.role() == EpochUse.Role.COMPARED)
                         .toList())
-                .map(value -> Messages.boundToOther(WriteKindNames.of(write), table.name(), value))
-                .or(() -> bindings.other(sound.uses()).map(value -> ClaimMessages.storesOther(table, value)))
+                .map(value -> Messages.boundToOther(WriteKindNames.of(write), table.name(), value, wording))
+                .or(() -> bindings.other(sound.uses()).map(value -> ClaimMessages.storesOther(table, value, wording)))
                 .or(() -> deletes(write) && evidence.addDelete(table.name())
-                        ? Optional.of(ClaimMessages.restart(table))
+                        ? Optional.of(ClaimMessages.restart(table, wording))
                         : Optional.empty())
                 .or(() -> sound.acknowledges() && omitsKey(write, table)
-                        ? Optional.of(ClaimMessages.withoutKey(table))
+                        ? Optional.of(ClaimMessages.withoutKey(table, wording))
                         : Optional.empty());
     }
 

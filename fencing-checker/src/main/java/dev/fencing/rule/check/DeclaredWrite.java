@@ -8,6 +8,7 @@ import dev.fencing.rule.message.WriteKindNames;
 import dev.fencing.rule.parse.ParsedScript.Step;
 import dev.fencing.schema.Schema;
 import dev.fencing.sql.Dialect;
+import dev.fencing.table.Wording;
 import dev.fencing.write.Write;
 import dev.fencing.write.WriteScope;
 
@@ -21,6 +22,15 @@ record DeclaredWrite(Step step, Write.ToTable write, WrittenTable target, Schema
     /** Returns the name of the statement kind in messages, such as {@code UPDATE}. */
     String kind() {
         return WriteKindNames.of(write);
+    }
+
+    Wording wording() {
+        return proofRules.wording();
+    }
+
+    /** Returns the name by which messages refer to the declared table. */
+    String tableInMessages() {
+        return wording().table(target.declared().name());
     }
 
     Dialect dialect() {
@@ -47,6 +57,6 @@ record DeclaredWrite(Step step, Write.ToTable write, WrittenTable target, Schema
     }
 
     FixAdvisor advisor(SqlOrigin origin) {
-        return new FixAdvisor(step, write, origin);
+        return new FixAdvisor(step, write, origin, wording());
     }
 }

@@ -3,6 +3,7 @@ package dev.fencing.rule.check;
 import dev.fencing.rule.Rule;
 import dev.fencing.rule.context.DeclaredTable;
 import dev.fencing.rule.context.DeclaredTables;
+import dev.fencing.rule.context.SqlOrigin;
 import dev.fencing.rule.context.TableResolver;
 import dev.fencing.rule.context.WriteMentions;
 import dev.fencing.rule.context.WrittenTable;
@@ -33,6 +34,7 @@ final class LimitRules {
 
     private final DeclaredTables declaredTables;
     private final TableResolver resolver;
+    private final SqlOrigin origin;
 
     /**
      * Caches the scan of each piece of unanalysed SQL. Many statements can refer to the same piece, such as the text
@@ -40,9 +42,10 @@ final class LimitRules {
      */
     private final IdentityHashMap<List<Tokens>, WriteMentions> scans = new IdentityHashMap<>();
 
-    LimitRules(DeclaredTables declaredTables, TableResolver resolver) {
+    LimitRules(DeclaredTables declaredTables, TableResolver resolver, SqlOrigin origin) {
         this.declaredTables = declaredTables;
         this.resolver = resolver;
+        this.origin = origin;
     }
 
     /**
@@ -98,9 +101,11 @@ final class LimitRules {
                         .toList());
     }
 
-    private static PendingResult result(ParsedScript.Step step, Write write, Limit limit, List<TableName> tables) {
+    private PendingResult result(ParsedScript.Step step, Write write, Limit limit, List<TableName> tables) {
         String message = "This SQL may write "
-                + (tables.isEmpty() ? "a protected table" : tables.get(0).toString())
+                + (tables.isEmpty()
+                        ? "a protected table"
+                        : origin.wording(tables.get(0)).table(tables.get(0)))
                 + " and was not analysed: it exceeds the limit of " + limit.description() + ".";
         Diagnostic diagnostic =
                 Diagnostic.of(tables.isEmpty() ? Rule.UnreadInput : Rule.UnparsableSql, message, ADVICE);

@@ -10,6 +10,7 @@ import dev.fencing.rule.message.Diagnostic;
 import dev.fencing.rule.message.WriteKindNames;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
+import dev.fencing.table.Wording;
 import dev.fencing.write.Write;
 import java.util.Optional;
 
@@ -24,17 +25,20 @@ final class NonJobRules {
         if (WriteKindNames.isDdl(write) && !context.generated()) {
             return Optional.of(Diagnostic.of(
                     Rule.UnfencedWrite,
-                    subject + "bypasses the row guards of " + table.name() + ".",
+                    subject + "bypasses the row guards of " + declared.tableInMessages() + ".",
                     "Use DELETE or INSERT."));
         }
         if (!table.hasEpochColumn() || KeptEpoch.holds(write, table)) {
             return Optional.empty();
         }
-        String columns = table.epochColumn()
-                + table.sequenceColumn().map(name -> " and " + name).orElse("");
+        Wording wording = declared.wording();
+        String columns = wording.column(table.epochColumn())
+                + table.sequenceColumn()
+                        .map(name -> " and " + wording.column(name))
+                        .orElse("");
         return Optional.of(Diagnostic.of(
                 Rule.UnfencedWrite,
-                subject + "may change the epoch of " + table.name()
+                subject + "may change the epoch of " + declared.tableInMessages()
                         + " rows. A lower epoch admits stale workers, and a higher one locks out later claims.",
                 "Use an UPDATE or INSERT that names its columns, and leave out " + columns + "."));
     }

@@ -25,6 +25,6 @@ final class PermissionRules {
         return table.repository()
                 .filter(name ->
                         !name.replace('$', '.').equals(fenced.className().replace('$', '.')))
-                .map(name -> Messages.outsideRepository(kind, table, name));
+                .map(name -> Messages.outsideRepository(kind, table, name, origin.wording(table.name())));
     }
 }

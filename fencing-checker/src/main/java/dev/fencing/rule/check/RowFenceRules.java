@@ -77,7 +77,8 @@ final class RowFenceRules {
                 && bulk.copy().filter(copy -> isFenced(copy, write, table)).isPresent();
         return copiesEpochs
                 ? Optional.empty()
-                : Optional.of(write.advisor(origin).adapt(Messages.neverFenced(bulk.kind(), table), table.name()));
+                : Optional.of(write.advisor(origin)
+                        .adapt(Messages.neverFenced(bulk.kind(), table, write.wording()), table.name()));
     }
 
     private boolean isFenced(Write.ToTable statement, DeclaredWrite context, FencedTable table) {
@@ -98,41 +99,44 @@ final class RowFenceRules {
         String reason = epochHidden
                 ? "its target " + target.name() + " does not expose " + table.epochColumn()
                 : reason(verdict);
-        Optional<Diagnostic> diagnostic = diagnose(write.kind(), table, verdict, reason);
+        Optional<Diagnostic> diagnostic = diagnose(write, table, verdict, reason);
         if (write.isIndirect()) {
             return diagnostic.map(any -> Messages.trigger(
                     write.kind(),
                     table,
                     write.write().writeScope().firesOn(),
                     reason,
-                    write.dialect().sessionEpoch()));
+                    write.dialect().sessionEpoch(),
+                    write.wording()));
         }
         return epochHidden
                 ? diagnostic.map(each -> each.withAdvice(Messages.throughView(table, target.name())))
                 : diagnostic;
     }
 
-    private Optional<Diagnostic> diagnose(String kind, FencedTable table, Verdict verdict, String reason) {
+    private Optional<Diagnostic> diagnose(DeclaredWrite write, FencedTable table, Verdict verdict, String reason) {
+        String kind = write.kind();
         if (verdict instanceof Verdict.Fenced fenced) {
-            return boundToOther(kind, table, fenced.uses());
+            return boundToOther(write, table, fenced.uses());
         }
         if (verdict instanceof Verdict.MissingPredicate) {
-            return Optional.of(Messages.missingPredicate(kind, table, reason));
+            return Optional.of(Messages.missingPredicate(kind, table, reason, write.wording()));
         }
         if (verdict instanceof Verdict.NotFromClaim notFromClaim) {
             return Optional.of(Messages.notFromClaim(kind, table, notFromClaim.why(), origin));
         }
         if (verdict instanceof Verdict.NotAdvanced notAdvanced) {
-            return boundToOther(kind, table, notAdvanced.uses())
+            return boundToOther(write, table, notAdvanced.uses())
                     .or(() -> bindings.storesClaim(notAdvanced.uses())
                             ? Optional.empty()
-                            : Optional.of(Messages.notAdvanced(kind, table, reason)));
+                            : Optional.of(Messages.notAdvanced(kind, table, reason, write.wording())));
         }
         throw new AssertionError("unknown verdict: " + verdict);
     }
 
-    private Optional<Diagnostic> boundToOther(String kind, FencedTable table, List<EpochUse> uses) {
-        return bindings.other(uses).map(value -> Messages.boundToOther(kind, table.name(), value));
+    private Optional<Diagnostic> boundToOther(DeclaredWrite write, FencedTable table, List<EpochUse> uses) {
+        return bindings.other(uses)
+                .map(value -> Messages.boundToOther(write.kind(), table.name(), value, write.wording()));
     }
 
     private static String reason(Verdict verdict) {

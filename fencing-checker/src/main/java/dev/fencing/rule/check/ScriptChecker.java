@@ -46,7 +46,7 @@ final class ScriptChecker {
         this.origin = origin;
         this.writeChecker = writeChecker;
         this.schemaChecker = new SchemaChecker(tables, timeline);
-        this.limitRules = new LimitRules(tables, timeline.resolver());
+        this.limitRules = new LimitRules(tables, timeline.resolver(), origin);
         this.resetRules = new EpochResetRules(tables.declarations(), origin);
         this.builder = SchemaBuilder.from(initial);
     }

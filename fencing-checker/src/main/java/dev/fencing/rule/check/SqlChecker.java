@@ -29,6 +29,7 @@ import dev.fencing.schema.SchemaBuilder;
 import dev.fencing.sql.SqlSource;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.TableName;
+import dev.fencing.table.Wording;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -112,10 +113,16 @@ public final class SqlChecker {
 
     /** Checks a Java string. Allowance comments in it are ignored, because Java uses an annotation. */
     public CheckResult java(String path, ParsedSql sql, JavaPlace place, Notation notation) {
+        Wording wording = notation == Notation.DYNAMIC_MAPPER ? Wording.in(Wording.Host.XML) : Wording.PLAIN;
+        return java(path, sql, place, notation, wording.forAllTables());
+    }
+
+    /** Checks a Java string that is not plain SQL, such as a JPQL query, and words the findings accordingly. */
+    public CheckResult java(String path, ParsedSql sql, JavaPlace place, Notation notation, Wording.ByTable wordings) {
         if (tables.all().isEmpty()) {
             return CheckResult.empty();
         }
-        CheckResult result = standalone(path, sql, new SqlOrigin.Code(place, notation), false);
+        CheckResult result = standalone(path, sql, new SqlOrigin.Code(place, notation, wordings), false);
         return place.run() && result.isAccepted()
                 ? result.and(UnknownTargetRules.unknownVerb(path, sql.text()))
                 : result;
@@ -123,8 +130,14 @@ public final class SqlChecker {
 
     /** Checks a statement from a mapper file, with its Java method if that is available. */
     public CheckResult mapper(String path, ParsedSql sql, Optional<JavaPlace> method, Notation notation) {
-        SqlOrigin origin = method.<SqlOrigin>map(java -> new SqlOrigin.Code(java, notation))
-                .orElseGet(() -> new SqlOrigin.Mapper(notation));
+        return mapper(path, sql, method, notation, Wording.PLAIN);
+    }
+
+    /** Checks a statement from a mapper file, and words the fixes so that they can be pasted into that file. */
+    public CheckResult mapper(
+            String path, ParsedSql sql, Optional<JavaPlace> method, Notation notation, Wording wording) {
+        SqlOrigin origin = method.<SqlOrigin>map(java -> new SqlOrigin.Code(java, notation, wording.forAllTables()))
+                .orElseGet(() -> new SqlOrigin.Mapper(notation, wording.forAllTables()));
         return standalone(path, sql, origin, true);
     }
 

@@ -18,6 +18,7 @@ import dev.fencing.schema.Schema;
 import dev.fencing.schema.Table;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
+import dev.fencing.table.Wording;
 import dev.fencing.write.Target;
 import dev.fencing.write.Write;
 import dev.fencing.write.WriteScope;
@@ -95,7 +96,9 @@ final class WriteChecker {
             if (!isProtected.test(target.declared())) {
                 continue;
             }
-            WriteOutcome outcome = check(new DeclaredWrite(step, write, target, schema, proofRules(step, write)));
+            ProofRules rules = proofRules(step, write)
+                    .withWording(origin.wording(target.declared().name()));
+            WriteOutcome outcome = check(new DeclaredWrite(step, write, target, schema, rules));
             Result result = new Result(
                     PendingResult.ofWrite(step, write, List.of(target.declared().name()), outcome.diagnostic()),
                     outcome.isReset() ? Optional.of(target.declared()) : Optional.empty());
@@ -110,7 +113,8 @@ final class WriteChecker {
     private WriteOutcome check(DeclaredWrite write) {
         DeclaredTable declared = write.target().declared();
         if (write.write() instanceof Write.Unreadable unreadable) {
-            return WriteOutcome.violation(Messages.unparsable(write.kind(), declared.name(), unreadable.why()));
+            return WriteOutcome.violation(
+                    Messages.unparsable(write.kind(), declared.name(), unreadable.why(), write.wording()));
         }
         if (declared instanceof DeclaredTable.Claims claims) {
             return claimRules.check(write, claims.table(), tables);
@@ -139,8 +143,9 @@ final class WriteChecker {
                 if (table instanceof DeclaredTable.Fenced fenced
                         && isProtected.test(table)
                         && !writesDirectly(step, table)) {
-                    Diagnostic diagnostic = new FixAdvisor(step, write, origin)
-                            .adapt(Messages.truncateCascade(truncated, fenced.table()), table.name());
+                    Wording wording = origin.wording(table.name());
+                    Diagnostic diagnostic = new FixAdvisor(step, write, origin, wording)
+                            .adapt(Messages.truncateCascade(truncated, fenced.table(), wording), table.name());
                     return List.of(Result.of(
                             PendingResult.ofWrite(step, write, List.of(table.name()), Optional.of(diagnostic))));
                 }

@@ -4,6 +4,8 @@ import dev.fencing.proof.ProofRules;
 import dev.fencing.rule.JavaPlace;
 import dev.fencing.rule.Notation;
 import dev.fencing.rule.WriteContext;
+import dev.fencing.table.TableName;
+import dev.fencing.table.Wording;
 
 /** The kind of file or code that a statement comes from. It decides which proof rules and which advice apply. */
 public sealed interface SqlOrigin {
@@ -18,13 +20,22 @@ public sealed interface SqlOrigin {
     record Migration() implements SqlOrigin {}
 
     /** A statement in a mapper file whose Java interface is not available. */
-    record Mapper(Notation notation) implements SqlOrigin {}
+    record Mapper(Notation notation, Wording.ByTable wordings) implements SqlOrigin {}
 
     /** A Java string, or a statement in a mapper file whose Java interface is available. */
-    record Code(JavaPlace java, Notation notation) implements SqlOrigin {}
+    record Code(JavaPlace java, Notation notation, Wording.ByTable wordings) implements SqlOrigin {}
 
     default Notation notation() {
         return Notation.SQL;
+    }
+
+    default Wording.ByTable wordings() {
+        return Wording.PLAIN.forAllTables();
+    }
+
+    /** Returns how messages and fixes about this table write names and SQL. */
+    default Wording wording(TableName table) {
+        return wordings().of(table);
     }
 
     default CommentStyle commentStyle() {
@@ -61,7 +72,8 @@ public sealed interface SqlOrigin {
         return switch (notation()) {
             case SQL -> isProgram() ? "?" : ":" + name;
             case ENTITIES -> ":" + name;
-            case MAPPER, DYNAMIC_MAPPER, SQL_MAP -> "#{" + name + "}";
+            case MAPPER, DYNAMIC_MAPPER -> "#{" + name + "}";
+            case SQL_MAP -> "#" + name + "#";
         };
     }
 

@@ -6,6 +6,7 @@ import dev.fencing.rule.message.Advice;
 import dev.fencing.rule.message.Messages;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.FencedTable;
+import dev.fencing.table.Wording;
 import dev.fencing.write.Assignment;
 import dev.fencing.write.Condition;
 import dev.fencing.write.Write;
@@ -26,11 +27,12 @@ final class Additions {
      *
      * @return empty if adding clauses is not enough, because existing SQL has to be replaced
      */
-    static Optional<String> to(Write.ToTable write, FencedTable table, Verdict verdict, SqlOrigin origin) {
+    static Optional<String> to(
+            Write.ToTable write, FencedTable table, Verdict verdict, SqlOrigin origin, Wording wording) {
         String column = table.epochColumn();
-        String epoch = epochParameter(write, column, origin);
+        String epoch = epochParameter(write, column, origin, wording);
         boolean conditionIsFenced = verdict instanceof Verdict.NotAdvanced;
-        String predicate = Messages.predicate(table, epoch);
+        String predicate = Messages.predicate(table, epoch, wording);
         if (verdict instanceof Verdict.NotFromClaim) {
             return Optional.empty();
         }
@@ -59,14 +61,15 @@ final class Additions {
      * Describes what to add to a write to a claim table: a claim must increment the epoch, and any other write must
      * compare the epoch in its condition.
      */
-    static Optional<String> to(Write.ToTable write, ClaimTable table, boolean isClaim, SqlOrigin origin) {
+    static Optional<String> to(
+            Write.ToTable write, ClaimTable table, boolean isClaim, SqlOrigin origin, Wording wording) {
         String column = table.epochColumn();
         if (isClaim) {
             return write instanceof Write.Update update && !assigns(update.assignments(), column)
                     ? instructions(origin, List.of("to its SET list: " + column + " = " + column + " + 1"))
                     : Optional.empty();
         }
-        String predicate = column + " = " + epochParameter(write, column, origin);
+        String predicate = column + " = " + epochParameter(write, column, origin, wording);
         if (write instanceof Write.Update update) {
             return instructions(origin, List.of(toCondition(update.condition(), predicate)));
         }
@@ -75,8 +78,8 @@ final class Additions {
                 : Optional.empty();
     }
 
-    private static String epochParameter(Write.ToTable write, String epochColumn, SqlOrigin origin) {
-        return EpochSpelling.in(write, StatementLayout.of(write.at()), epochColumn, origin).stream()
+    private static String epochParameter(Write.ToTable write, String epochColumn, SqlOrigin origin, Wording wording) {
+        return EpochSpelling.in(write, StatementLayout.of(write.at()), epochColumn, origin, wording).stream()
                 .findFirst()
                 .orElse(Advice.DEFAULT_EPOCH);
     }

@@ -1,6 +1,7 @@
 package dev.fencing.rule.fix;
 
 import dev.fencing.rule.context.SqlOrigin;
+import dev.fencing.table.Wording;
 import dev.fencing.write.Write;
 import dev.fencing.write.WriteScope;
 import java.util.ArrayList;
@@ -22,10 +23,11 @@ final class EpochSpelling {
     private EpochSpelling() {}
 
     /** Returns the possible spellings, most likely first. */
-    static List<String> in(Write.ToTable write, StatementLayout layout, String epochColumn, SqlOrigin origin) {
-        Set<String> spellings = new LinkedHashSet<>(comparedOrAssigned(layout, epochColumn));
+    static List<String> in(
+            Write.ToTable write, StatementLayout layout, String epochColumn, SqlOrigin origin, Wording wording) {
+        Set<String> spellings = new LinkedHashSet<>(comparedOrAssigned(layout, epochColumn, wording));
         if (write.writeScope().kind() == WriteScope.Kind.SCRIPT) {
-            spellings.add(inStyle(layout, origin.placeholder()));
+            spellings.add(inStyle(layout, origin.placeholder(), wording));
         } else {
             write.writeScope().variables().epochs().stream()
                     .filter(name -> name.contains("epoch") || name.contains("token"))
@@ -36,18 +38,18 @@ final class EpochSpelling {
     }
 
     /** Returns the parameters that the epoch column is compared with or set to. */
-    private static List<String> comparedOrAssigned(StatementLayout layout, String epochColumn) {
+    private static List<String> comparedOrAssigned(StatementLayout layout, String epochColumn, Wording wording) {
         List<String> parameters = new ArrayList<>();
         for (int i = 0; i < layout.tokens().size(); i++) {
             if (!layout.isNamed(i, epochColumn)) {
                 continue;
             }
             if (layout.isParameter(i + 2) && isComparison(layout, i + 1)) {
-                parameters.add(layout.written(layout.tokens().get(i + 2)));
+                parameters.add(wording.quote(layout.tokens(), layout.tokens().get(i + 2)));
             }
             int name = layout.tokens().is(i - 1, ".") ? i - 2 : i;
             if (layout.isParameter(name - 2) && isComparison(layout, name - 1)) {
-                parameters.add(layout.written(layout.tokens().get(name - 2)));
+                parameters.add(wording.quote(layout.tokens(), layout.tokens().get(name - 2)));
             }
         }
         return parameters;
@@ -57,7 +59,7 @@ final class EpochSpelling {
         return COMPARISONS.stream().anyMatch(operator -> layout.tokens().is(index, operator));
     }
 
-    private static String inStyle(StatementLayout layout, String usual) {
+    private static String inStyle(StatementLayout layout, String usual, Wording wording) {
         String found = usual;
         int highest = 0;
         for (int i = 0; i < layout.tokens().size(); i++) {
@@ -70,7 +72,7 @@ final class EpochSpelling {
                 highest = Math.max(highest, Integer.parseInt(numbered.group(2)));
                 found = numbered.group(1) + (highest + 1);
             } else if (highest == 0) {
-                found = inStyleOf(written, found);
+                found = inStyleOf(written, found, wording);
             }
         }
         return found;
@@ -80,10 +82,10 @@ final class EpochSpelling {
      * Returns a parameter named {@code epoch} in the style of the parameter {@code written}: {@code :sku} gives
      * {@code :epoch}. For a text substitution such as <code>${x}</code>, returns {@code otherwise}.
      */
-    private static String inStyleOf(String written, String otherwise) {
+    private static String inStyleOf(String written, String otherwise, Wording wording) {
         return switch (written.charAt(0)) {
             case '?' -> "?";
-            case '#' -> "#{epoch}";
+            case '#' -> wording.mapperParameter("epoch");
             case '@' -> "@epoch";
             case ':' -> written.startsWith(":'") ? ":'epoch'" : ":epoch";
             default -> otherwise;

@@ -13,6 +13,7 @@ import dev.fencing.sql.Dialect;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
+import dev.fencing.table.Wording;
 import dev.fencing.write.Write;
 import dev.fencing.write.WriteScope;
 import java.util.List;
@@ -24,7 +25,7 @@ import java.util.function.Supplier;
  * Chooses the fix to suggest for a write that violates a rule. It is a corrected statement if one passes the checks.
  * Otherwise it is instructions that suit where the SQL comes from, such as Java code or a migration.
  */
-public record FixAdvisor(Step step, Write.ToTable write, SqlOrigin origin) {
+public record FixAdvisor(Step step, Write.ToTable write, SqlOrigin origin, Wording wording) {
 
     /**
      * Adds the fix for a write to a table with an epoch column.
@@ -39,7 +40,7 @@ public record FixAdvisor(Step step, Write.ToTable write, SqlOrigin origin) {
             Predicate<Write.ToTable> isFenced) {
         FencedTable renamed = target.rename(table);
         if (!origin.canReplaceStatement()) {
-            return withAdditions(diagnostic, Additions.to(write, renamed, verdict, origin));
+            return withAdditions(diagnostic, Additions.to(write, renamed, verdict, origin, wording));
         }
         return withoutClaim(table.name())
                 .map(diagnostic::withAdvice)
@@ -64,7 +65,7 @@ public record FixAdvisor(Step step, Write.ToTable write, SqlOrigin origin) {
             return diagnostic;
         }
         if (!origin.canReplaceStatement()) {
-            return withAdditions(diagnostic, Additions.to(write, table, isClaim, origin));
+            return withAdditions(diagnostic, Additions.to(write, table, isClaim, origin, wording));
         }
         Supplier<Optional<Diagnostic>> corrected = () -> withVerifiedFix(
                 diagnostic, Fixes.of(write, step.statement().tokens(), table, isClaim, origin, dialect()), isSound);
@@ -101,7 +102,7 @@ public record FixAdvisor(Step step, Write.ToTable write, SqlOrigin origin) {
 
     private Optional<Diagnostic> withVerifiedFix(
             Diagnostic diagnostic, List<List<Edit>> candidates, Predicate<Write.ToTable> isCorrect) {
-        return VerifiedFix.of(write, step.statement().tokens(), candidates, dialect(), isCorrect)
+        return VerifiedFix.of(write, step.statement().tokens(), candidates, dialect(), wording, isCorrect)
                 .map(fix -> diagnostic.withStatement(fix.statement(), fix.edits()));
     }
 

@@ -9,6 +9,7 @@ import dev.fencing.sql.Tokens;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.FencedTable.Comparison;
+import dev.fencing.table.Wording;
 import dev.fencing.write.TableReference;
 import dev.fencing.write.Target;
 import dev.fencing.write.Write;
@@ -52,7 +53,7 @@ final class Fixes {
                 origin.qualifiesColumns());
         boolean conditionIsFenced = verdict instanceof Verdict.NotAdvanced;
         List<List<Edit>> candidates = new ArrayList<>();
-        for (String epoch : EpochSpelling.in(write, layout, table.epochColumn(), origin)) {
+        for (String epoch : EpochSpelling.in(write, layout, table.epochColumn(), origin, Wording.PLAIN)) {
             candidates.addAll(fixes.candidates(write, epoch, conditionIsFenced));
         }
         return candidates;
@@ -77,7 +78,7 @@ final class Fixes {
         StatementLayout layout = StatementLayout.of(write.at());
         EpochClauses clauses = new EpochClauses(layout, table.epochColumn(), "=", Optional.empty());
         Fixes fixes = new Fixes(clauses, dialect, origin.qualifiesColumns());
-        List<String> spellings = EpochSpelling.in(write, layout, table.epochColumn(), origin);
+        List<String> spellings = EpochSpelling.in(write, layout, table.epochColumn(), origin, Wording.PLAIN);
         if (isClaim) {
             String epoch = spellings.stream().findFirst().orElse(origin.placeholder());
             return new ClaimFixes(clauses, dialect, statement).ways(write, epoch);

@@ -8,6 +8,7 @@ import dev.fencing.sql.Token;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
 import dev.fencing.sql.lex.Lexer;
+import dev.fencing.table.Wording;
 import dev.fencing.write.Write;
 import dev.fencing.write.parse.WriteFinder;
 import java.util.ArrayList;
@@ -53,6 +54,7 @@ record VerifiedFix(String statement, List<Edit> edits) {
             Tokens statement,
             List<List<Edit>> candidates,
             Dialect dialect,
+            Wording wording,
             Predicate<Write.ToTable> isCorrect) {
         if (!mayBeShown(write)) {
             return Optional.empty();
@@ -65,8 +67,8 @@ record VerifiedFix(String statement, List<Edit> edits) {
             Tokens corrected = Lexer.tokens(applyEdits(whole, Edits.sorted(candidate)), dialect);
             if (areCorrect(WriteFinder.writesIn(corrected, write.writeScope(), dialect), write, isCorrect)) {
                 return Optional.of(new VerifiedFix(
-                        format(corrected, indentation(whole)),
-                        toSourceEdits(write.at().text(), candidate)));
+                        wording.escaped(format(corrected, indentation(whole), wording)),
+                        toSourceEdits(write.at().text(), worded(candidate, dialect, wording))));
             }
         }
         return Optional.empty();
@@ -99,7 +101,7 @@ record VerifiedFix(String statement, List<Edit> edits) {
     }
 
     /** Formats the statement with the author's line breaks, indented relative to its first word. */
-    private static String format(Tokens tokens, int indentation) {
+    private static String format(Tokens tokens, int indentation, Wording wording) {
         Chars text = tokens.text().chars();
         StringBuilder formatted = new StringBuilder();
         int at = 0;
@@ -107,7 +109,7 @@ record VerifiedFix(String statement, List<Edit> edits) {
             String gap = text.substring(at, token.start());
             formatted.append(
                     gap.isBlank() ? space(gap, indentation) : gap.replaceAll("\n[ \t]{0," + indentation + "}", "\n"));
-            formatted.append(token.kind() == TokenKind.HOLE ? "…" : text.substring(token.start(), token.end()));
+            formatted.append(token.kind() == TokenKind.HOLE ? "…" : wording.quote(tokens, token));
             at = token.end();
         }
         return formatted.toString().replace(SqlText.HOLE, '…');
@@ -127,6 +129,21 @@ record VerifiedFix(String statement, List<Edit> edits) {
         int line = text.lastIndexOf('\n', statement.start()) + 1;
         String before = text.substring(line, statement.start());
         return before.isBlank() ? before.length() : 0;
+    }
+
+    /**
+     * Returns the edits in the user's notation. In JPQL, they must insert an attribute's name instead of a column's.
+     */
+    private static List<Edit> worded(List<Edit> edits, Dialect dialect, Wording wording) {
+        List<Edit> worded = new ArrayList<>();
+        for (Edit edit : edits) {
+            Tokens inserted = Lexer.tokens(SqlText.of(edit.text()), dialect);
+            worded.add(new Edit(
+                    edit.start(),
+                    edit.end(),
+                    wording.quote(inserted, 0, edit.text().length())));
+        }
+        return worded;
     }
 
     private static List<Edit> toSourceEdits(SqlText text, List<Edit> edits) {

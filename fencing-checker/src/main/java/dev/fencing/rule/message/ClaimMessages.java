@@ -5,6 +5,7 @@ import dev.fencing.rule.Rule;
 import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
 import dev.fencing.table.ClaimTable;
+import dev.fencing.table.Wording;
 import dev.fencing.write.Write;
 import java.util.List;
 import java.util.Optional;
@@ -23,25 +24,25 @@ public final class ClaimMessages {
 
     private ClaimMessages() {}
 
-    public static Diagnostic claim(ClaimTable table, Write write, String why) {
-        String epoch = table.epochColumn();
+    public static Diagnostic claim(ClaimTable table, Write write, String why, Wording wording) {
+        String epoch = wording.column(table.epochColumn());
         boolean inOrder =
                 write instanceof Write.Insert insert && insert.onExisting() instanceof Write.OnExisting.Assigns;
         String fix = inOrder
                 ? "Give every assignment the same condition, and assign the column that it tests last: " + epoch
-                        + " = IF(" + claimable(table) + ", " + epoch + " + 1, " + epoch + ")"
+                        + " = IF(" + claimable(table, wording) + ", " + epoch + " + 1, " + epoch + ")"
                 : (increments(table, write)
                                 ? "Claim only a free row:"
                                 : "Increment the epoch and claim only a free row: SET " + epoch + " = " + epoch
                                         + " + 1 …")
-                        + " WHERE … AND (" + claimable(table) + ")"
+                        + " WHERE … AND (" + claimable(table, wording) + ")"
                         + (hasUnlockedQuery(write)
                                 ? ". If the subquery already tests that, lock its row instead, as with FOR UPDATE"
                                 : "");
         return Diagnostic.of(
                 Rule.UnfencedClaim,
-                "This claim of " + table.name() + " is not fenced because " + why + "."
-                        + noOrder(table, List.of(write.at())),
+                "This claim of " + wording.table(table.name()) + " is not fenced because " + why + "."
+                        + noOrder(table, List.of(write.at()), wording),
                 mayEndClaim(table, write)
                         ? Advice.of(fix + ". If the holder runs it, add AND " + epoch + " = ")
                                 .appendEpoch()
@@ -66,20 +67,23 @@ public final class ClaimMessages {
      * Returns the SQL condition for a job that may be claimed: it is waiting, or its lease has expired. "Not claimed"
      * would be too broad, because it also matches finished jobs.
      */
-    private static String claimable(ClaimTable table) {
+    private static String claimable(ClaimTable table, Wording wording) {
         if (!table.hasStatus()) {
-            return free(table);
+            return free(table, wording);
         }
-        String expired = table.statusColumn() + " IN " + claimed(table) + " AND " + expired(table);
-        return table.statusColumn() + " = <the waiting status>" + (table.hasLease() ? " OR " + expired : "");
+        String expired =
+                wording.column(table.statusColumn()) + " IN " + claimed(table) + " AND " + expired(table, wording);
+        return wording.column(table.statusColumn()) + " = <the waiting status>"
+                + (table.hasLease() ? " OR " + expired : "");
     }
 
     /**
      * Returns the SQL condition for an expired lease. Unless the lease column is known to hold an expiry time, it may
      * hold the last heartbeat, so the condition subtracts a timeout. That is safe for both kinds of column.
      */
-    private static String expired(ClaimTable table) {
-        return table.leaseColumn() + " < CURRENT_TIMESTAMP"
+    private static String expired(ClaimTable table, Wording wording) {
+        return wording.column(table.leaseColumn())
+                + wording.escaped(" < CURRENT_TIMESTAMP")
                 + (table.leaseKind() == ClaimTable.LeaseKind.EXPIRY ? "" : " - INTERVAL '<timeout>' SECOND");
     }
 
@@ -89,20 +93,21 @@ public final class ClaimMessages {
                 .collect(Collectors.joining(", ", "(", ")"));
     }
 
-    private static String free(ClaimTable table) {
-        String expired = expired(table);
+    private static String free(ClaimTable table, Wording wording) {
+        String expired = expired(table, wording);
         if (!table.hasStatus()) {
-            return table.leaseColumn() + " IS NULL OR " + expired;
+            return wording.column(table.leaseColumn()) + " IS NULL OR " + expired;
         }
-        return table.statusColumn() + " NOT IN " + claimed(table) + (table.hasLease() ? " OR " + expired : "");
+        return wording.column(table.statusColumn()) + " NOT IN " + claimed(table)
+                + (table.hasLease() ? " OR " + expired : "");
     }
 
     /**
      * Returns a sentence explaining why an owner name, random ticket or attempt counter cannot replace an epoch. It is
      * empty if the clauses mention none of these.
      */
-    private static String noOrder(ClaimTable table, List<Tokens> clauses) {
-        String change = ": set " + table.epochColumn() + " = " + table.epochColumn()
+    private static String noOrder(ClaimTable table, List<Tokens> clauses, Wording wording) {
+        String change = ": set " + wording.column(table.epochColumn()) + " = " + wording.column(table.epochColumn())
                 + " + 1 in each claim and compare it afterwards.";
         if (mentions(clauses, IDENTITY)) {
             return " An owner name or random ticket cannot order claims" + change;
@@ -116,15 +121,15 @@ public final class ClaimMessages {
                 .anyMatch(token -> words.matcher(token.value()).find());
     }
 
-    public static Diagnostic restart(ClaimTable table) {
+    public static Diagnostic restart(ClaimTable table, Wording wording) {
         return Diagnostic.of(
                 Rule.EpochReset,
-                "Deleting this row restarts " + table.name() + "." + table.epochColumn()
+                "Deleting this row restarts " + table.name() + "." + wording.column(table.epochColumn())
                         + ", because the next claim inserts a constant epoch.",
                 "Keep the row and release it with UPDATE " + table.name() + " SET "
                         + (table.hasStatus()
-                                ? table.statusColumn() + " = <a free status>"
-                                : table.leaseColumn()
+                                ? wording.column(table.statusColumn()) + " = <a free status>"
+                                : wording.column(table.leaseColumn())
                                         + (table.leaseKind() == ClaimTable.LeaseKind.EXPIRY
                                                 ? " = CURRENT_TIMESTAMP"
                                                 : " = NULL"))
@@ -146,34 +151,34 @@ public final class ClaimMessages {
         return value.list().stream().noneMatch(token -> token.kind() == TokenKind.STRING);
     }
 
-    public static Diagnostic storesOther(ClaimTable table, String what) {
+    public static Diagnostic storesOther(ClaimTable table, String what, Wording wording) {
         return Diagnostic.of(
                 Rule.UnfencedClaim,
-                "This statement sets " + table.name() + "." + table.epochColumn() + " to " + what
+                "This statement sets " + table.name() + "." + wording.column(table.epochColumn()) + " to " + what
                         + ", so an epoch may be issued twice.",
-                "Leave " + table.epochColumn() + " out of the SET list: only a claim changes it.");
+                "Leave " + wording.column(table.epochColumn()) + " out of the SET list: only a claim changes it.");
     }
 
-    public static Diagnostic claimOutside(ClaimTable table, Optional<InterfaceMethod> method) {
+    public static Diagnostic claimOutside(ClaimTable table, Optional<InterfaceMethod> method, Wording wording) {
         return Diagnostic.of(
                 Rule.UnfencedClaim,
-                "This statement claims work from " + table.name() + " outside a @ClaimStatement method.",
+                "This statement claims work from " + wording.table(table.name()) + " outside a @ClaimStatement method.",
                 method.map(m -> "Annotate " + m.name() + " with @ClaimStatement")
                                 .orElse("Move it into a method annotated @ClaimStatement")
                         + ", or call the existing one.");
     }
 
-    public static Diagnostic acknowledgement(ClaimTable table, Write write, String why) {
-        String comparison = table.epochColumn() + " = ";
-        String problem =
-                "This write to " + table.name() + " may change a row that another worker holds because " + why + ".";
+    public static Diagnostic acknowledgement(ClaimTable table, Write write, String why, Wording wording) {
+        String comparison = wording.column(table.epochColumn()) + " = ";
+        String problem = "This write to " + wording.table(table.name())
+                + " may change a row that another worker holds because " + why + ".";
         if (discardsRows(write)) {
             return Diagnostic.of(
                     Rule.UnfencedAcknowledgement,
                     problem,
                     "Removing or replacing rows restarts their epochs. Keep the rows, and claim or release them with UPDATE.");
         }
-        String onlyFree = "AND (" + free(table) + ")";
+        String onlyFree = "AND (" + free(table, wording) + ")";
         if (isFromOutside(table, write)) {
             return Diagnostic.of(
                     Rule.UnfencedAcknowledgement,
@@ -181,7 +186,7 @@ public final class ClaimMessages {
                     "Change only unclaimed rows: " + onlyFree
                             + ". To stop a running job, record the request in another table for its worker to read.");
         }
-        String noOrder = noOrder(table, condition(write));
+        String noOrder = noOrder(table, condition(write), wording);
         return Diagnostic.of(
                 Rule.UnfencedAcknowledgement,
                 problem + (noOrder.isEmpty() ? " A caller without a claim can add " + onlyFree + "." : noOrder),
@@ -197,14 +202,14 @@ public final class ClaimMessages {
                 && (never.kind().contains("TRUNCATE") || never.kind().contains("REPLACE"));
     }
 
-    public static Diagnostic withoutKey(ClaimTable table) {
+    public static Diagnostic withoutKey(ClaimTable table, Wording wording) {
         return Diagnostic.of(
                 Rule.UnfencedAcknowledgement,
-                "This write to " + table.name()
+                "This write to " + wording.table(table.name())
                         + " omits the key, so it may change other workers' rows with the same epoch.",
                 "Add the key to its condition:"
                         + table.declaredKey().stream()
-                                .map(column -> " AND " + column + " = …")
+                                .map(column -> " AND " + wording.column(column) + " = …")
                                 .collect(Collectors.joining()));
     }
 
@@ -212,17 +217,16 @@ public final class ClaimMessages {
      * Adds a second suggestion, for callers without an epoch, if the UPDATE sets a numeric status. {@code SET status =
      * 3} does not show whether the claim's holder completes the job or someone else cancels it.
      */
-    public static Diagnostic orCancellation(ClaimTable table, Write write, Diagnostic fault) {
+    public static Diagnostic orCancellation(ClaimTable table, Write write, Diagnostic diagnostic, Wording wording) {
         boolean numeric = write instanceof Write.Update update
                 && update.assignments().stream()
                         .anyMatch(each -> each.column().equals(table.statusColumn())
                                 && each.value().asWritten().matches("-?\\d+"));
         if (!numeric || isFromOutside(table, write)) {
-            return fault;
+            return diagnostic;
         }
-        String alternative = "\n-- Or, for a caller without an epoch, add only: AND (" + free(table) + ")";
-        return new Diagnostic(
-                fault.rule(), fault.message(), Advice.of(fault.advice().text() + alternative), fault.edits());
+        String alternative = "-- Or, for a caller without an epoch, add only: AND (" + free(table, wording) + ")";
+        return diagnostic.withAlternative(alternative);
     }
 
     /**

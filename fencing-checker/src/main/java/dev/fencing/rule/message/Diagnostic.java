@@ -13,8 +13,9 @@ import java.util.Optional;
  * @param message names the table, what is missing and why it matters
  * @param advice the corrected statement, or instructions
  * @param edits the source edits that fix it, if they are known
+ * @param isSummary whether all violations with this diagnostic are reported together, as one finding
  */
-public record Diagnostic(Rule rule, String message, Advice advice, List<Edit> edits) {
+public record Diagnostic(Rule rule, String message, Advice advice, List<Edit> edits, boolean isSummary) {
 
     public Diagnostic {
         edits = List.copyOf(edits);
@@ -25,7 +26,12 @@ public record Diagnostic(Rule rule, String message, Advice advice, List<Edit> ed
     }
 
     public static Diagnostic of(Rule rule, String message, Advice advice) {
-        return new Diagnostic(rule, message, advice, List.of());
+        return new Diagnostic(rule, message, advice, List.of(), false);
+    }
+
+    /** Creates a diagnostic that several violations share, so that they are reported as one finding. */
+    public static Diagnostic summary(Rule rule, String message, String advice) {
+        return new Diagnostic(rule, message, Advice.of(advice), List.of(), true);
     }
 
     /** Returns a copy with other advice and no edits. */
@@ -41,9 +47,14 @@ public record Diagnostic(Rule rule, String message, Advice advice, List<Edit> ed
         return withAdvice(Advice.of(advice.text() + "\n" + step));
     }
 
+    /** Returns a copy whose advice offers a second way on a new line. The edits still perform the first. */
+    public Diagnostic withAlternative(String alternative) {
+        return new Diagnostic(rule, message, Advice.of(advice.text() + "\n" + alternative), edits, isSummary);
+    }
+
     /** Returns a copy that shows the corrected statement instead of instructions. */
     public Diagnostic withStatement(String corrected, List<Edit> sourceEdits) {
-        return new Diagnostic(rule, message, Advice.of(corrected), sourceEdits);
+        return new Diagnostic(rule, message, Advice.of(corrected), sourceEdits, isSummary);
     }
 
     /** Returns the finding for a range of a file. */

@@ -7,6 +7,7 @@ import dev.fencing.rule.context.DeclaredTable;
 import dev.fencing.rule.context.SqlOrigin;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
+import dev.fencing.table.Wording;
 import dev.fencing.write.Write;
 import java.util.List;
 import java.util.Optional;
@@ -19,17 +20,18 @@ public final class Messages {
 
     private Messages() {}
 
-    public static Diagnostic unparsable(String kind, TableName table, String reason) {
+    public static Diagnostic unparsable(String kind, TableName table, String reason, Wording wording) {
         return Diagnostic.of(
                 Rule.UnparsableSql,
-                "This " + kind + " may write " + table + " and cannot be parsed: " + reason + ".",
-                "Correct the statement, or allow it: " + AllowanceSyntax.forTables(table.toString()));
+                "This " + kind + " may write " + wording.table(table) + " and cannot be parsed: " + reason + ".",
+                "Correct the statement, or allow it: " + AllowanceSyntax.forTables(wording.table(table)));
     }
 
     public static Diagnostic unverifiable(String kind, List<TableName> tables, SqlOrigin origin) {
         boolean few = tables.size() <= 3;
-        String names =
-                String.join(", ", tables.stream().map(TableName::toString).toList());
+        String names = String.join(
+                ", ",
+                tables.stream().map(table -> origin.wording(table).table(table)).toList());
         String which =
                 tables.size() == 1 ? names : few ? "one of " + names : "any of " + tables.size() + " declared tables";
         boolean inJava = origin instanceof SqlOrigin.Code code && code.notation() == Notation.SQL;
@@ -55,8 +57,10 @@ public final class Messages {
     }
 
     public static Diagnostic outsideFencedWrite(String kind, FencedTable table, SqlOrigin.Code origin) {
-        String annotation = "FencedWrite(\"" + table.name() + "\")";
-        String ofRepository = table.repository().map(name -> " of " + name).orElse("");
+        String name = origin.wording(table.name()).table(table.name());
+        String annotation = "FencedWrite(\"" + name + "\")";
+        String ofRepository =
+                table.repository().map(repository -> " of " + repository).orElse("");
         Optional<InterfaceMethod> method = origin.java().method();
         String advice;
         if (method.isPresent() && table.repository().isEmpty()) {
@@ -71,9 +75,7 @@ public final class Messages {
                     + (kind.equals("INSERT") ? "." : " and returns the update count.");
         }
         return Diagnostic.of(
-                Rule.UnfencedWrite,
-                "This " + kind + " writes " + table.name() + " outside a @FencedWrite method.",
-                advice);
+                Rule.UnfencedWrite, "This " + kind + " writes " + name + " outside a @FencedWrite method.", advice);
     }
 
     /** A mapper or repository method has no body to move, so the advice is to annotate it. */
@@ -87,34 +89,38 @@ public final class Messages {
     }
 
     public static Diagnostic tableNotPermitted(String kind, FencedTable table, SqlOrigin.Code origin) {
+        String name = origin.wording(table.name()).table(table.name());
         return Diagnostic.of(
                 Rule.UnfencedWrite,
-                "This " + kind + " writes " + table.name() + ", which the method's @FencedWrite does not name.",
-                "Add \"" + table.name() + "\" to the @FencedWrite of "
+                "This " + kind + " writes " + name + ", which the method's @FencedWrite does not name.",
+                "Add \"" + name + "\" to the @FencedWrite of "
                         + origin.java().method().map(InterfaceMethod::name).orElse("the method") + ".");
     }
 
-    public static Diagnostic outsideRepository(String kind, FencedTable table, String repository) {
+    public static Diagnostic outsideRepository(String kind, FencedTable table, String repository, Wording wording) {
         return Diagnostic.of(
                 Rule.UnfencedWrite,
-                "This " + kind + " writes " + table.name() + " outside its declared repository, " + repository + ".",
+                "This " + kind + " writes " + wording.table(table.name()) + " outside its declared repository, "
+                        + repository + ".",
                 "Call a @FencedWrite method of " + repository + " instead.");
     }
 
-    public static Diagnostic neverFenced(String kind, FencedTable table) {
+    public static Diagnostic neverFenced(String kind, FencedTable table, Wording wording) {
         Advice instead = switch (kind) {
             case "TRUNCATE", "DROP PARTITION", "DISCARD TABLESPACE" ->
-                withPredicate("DELETE FROM " + table.name() + " WHERE ", table);
+                withPredicate("DELETE FROM " + table.name() + " WHERE ", table, wording);
             case "REPLACE", "INSERT OR REPLACE", "MERGE … KEY" ->
-                Advice.of("Use an upsert whose update compares " + table.epochColumn() + " with the incoming epoch");
-            case "WHERE CURRENT OF" -> withPredicate("Select the row by its key, and add: AND ", table);
+                Advice.of("Use an upsert whose update compares " + wording.column(table.epochColumn())
+                        + " with the incoming epoch");
+            case "WHERE CURRENT OF" -> withPredicate("Select the row by its key, and add: AND ", table, wording);
             default ->
                 Advice.of("Load into a staging table, then INSERT … SELECT from it with the claim's epoch in "
-                        + table.epochColumn());
+                        + wording.column(table.epochColumn()));
         };
         return Diagnostic.of(
                 Rule.UnfencedWrite,
-                kind + " cannot have an epoch predicate, so a stale worker can overwrite " + table.name() + ".",
+                kind + " cannot have an epoch predicate, so a stale worker can overwrite " + wording.table(table.name())
+                        + ".",
                 instead.withFullStop(true));
     }
 
@@ -123,13 +129,18 @@ public final class Messages {
      * one.
      */
     public static Diagnostic trigger(
-            String kind, FencedTable table, Optional<TableName> firesOn, String reason, Optional<String> epoch) {
+            String kind,
+            FencedTable table,
+            Optional<TableName> firesOn,
+            String reason,
+            Optional<String> epoch,
+            Wording wording) {
         return Diagnostic.of(
                 Rule.IndirectWrite,
                 "A trigger or rule" + firesOn.map(name -> " on " + name).orElse("") + " writes " + table.name()
                         + ", and its " + kind + " is not fenced because " + reason + ".",
-                epoch.map(session -> "Compare and store the session's epoch: " + table.epochColumn() + " < " + session
-                                        + ", or write ")
+                epoch.map(session -> "Compare and store the session's epoch: " + table.epochColumn()
+                                        + wording.escaped(" < ") + session + ", or write ")
                                 .orElse("Write ")
                         + table.name() + " from the code that holds the claim.");
     }
@@ -144,7 +155,8 @@ public final class Messages {
                 Rule.EpochReset,
                 "This UPDATE sets only " + table.name() + "." + table.epochColumn() + " and is not fenced.",
                 "To stamp the row, store " + origin.placeholder() + " and require "
-                        + predicate(table, origin.placeholder()) + " outside any " + dynamicElement(origin.notation())
+                        + predicate(table, origin.placeholder(), origin.wording(table.name())) + " outside any "
+                        + dynamicElement(origin.notation())
                         + ". To reset epochs, set the claim counter too.");
     }
 
@@ -159,11 +171,12 @@ public final class Messages {
                         + " IS NULL.");
     }
 
-    public static Diagnostic missingPredicate(String kind, FencedTable table, String reason) {
+    public static Diagnostic missingPredicate(String kind, FencedTable table, String reason, Wording wording) {
         return Diagnostic.of(
                 Rule.MissingEpochPredicate,
-                "This " + kind + preposition(kind) + table.name() + " is not fenced because " + reason + ".",
-                withPredicate("Add to its condition: ", table));
+                "This " + kind + preposition(kind) + wording.table(table.name()) + " is not fenced because " + reason
+                        + ".",
+                withPredicate("Add to its condition: ", table, wording));
     }
 
     /** Returns the advice for a write through a view that hides the epoch column. */
@@ -173,41 +186,43 @@ public final class Messages {
     }
 
     public static Diagnostic notFromClaim(String kind, FencedTable table, String reason, SqlOrigin origin) {
+        Wording wording = origin.wording(table.name());
         return Diagnostic.of(
                 Rule.EpochNotFromClaim,
-                "The epoch in this " + kind + preposition(kind) + table.name() + " does not come from the claim: "
-                        + reason + ".",
+                "The epoch in this " + kind + preposition(kind) + wording.table(table.name())
+                        + " does not come from the claim: " + reason + ".",
                 withPredicate(
                         "Bind the claim's token"
                                 + (origin instanceof SqlOrigin.Code ? " (" + EPOCH_PARAMETER + ")" : "") + ": ",
-                        table));
+                        table,
+                        wording));
     }
 
-    public static Diagnostic boundToOther(String kind, TableName table, String value) {
+    public static Diagnostic boundToOther(String kind, TableName table, String value, Wording wording) {
         return Diagnostic.of(
                 Rule.EpochNotFromClaim,
-                "The epoch in this " + kind + preposition(kind) + table + " is bound to " + value
+                "The epoch in this " + kind + preposition(kind) + wording.table(table) + " is bound to " + value
                         + ", which is not the claim's token.",
                 "Bind the claim's token: " + EPOCH_PARAMETER + ".");
     }
 
-    public static Diagnostic notAdvanced(String kind, FencedTable table, String reason) {
+    public static Diagnostic notAdvanced(String kind, FencedTable table, String reason, Wording wording) {
         return Diagnostic.of(
                 Rule.EpochNotAdvanced,
-                "This " + kind + preposition(kind) + table.name() + " does not store the claim's epoch: " + reason
-                        + ".",
+                "This " + kind + preposition(kind) + wording.table(table.name()) + " does not store the claim's epoch: "
+                        + reason + ".",
                 kind.equals("UPDATE")
-                        ? Advice.of("Add to its SET list: " + table.epochColumn() + " = ")
+                        ? Advice.of("Add to its SET list: " + wording.column(table.epochColumn()) + " = ")
                                 .appendEpoch()
-                        : Advice.of("Add " + table.epochColumn() + " to its columns and ")
+                        : Advice.of("Add " + wording.column(table.epochColumn()) + " to its columns and ")
                                 .appendEpoch()
                                 .append(" to its values"));
     }
 
-    public static Diagnostic truncateCascade(TableName truncated, FencedTable table) {
+    public static Diagnostic truncateCascade(TableName truncated, FencedTable table, Wording wording) {
         String delete = "Truncate without CASCADE, after DELETE FROM " + table.name();
         Advice advice = table.hasEpochColumn()
-                ? withPredicate(delete + " WHERE ", table)
+                ? withPredicate(delete + " WHERE ", table, wording)
                 : Advice.of(delete + " in a fenced transaction");
         return Diagnostic.of(
                 Rule.IndirectWrite,
@@ -262,18 +277,19 @@ public final class Messages {
     }
 
     /** Returns the condition that fences a write, with {@code epoch} as the parameter. */
-    public static String predicate(FencedTable table, String epoch) {
-        return comparison(table) + epoch;
+    public static String predicate(FencedTable table, String epoch, Wording wording) {
+        return comparison(table, wording) + epoch;
     }
 
-    private static Advice withPredicate(String text, FencedTable table) {
-        return Advice.of(text + comparison(table)).appendEpoch();
+    private static Advice withPredicate(String text, FencedTable table, Wording wording) {
+        return Advice.of(text + comparison(table, wording)).appendEpoch();
     }
 
-    private static String comparison(FencedTable table) {
-        return switch (table.comparison()) {
-            case STRICT -> table.epochColumn() + " < ";
-            case REENTRANT -> table.epochColumn() + " <= ";
+    private static String comparison(FencedTable table, Wording wording) {
+        String operator = switch (table.comparison()) {
+            case STRICT -> " < ";
+            case REENTRANT -> " <= ";
         };
+        return wording.column(table.epochColumn()) + wording.escaped(operator);
     }
 }

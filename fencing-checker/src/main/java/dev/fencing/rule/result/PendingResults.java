@@ -92,13 +92,9 @@ public final class PendingResults {
                 summaries.computeIfAbsent(
                         group,
                         key -> Optional.of(
-                                Diagnostic.of(
+                                Diagnostic.summary(
                                         diagnostic.rule(),
                                         SUMMARY,
                                         "Correct the inserts, or allow the file: -- fencing:allow-file <table> because <reason>"))));
-    }
-
-    public static boolean isSummary(Diagnostic diagnostic) {
-        return diagnostic.message().equals(SUMMARY);
     }
 }

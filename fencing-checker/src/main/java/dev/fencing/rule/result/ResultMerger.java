@@ -42,7 +42,7 @@ public final class ResultMerger {
         CheckResult merged = union(variants, List.of(Rule.UnusedAllowance));
         List<Finding> findings = mostImportant(merged.findings()).stream()
                 .map(finding -> affectsEveryVariant(finding, variants) ? finding : forSomeVariants(finding, notation))
-                .map(ResultMerger::escapedForXml)
+                .map(Finding::withoutEdits)
                 .toList();
         return new CheckResult(findings, worstStatus(merged.sites()));
     }
@@ -66,17 +66,6 @@ public final class ResultMerger {
                 finding.remedy(),
                 List.of(),
                 finding.statement());
-    }
-
-    /** Users copy the fix into XML, where a bare {@code <} starts an element. */
-    private static Finding escapedForXml(Finding finding) {
-        return finding.remedy()
-                .map(fix -> finding.saying(finding.message(), escaped(fix)))
-                .orElse(finding);
-    }
-
-    private static String escaped(String fix) {
-        return fix.replace(" < ", " &lt; ").replace(" <= ", " &lt;= ");
     }
 
     /** Returns the distinct findings. A finding of one of the given rules is kept only if every result has it. */

@@ -43,9 +43,8 @@ public final class ScriptFindings {
                     && allowedBecause.isEmpty()
                     && !exemptions.replaced().contains(result)) {
                 Diagnostic diagnostic = result.diagnostic().orElseThrow();
-                Integer summary = PendingResults.isSummary(diagnostic)
-                        ? summaryIndexes.putIfAbsent(diagnostic, findings.size())
-                        : null;
+                Integer summary =
+                        diagnostic.isSummary() ? summaryIndexes.putIfAbsent(diagnostic, findings.size()) : null;
                 if (summary == null) {
                     findings.add(finding(result));
                 } else {

@@ -1,8 +1,6 @@
 package dev.fencing.input.mybatis;
 
-import dev.fencing.mapper.SqlMaps;
 import dev.fencing.rule.CheckResult;
-import dev.fencing.rule.Finding;
 import dev.fencing.rule.Notation;
 import dev.fencing.rule.check.UnreadPart;
 import dev.fencing.sql.SqlSource;
@@ -33,20 +31,6 @@ public record MapperStatement(
     }
 
     /**
-     * For an iBATIS statement, rewrites the messages and fixes of the findings to use iBATIS syntax, such as
-     * {@code #epoch#} for a parameter. Other results are returned unchanged.
-     */
-    public CheckResult inItsWords(CheckResult found) {
-        return notation == Notation.SQL_MAP
-                ? new CheckResult(
-                        found.findings().stream()
-                                .map(MapperStatement::inWordsOfIbatis)
-                                .toList(),
-                        found.sites())
-                : found;
-    }
-
-    /**
      * Adds this statement's dynamic tags, such as {@code <if>}, to each finding's statement digest, so that editing a
      * tag changes the finding's fingerprint.
      */
@@ -59,11 +43,5 @@ public record MapperStatement(
                                 .orElse(finding))
                         .toList(),
                 found.sites());
-    }
-
-    private static Finding inWordsOfIbatis(Finding finding) {
-        return finding.remedy()
-                .map(remedy -> finding.saying(SqlMaps.inItsWords(finding.message()), SqlMaps.inItsWords(remedy)))
-                .orElse(finding);
     }
 }

@@ -6,7 +6,6 @@ import dev.fencing.code.models.mapping.Entities.Entity;
 import dev.fencing.code.resolve.Names;
 import dev.fencing.code.resolve.ProgramIndex;
 import dev.fencing.code.tree.Field;
-import dev.fencing.rule.Finding;
 import dev.fencing.sql.SqlText;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.TableName;
@@ -39,15 +38,6 @@ record ClaimEntity(Entities entities, Entity entity, ClaimTable table) {
                 .flatMap(each -> each)
                 .filter(column -> !column.equals(ClaimTable.NONE))
                 .map(column -> entities.attribute(entity, column));
-    }
-
-    /** Restores the spelling of the attributes, since a query is case-sensitive. */
-    Finding inAttributes(Finding finding) {
-        Finding spelt = finding;
-        for (String attribute : attributes().toList()) {
-            spelt = spelt.calling(EntityQueries.column(attribute), attribute);
-        }
-        return spelt;
     }
 
     /** Replaces each status constant by the stored value. Without {@code @Enumerated}, a converter may choose that. */

@@ -15,6 +15,7 @@ import dev.fencing.sql.SqlText;
 import dev.fencing.table.Declarations;
 import dev.fencing.table.FencedTable;
 import dev.fencing.table.TableName;
+import dev.fencing.table.Wording;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Checks JPQL and HQL like SQL, treating each entity of a fenced table or claim table as a table. */
@@ -48,8 +50,14 @@ public final class EntityQueries {
             Map<TableName, FencedTable> tables,
             Map<TableName, ClaimEntity> claims,
             Map<TableName, String> epochs,
+            Map<TableName, Wording> wordings,
             Declarations declarations,
-            SqlChecker checker) {}
+            SqlChecker checker) {
+
+        Wording wording(TableName entity) {
+            return wordings.getOrDefault(entity, Wording.PLAIN);
+        }
+    }
 
     private final Written changed;
     private final Written deleted;
@@ -75,6 +83,7 @@ public final class EntityQueries {
             Entities entities, Function<Entity, List<TableName>> tablesOf, Declarations declared, LocalDate today) {
         Map<TableName, FencedTable> tables = new LinkedHashMap<>();
         Map<TableName, String> epochs = new LinkedHashMap<>();
+        Map<TableName, Wording> wordings = new HashMap<>();
         List<FencedTable> asTables = new ArrayList<>();
         for (Entity entity : entities.all()) {
             Optional<FencedTable> table = tablesOf.apply(entity).stream()
@@ -87,11 +96,14 @@ public final class EntityQueries {
                     epoch = entities.attribute(entity, table.get().epochColumn());
                     epochs.put(name, epoch);
                 }
+                Optional<String> sequence =
+                        table.get().sequenceColumn().map(column -> entities.attribute(entity, column));
+                wordings.put(name, wording(table.get().name(), Stream.concat(Stream.of(epoch), sequence.stream())));
                 asTables.add(new FencedTable(
                         name,
                         column(epoch),
                         table.get().comparison(),
-                        table.get().sequenceColumn().map(column -> column(entities.attribute(entity, column))),
+                        sequence.map(EntityQueries::column),
                         table.get().repository(),
                         table.get().fence()));
             }
@@ -104,9 +116,17 @@ public final class EntityQueries {
                     .filter(any -> !tables.containsKey(name))
                     .forEach(table -> claims.putIfAbsent(name, new ClaimEntity(entities, entity, table)));
         }
+        claims.forEach((name, claim) -> wordings.put(name, wording(claim.table().name(), claim.attributes())));
         Declarations declarations = new Declarations(
                 asTables, claims.values().stream().map(ClaimEntity::asTable).toList());
-        return new Written(tables, claims, epochs, declarations, new SqlChecker(declarations, today));
+        return new Written(tables, claims, epochs, wordings, declarations, new SqlChecker(declarations, today));
+    }
+
+    /** Makes messages name the entity's table, and spell its attributes exactly, because JPQL is case-sensitive. */
+    private static Wording wording(TableName table, Stream<String> attributes) {
+        return Wording.ofEntity(
+                table,
+                attributes.collect(Collectors.toMap(EntityQueries::column, name -> name, (first, second) -> first)));
     }
 
     /** Translates the tables in a context to the entities that are mapped to them. */
@@ -139,7 +159,7 @@ public final class EntityQueries {
                 place.method(),
                 inEntities(place.context()));
         ParsedSql plain = query.rewrittenAs(plain(query.text(), written));
-        CheckResult found = written.checker().java(path, plain, inEntities, Notation.ENTITIES);
+        CheckResult found = written.checker().java(path, plain, inEntities, Notation.ENTITIES, written::wording);
         return new CheckResult(
                 found.findings().stream().map(each -> inTables(each, written)).toList(),
                 found.sites().stream().map(each -> inTables(each, written)).toList());
@@ -199,14 +219,7 @@ public final class EntityQueries {
 
     private static Finding inTables(Finding finding, Written written) {
         return finding.table()
-                .map(name -> {
-                    ClaimEntity claim = written.claims().get(TableName.of(name));
-                    if (claim != null) {
-                        return claim.inAttributes(finding.of(table(name, written)));
-                    }
-                    String epoch = written.epochs().getOrDefault(TableName.of(name), name);
-                    return finding.of(table(name, written)).calling(column(epoch), epoch);
-                })
+                .map(entity -> finding.withTable(table(entity, written)))
                 .orElse(finding);
     }
 
@@ -221,10 +234,8 @@ public final class EntityQueries {
     }
 
     private static String table(String entity, Written written) {
-        return Optional.ofNullable(written.tables().get(TableName.of(entity)))
-                .map(FencedTable::name)
-                .or(() -> Optional.ofNullable(written.claims().get(TableName.of(entity)))
-                        .map(each -> each.table().name()))
+        return written.wording(TableName.of(entity))
+                .mappedTable()
                 .map(TableName::toString)
                 .orElse(entity);
     }
