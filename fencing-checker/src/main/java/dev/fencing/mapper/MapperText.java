@@ -53,8 +53,8 @@ sealed interface MapperText {
     record Repeated(MapperText body, String open, String separator, String close, int start) implements MapperText {}
 
     /**
-     * Selects an alternative for each choice, by its index. {@link #UNKNOWN} replaces the choice by a hole, the marker
-     * for unknown SQL.
+     * Decides which alternative a {@link Choice} takes, by returning its index. If it returns {@link #UNKNOWN}, the
+     * choice is treated as SQL whose text is unknown.
      */
     @FunctionalInterface
     interface Decision {
@@ -70,8 +70,10 @@ sealed interface MapperText {
     }
 
     /**
-     * If {@code spaced}, joins the parts with a space. MyBatis does that everywhere except inside {@code <trim>},
-     * {@code <where>} and {@code <set>}.
+     * Expands this part into SQL.
+     *
+     * @param spaced whether to put a space between adjacent parts; MyBatis does so everywhere except inside
+     *     {@code <trim>}, {@code <where>} and {@code <set>}
      */
     private SqlText expand(Decision decision, boolean spaced) {
         if (this instanceof Plain plain) {
@@ -148,7 +150,10 @@ sealed interface MapperText {
                 || (text instanceof Trimmed trimmed && isDynamic(trimmed.body()));
     }
 
-    /** Returns the choices of a statement in order, with only the first of those that share a number. */
+    /**
+     * Returns the independent choices of a statement, in order. Choices that share a number have the same test, so only
+     * the first of them is returned.
+     */
     static List<Choice> choices(MapperText text) {
         Map<Integer, Choice> found = new LinkedHashMap<>();
         collect(text, found);

@@ -35,7 +35,10 @@ final class MapperTextReader {
         this.fragments = fragments;
     }
 
-    /** Returns the reasons why parts of the body are unknown. */
+    /**
+     * Returns the reasons why parts of the statement could not be parsed, such as an {@code <include>} of a missing
+     * fragment.
+     */
     Set<String> gaps() {
         return gaps;
     }

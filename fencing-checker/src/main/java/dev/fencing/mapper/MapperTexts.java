@@ -7,11 +7,12 @@ import java.util.List;
 /**
  * The SQL strings that one MyBatis statement can produce, depending on its arguments.
  *
- * @param texts the SQL strings that it can produce, at least one
- * @param dynamic whether it has parts that may be omitted or repeated, so that no single string represents it
- * @param gaps the reasons why parts of the strings are unknown
- * @param tags a hash of the dynamic tags, so that a baseline notices a changed {@code test}, which the strings do not
- *     show
+ * @param texts the SQL strings, at least one
+ * @param dynamic whether the statement has parts that may be omitted or repeated, so that no single string represents
+ *     it
+ * @param gaps the reasons why parts of the strings are unknown, such as a missing {@code <sql>} fragment
+ * @param tags a hash of the dynamic tags; it lets a baseline notice an edited {@code <if test="…">}, although the SQL
+ *     strings stay the same
  */
 public record MapperTexts(List<SqlText> texts, boolean dynamic, List<String> gaps, StatementDigest tags) {
     public MapperTexts {

@@ -11,12 +11,12 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Enumerates the SQL strings that a dynamic statement can produce.
+ * Enumerates the SQL strings (variants) that a dynamic statement can produce.
  *
  * <p>A choice is an element such as {@code <if>} or {@code <choose>}. With few choices, every combination is generated.
- * With many, each choice is varied once with all others included and once with all others omitted. This finds both a
- * predicate that may be missing and a condition that may be added. A statement that never writes needs only one
- * variant.
+ * With many, each choice is varied twice: once with all other choices included, and once with all others omitted. That
+ * still finds an {@code <if>} that can omit the epoch predicate, and an {@code <if>} that can add an OR to it. A
+ * statement that never writes needs only one variant.
  */
 final class MapperVariants {
 

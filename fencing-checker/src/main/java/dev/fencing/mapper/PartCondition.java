@@ -4,8 +4,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The normalised test expression of an {@code <if>} or {@code <when>}. It shows which parts of a statement are included
- * together, and which exclude each other, as {@code a == null} and {@code a != null} do.
+ * The normalised test expression of an {@code <if>} or {@code <when>}. Parts of a statement with equal tests are
+ * included together. Parts with opposite tests, such as {@code a == null} and {@code a != null}, exclude each other.
  *
  * @param text the test without its negation, with normalised white space
  * @param negated whether the part is included if {@code text} is false

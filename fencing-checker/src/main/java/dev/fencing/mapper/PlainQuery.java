@@ -29,7 +29,8 @@ final class PlainQuery {
     }
 
     /**
-     * Returns whether the static SQL contains SELECT or FROM. FROM is enough, since SELECT may come from a parameter.
+     * Returns whether the SQL outside all dynamic tags contains SELECT or FROM. FROM is enough, because the start of a
+     * query may be substituted, as in <code>${select} FROM inventory</code>.
      */
     private static boolean reads(MapperText text) {
         return text instanceof Sequence sequence

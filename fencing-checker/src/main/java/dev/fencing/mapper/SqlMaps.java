@@ -104,7 +104,10 @@ public final class SqlMaps {
         return String.join("|", all);
     }
 
-    /** Returns a test expression that is the same for all elements with the same condition. */
+    /**
+     * Returns a MyBatis test expression for an iBATIS conditional tag, such as {@code <isNull property="sku">}. The
+     * expression is never evaluated. It only has to be equal for equal conditions, and negated for opposite ones.
+     */
     private static String test(Element element) {
         String positive = OPPOSITES.getOrDefault(element.name(), element.name());
         String operands = element.attribute("property").orElse("")

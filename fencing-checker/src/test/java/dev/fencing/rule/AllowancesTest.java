@@ -100,14 +100,14 @@ final class AllowancesTest {
     }
 
     @Test
-    void itCoversSchemaChangesToo() {
+    void coversSchemaChanges() {
         assertThat(postgresql.script(
                         "-- fencing:allow inventory because moved to another service\nDROP TABLE inventory;"))
                 .isEmpty();
     }
 
     @Test
-    void textInAStringIsNoAllowance() {
+    void allowanceInAStringLiteralIsIgnored() {
         assertThat(postgresql.script("INSERT INTO note VALUES ('-- fencing:allow inventory because x');\n" + WRITE))
                 .containsExactly("2 MissingEpochPredicate inventory");
     }

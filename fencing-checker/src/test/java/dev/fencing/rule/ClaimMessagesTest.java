@@ -21,7 +21,7 @@ final class ClaimMessagesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"worker", "ticket", "attempts"})
-    void aSubstituteForTheEpochIsSaidToGiveNoOrder(String column) {
+    void messageExplainsThatAnOwnerOrCounterCannotOrderClaims(String column) {
         Finding finding = findings("UPDATE jobs SET status = 'done' WHERE id = :id AND " + column + " = :mine")
                 .get(0);
 
@@ -41,18 +41,18 @@ final class ClaimMessagesTest {
     }
 
     @Test
-    void aTableWithoutStatusSurvivesTheIndex() {
+    void tableIndexKeepsAClaimTableWithoutAStatusColumn() {
         assertThat(TableIndex.read(TableIndex.write(TABLES)).claims()).isEqualTo(TABLES.claims());
     }
 
     @Test
-    void aDeclarationThatCannotTellHeldRowsIsRejected() {
+    void declarationThatCannotIdentifyClaimedRowsIsRejected() {
         assertThatThrownBy(() -> TableOptions.parse("", "locks:epoch:-:-:-")).hasMessageContaining("or a lease column");
         assertThatThrownBy(() -> TableOptions.parse("", "locks:epoch:state:-")).hasMessageContaining("for both");
     }
 
     @Test
-    void anAcknowledgementNamesTheDeclaredKey() {
+    void acknowledgementMustTestTheDeclaredKey() {
         String complete = "UPDATE q SET state = 'done' WHERE gen = :g";
 
         assertThat(fix(complete)).contains("AND id =");
@@ -73,7 +73,7 @@ final class ClaimMessagesTest {
     }
 
     @Test
-    void theHolderSurvivesADeclarationWithoutIt() {
+    void holderColumnIsKeptIfAnotherDeclarationOmitsIt() {
         Declarations plain = TableOptions.parse("", "locks:epoch:-:-:ends");
 
         assertThat(TABLES.and(plain).claims()).hasSameElementsAs(TABLES.claims());
@@ -81,7 +81,7 @@ final class ClaimMessagesTest {
     }
 
     @Test
-    void aNumericStatusGetsBothFixes() {
+    void numericStatusGetsFixesForCallersWithAndWithoutAnEpoch() {
         String cancel = "UPDATE n SET phase = 9 WHERE id = :i ";
         String condition = "AND (phase NOT IN (1, 2) OR due < CURRENT_TIMESTAMP - INTERVAL '<timeout>' SECOND)";
 
@@ -91,13 +91,13 @@ final class ClaimMessagesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"TRUNCATE locks", "REPLACE INTO locks (name, epoch) VALUES (:n, 1)"})
-    void discardingRowsIsSaidToRestartEpochs(String sql) {
+    void fixExplainsThatDiscardingRowsRestartsEpochs(String sql) {
         assertThat(fix(sql)).contains("restarts their epochs").doesNotContain("AND");
         assertThat(findings(sql).get(0).message()).doesNotContain("AND");
     }
 
     @Test
-    void anUnlockedSubqueryIsToldToLock() {
+    void fixSuggestsLockingAnUnlockedSubquery() {
         String claim =
                 "UPDATE q SET state = 'running', gen = gen + 1 WHERE id = (SELECT id FROM q WHERE state = 'ready' LIMIT 1";
 

@@ -172,7 +172,7 @@ final class RemedyTest {
     }
 
     @Test
-    void aMigrationNeverHasAClaim() {
+    void fixForAMigrationNeverSuggestsAnEpochParameter() {
         String created = "CREATE TABLE inventory (sku text, quantity int, writer_epoch bigint NOT NULL DEFAULT 0);";
         CheckResult result = postgresql
                 .checker()

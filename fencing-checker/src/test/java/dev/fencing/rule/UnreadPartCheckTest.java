@@ -24,7 +24,7 @@ final class UnreadPartCheckTest {
             run("INSERT INTO audit SELECT * FROM inventory")        | UnreadInput
             copy inventory.csv backup                               | UnreadInput
             """)
-    void findsTheTargets(String content, Rule expected) {
+    void ruleDependsOnWhetherTheUnreadContentWritesADeclaredTable(String content, Rule expected) {
         UnreadPart part = new UnreadPart(
                 UnreadPart.Kind.EXECUTED,
                 "a.ps1",

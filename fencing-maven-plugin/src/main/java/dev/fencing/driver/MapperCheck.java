@@ -80,7 +80,7 @@ final class MapperCheck {
         for (ParsedSql variant : variants) {
             CheckResult found = method.map(place -> checkWithMethod(statement, variant, place))
                     .orElseGet(() -> checkVariant(statement, variant, Optional.empty()));
-            results.add(statement.ofProvider() ? asUnfencedWrites(found) : found);
+            results.add(statement.runByHibernate() ? asUnfencedWrites(found) : found);
         }
         return statement.withTags(ResultMerger.merged(results, statement.notation()));
     }

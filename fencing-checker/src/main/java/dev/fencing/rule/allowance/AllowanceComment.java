@@ -101,7 +101,10 @@ public record AllowanceComment(
                 speltCorrectly ? Optional.empty() : Optional.of(prefix + separator + verb));
     }
 
-    /** Parses the table list. If {@code because} is missing, words after a table name are ignored. */
+    /**
+     * Parses the comma-separated table names of an allowance. Only the first word of each item counts, so that a reason
+     * that lacks its {@code because} is not taken for a table name.
+     */
     private static List<TableName> tableNames(String list) {
         List<TableName> names = new ArrayList<>();
         for (String part : list.split(",", -1)) {

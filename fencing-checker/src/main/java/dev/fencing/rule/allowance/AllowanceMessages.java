@@ -10,7 +10,7 @@ public final class AllowanceMessages {
 
     private AllowanceMessages() {}
 
-    /** Describes the defect of an annotation, and how to correct it. */
+    /** Says why an {@code @UnfencedWriteAllowed} annotation is invalid, and how to correct it. */
     public static String forAnnotation(AllowanceTerms.Defect defect) {
         return switch (defect.kind()) {
             case INVALID_DATE -> "The expiry date '" + defect.value() + "' is not a date. Use the format 2027-03-31.";
@@ -30,7 +30,7 @@ public final class AllowanceMessages {
         return Diagnostic.of(Rule.InvalidAllowance, problem + ", so it has no effect.", advice);
     }
 
-    /** Describes the defect of a comment, as a sentence without its full stop. */
+    /** Says why a {@code fencing:allow} comment is invalid, as a sentence without its full stop. */
     static String forComment(AllowanceTerms terms, AllowanceTerms.Defect defect) {
         String tables = terms.tables().stream().map(TableName::toString).collect(Collectors.joining(", "));
         return switch (defect.kind()) {

@@ -20,11 +20,12 @@ final class AllowanceScopes {
     private final ParsedScript script;
 
     /**
-     * The statement that was parsed last; {@code writes} holds its writes in source order. Caching one statement is
-     * enough, because comments are looked up in source order.
+     * The statement that was parsed last. Caching one statement is enough, because comments are looked up in source
+     * order.
      */
     private @Nullable Step parsed;
 
+    /** The writes of {@link #parsed}, in source order. */
     private List<Write> writes = List.of();
 
     AllowanceScopes(ParsedScript script) {

@@ -62,8 +62,8 @@ public final class Allowances {
                 .toList();
         Set<Integer> seen = new HashSet<>();
         for (AllowanceComment comment : comments) {
-            // A file's allowance is copied to the start of its statements, so one comment may occur twice. Apply it
-            // once.
+            // In a mapper file or changelog, a fencing:allow-file comment is copied before each statement. One script
+            // may therefore contain several copies of the comment. Apply only the first.
             boolean first = seen.add(script.text().sourceOffset(comment.start()));
             scopes.of(comment).filter(scope -> first).ifPresent(scope -> {
                 List<PendingResult> candidates = scope.statement()

@@ -75,8 +75,8 @@ final class ClaimCheckRules {
         boolean inserts = write instanceof Write.Insert
                 || (write instanceof Write.Merge merge
                         && merge.branches().stream().anyMatch(Write.Branch.Inserts.class::isInstance));
-        // Only workers can be stale. No worker runs an insert without an epoch parameter (seed data), or a statement
-        // that a migration executes directly.
+        // Only a worker can be stale, so skip the inserts that no worker runs: seed data, which has no epoch parameter,
+        // and statements that a migration executes directly.
         boolean byWorker =
                 !(verdict instanceof Verdict.Fenced fenced && fenced.uses().isEmpty())
                         && !(origin instanceof SqlOrigin.Migration && declared.isTopLevel());

@@ -14,6 +14,7 @@ import dev.fencing.rule.context.EpochBindings;
 import dev.fencing.rule.context.SqlOrigin;
 import dev.fencing.rule.fix.FixAdvisor;
 import dev.fencing.rule.message.ClaimMessages;
+import dev.fencing.rule.message.ClaimWrites;
 import dev.fencing.rule.message.Diagnostic;
 import dev.fencing.rule.message.Messages;
 import dev.fencing.rule.message.WriteKindNames;
@@ -34,6 +35,10 @@ import java.util.function.Predicate;
 /** Checks writes to claim tables, using the statement and what is known about the Java code or routine around it. */
 final class ClaimRules {
 
+    /**
+     * The dialects in which every expression in a SET list sees the old row. In MySQL, {@code SET a = 1, b = a} sees
+     * the new value of {@code a}.
+     */
     private static final Set<String> SIMULTANEOUS_ASSIGNMENT =
             Set.of("postgresql", "h2", "oracle", "sqlserver", "sqlite");
 
@@ -42,10 +47,10 @@ final class ClaimRules {
     private final ClaimTableEvidence evidence;
 
     /**
-     * Caches the row locks of the stored routine that was checked last. The key is its statement and the text of its
-     * body.
+     * The row locks of the stored routine that was checked last, so that its body is searched once for all of its
+     * writes. The map has at most one entry. Its key is the defining statement and the text of the body.
      */
-    private final Map<List<Object>, RoutineLocks> routine = new HashMap<>();
+    private final Map<List<Object>, RoutineLocks> lastRoutine = new HashMap<>();
 
     ClaimRules(SqlOrigin origin, EpochBindings bindings, ClaimTableEvidence evidence) {
         this.origin = origin;
@@ -63,7 +68,7 @@ final class ClaimRules {
         ClaimTable target = exposed.withLease(table.leaseKind());
         ClaimVerdict verdict = ClaimProof.check(write, target, declared.proofRules(), setting);
         if (verdict instanceof ClaimVerdict.Sound sound) {
-            return WriteOutcome.of(check(write, table, sound, declared.wording()));
+            return WriteOutcome.of(checkContext(write, table, sound, declared.wording()));
         }
         Wording wording = declared.wording();
         FixAdvisor advisor = declared.advisor(origin);
@@ -101,13 +106,13 @@ final class ClaimRules {
     }
 
     /**
-     * Returns whether to treat the table's lease column as an expiry time or as the time of the last heartbeat, and
-     * records what this write suggests about that. If the write is correct either way, the kind is left unknown, so
-     * that later evidence cannot force the statements to be checked a second time.
+     * Decides whether the table's lease column holds an expiry time or the time of the last heartbeat, and records any
+     * hint that this write gives. If the write is correct either way, returns {@code UNKNOWN}. That avoids making an
+     * assumption that a later statement could contradict, which would force all statements to be checked again.
      *
      * @param seen {@code table}, renamed as the statement refers to it, for example through a view
      */
-    ClaimTable.LeaseKind leaseKind(
+    private ClaimTable.LeaseKind leaseKind(
             Write.ToTable write, ClaimTable table, ClaimTable seen, ProofRules rules, ClaimSetting setting) {
         if (table.leaseKind() != ClaimTable.LeaseKind.UNKNOWN || !table.hasLease()) {
             return table.leaseKind();
@@ -121,6 +126,9 @@ final class ClaimRules {
         return indifferent ? table.leaseKind() : evidence.assumeLease(table);
     }
 
+    /**
+     * Returns the rows that the enclosing routine has locked before this write, as with {@code SELECT … FOR UPDATE}.
+     */
     private List<RoutineLock> locks(ParsedScript.Step step, Write write, Dialect dialect) {
         Tokens statement = step.statement().tokens();
         boolean quoted = write.at().text() != statement.text();
@@ -128,9 +136,10 @@ final class ClaimRules {
             return List.of();
         }
         List<Object> key = List.of(step, write.at().text());
-        routine.keySet().retainAll(Set.of(key));
+        lastRoutine.keySet().retainAll(Set.of(key));
         // PostgreSQL and Oracle run a routine in one transaction. A quoted body ($$ … $$) indicates PostgreSQL.
-        return routine.computeIfAbsent(
+        return lastRoutine
+                .computeIfAbsent(
                         key,
                         unused -> new RoutineLocks(
                                 quoted ? Lexer.tokens(write.at().text(), dialect) : statement,
@@ -142,7 +151,8 @@ final class ClaimRules {
      * Checks a write whose SQL is correct by itself: that a claim is in a {@code @ClaimStatement} method, that the
      * claim's epoch is bound, that a DELETE does not restart the epoch, and that an acknowledgement tests the key.
      */
-    Optional<Diagnostic> check(Write.ToTable write, ClaimTable table, ClaimVerdict.Sound sound, Wording wording) {
+    private Optional<Diagnostic> checkContext(
+            Write.ToTable write, ClaimTable table, ClaimVerdict.Sound sound, Wording wording) {
         if (sound.startsAtConstant()) {
             evidence.addConstantClaim(table.name());
         }
@@ -175,7 +185,7 @@ final class ClaimRules {
                 || (write instanceof Write.Delete delete && delete.others().isEmpty());
         return singleTable
                 && table.declaredKey().stream()
-                        .anyMatch(column -> ClaimMessages.condition(write).stream()
+                        .anyMatch(column -> ClaimWrites.condition(write).stream()
                                 .flatMap(part -> part.list().stream())
                                 .noneMatch(
                                         token -> token.isName() && token.value().equalsIgnoreCase(column)));

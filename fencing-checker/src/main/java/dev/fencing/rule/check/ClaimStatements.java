@@ -31,14 +31,14 @@ public record ClaimStatements(Declarations declarations) {
     /**
      * A statement that claims a job's row and increases its epoch.
      *
-     * @param stored the values that it stores, by column
+     * @param stored the bound value for each column that the statement sets with {@code column = ?}
      */
     public record Claim(Grant grant, Map<String, BoundValue> stored) {}
 
     /**
      * A query that reads the epoch from a claim table.
      *
-     * @param required the values that its condition compares for equality, by column
+     * @param required the bound value for each column that the condition tests with {@code column = ?}
      * @param givenEpoch whether its condition includes {@code epoch = ?}, so that it cannot return any other epoch
      */
     public record Read(EpochQuery query, Map<String, BoundValue> required, boolean givenEpoch) {}

@@ -37,8 +37,8 @@ final class LimitRules {
     private final SqlOrigin origin;
 
     /**
-     * Caches the scan of each piece of unanalysed SQL. Many statements can refer to the same piece, such as the text
-     * assigned to a variable.
+     * Caches which tables and write verbs each piece of unanalysed SQL mentions. Many statements can refer to the same
+     * piece, as when {@code EXECUTE v_sql} runs one long string several times.
      */
     private final IdentityHashMap<List<Tokens>, WriteMentions> scans = new IdentityHashMap<>();
 

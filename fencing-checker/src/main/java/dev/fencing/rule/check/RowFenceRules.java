@@ -69,8 +69,9 @@ final class RowFenceRules {
     }
 
     /**
-     * Checks a write that cannot have an epoch predicate, such as TRUNCATE or a bulk load. It is accepted only if it
-     * copies rows, with their epochs, into another table that later replaces the fenced table.
+     * Checks a write that cannot have an epoch predicate, such as TRUNCATE or a bulk load. It is a violation, with one
+     * exception for migrations that rebuild a table: the write may copy rows, with their epochs, into a new table that
+     * later replaces the fenced table.
      */
     private Optional<Diagnostic> checkBulkWrite(DeclaredWrite write, Write.NeverFenced bulk, FencedTable table) {
         boolean copiesEpochs = write.target().hasOtherName()

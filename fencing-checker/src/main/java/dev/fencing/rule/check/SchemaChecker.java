@@ -41,7 +41,10 @@ final class SchemaChecker {
      * migration ends.
      */
     private final Map<DeclaredTable, Renamed> renamed = new LinkedHashMap<>();
-    /** By table id, the statement that left the epoch column nullable. */
+    /**
+     * For each table whose epoch column is currently nullable, the finding to report if it stays so. The key is the
+     * table's id.
+     */
     private final Map<Integer, PendingResult> nullable = new LinkedHashMap<>();
 
     private final IdentityHashMap<Tokens, Step> foreignKeys = new IdentityHashMap<>();
@@ -59,7 +62,7 @@ final class SchemaChecker {
         this.resolver = timeline.resolver();
     }
 
-    /** Checks a schema change against the schema as it was before that change. */
+    /** Checks a schema change before it is applied, and reports it if it drops, renames or weakens an epoch column. */
     void before(SchemaChange change, Step step, Schema schema) {
         if (change instanceof SchemaChange.DropColumn drop) {
             for (DeclaredTable declared : withEpochColumn(drop.table(), drop.column(), step, schema)) {

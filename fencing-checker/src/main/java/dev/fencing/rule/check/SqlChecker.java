@@ -60,8 +60,8 @@ public final class SqlChecker {
     private final TableNamePrefilter prefilter;
 
     /**
-     * What the statements checked so far show about the claim tables. Present only while {@link #acrossStatements}
-     * runs.
+     * What the statements checked so far show about the claim tables, such as whether a lease column holds an expiry
+     * time or a heartbeat. Present only while {@link #acrossStatements} runs.
      */
     private final Optional<ClaimTableEvidence> evidence;
 

@@ -27,7 +27,7 @@ final class StoredRoutines {
     /** The routines by their unqualified names. */
     private final Map<String, List<Routine>> byName = new HashMap<>();
 
-    /** The names of the functions that any trigger has referred to. */
+    /** The names of the functions that a {@code CREATE TRIGGER} has named, even if that trigger was dropped later. */
     private final Set<String> triggerFunctions = new HashSet<>();
 
     /** A statement that defines routines, triggers or rules with writes. */
@@ -91,7 +91,10 @@ final class StoredRoutines {
                         || tokens.is(index - 1, "."));
     }
 
-    /** A routine can run if it still exists. A trigger function also needs a trigger that still calls it. */
+    /**
+     * Whether a routine can run in the final schema. It must not have been dropped. If it is a trigger function, a
+     * trigger that calls it must also still exist.
+     */
     private boolean canRun(Definition definition, Step step, Schema schema) {
         if (!schema.has(definition)) {
             return false;

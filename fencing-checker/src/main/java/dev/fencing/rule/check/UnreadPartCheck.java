@@ -180,8 +180,9 @@ public final class UnreadPartCheck {
                 table.map(TableName::toString),
                 part.reason() + consequence,
                 Optional.of(part.remedy()));
-        // A baseline entry must stop matching when the unanalysed content changes. If the content is longer than the
-        // finding's range, attach a hash of the whole content.
+        // A baseline entry must stop matching when the unanalysed content changes. By default a baseline hashes only
+        // the finding's range, which may be just a reference to a file. If the content is longer than that range,
+        // attach a hash of the content.
         findings.add(
                 part.content().length() <= part.end() - part.start()
                         ? finding

@@ -53,8 +53,8 @@ public final class UpdateCountRules {
                 .fenced(table)
                 .filter(fenced -> !fenced.hasEpochColumn())
                 .isPresent()) {
-            // A fenced transaction throws if the claim is stale. The update count shows that only if the statement
-            // itself checks the claim table.
+            // The table has no epoch column and relies on a fenced transaction, which throws if the claim is stale. An
+            // update count of 0 signals a stale claim only if the statement itself checks the claim table.
             return ClaimCheck.of(write, ProofRules.CODE, declarations) instanceof ClaimCheck.Checked;
         }
         if (declarations.fenced(table).isPresent()) {

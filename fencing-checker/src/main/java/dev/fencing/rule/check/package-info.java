@@ -1,4 +1,6 @@
-/** The rules for SQL, one class per family, and the checkers that run them. */
+/**
+ * The rules for SQL, and the checkers that run them. Related rules, such as those for claim tables, share one class.
+ */
 @NullMarked
 package dev.fencing.rule.check;
 

@@ -23,7 +23,7 @@ final class Additions {
     private Additions() {}
 
     /**
-     * Describes the additions that fence a write.
+     * Describes what to add to a write to a fenced table, such as "to its SET list: writer_epoch = ?".
      *
      * @return empty if adding clauses is not enough, because existing SQL has to be replaced
      */

@@ -16,7 +16,11 @@ final class ClaimFixes {
     private final Dialect dialect;
     private final Tokens statement;
 
-    /** @param statement the whole statement that contains the claim, including any WITH clause or enclosing SELECT */
+    /**
+     * Creates a generator for one claim.
+     *
+     * @param statement the whole statement that contains the claim, including any WITH clause or enclosing SELECT
+     */
     ClaimFixes(EpochClauses clauses, Dialect dialect, Tokens statement) {
         this.statement = statement;
         this.clauses = clauses;
@@ -27,33 +31,34 @@ final class ClaimFixes {
     /**
      * Returns the candidate fixes for a claim. Each candidate is a list of edits.
      *
-     * @param token the spelling of a parameter that can receive the new epoch in {@code RETURNING … INTO}, such as
+     * @param parameter the spelling of a parameter that can receive the new epoch in {@code RETURNING … INTO}, such as
      *     {@code ?}
      */
-    List<List<Edit>> ways(Write.ToTable write, String token) {
-        String own = clauses.column(Fixes.nameOf(write.target()));
+    List<List<Edit>> candidates(Write.ToTable write, String parameter) {
+        String qualifiedEpoch = clauses.column(Fixes.nameOf(write.target()));
         if (write instanceof Write.Update update) {
-            String column = update.others().isEmpty() ? clauses.epochColumn() : own;
-            return withReturnedEpoch(increments(update.assignments(), column), column, token);
+            String column = update.others().isEmpty() ? clauses.epochColumn() : qualifiedEpoch;
+            return withReturnedEpoch(increments(update.assignments(), column), column, parameter);
         }
         if (write instanceof Write.Insert insert) {
             // In ON CONFLICT DO UPDATE, qualify the epoch column: a bare name could also mean the row being inserted.
             return insert.onExisting() instanceof Write.OnExisting.Updates updates
-                    ? withReturnedEpoch(increments(updates.assignments(), own), clauses.epochColumn(), token)
+                    ? withReturnedEpoch(
+                            increments(updates.assignments(), qualifiedEpoch), clauses.epochColumn(), parameter)
                     : startsAtZero(insert);
         }
-        return write instanceof Write.Merge merge ? merged(merge, own) : List.of();
+        return write instanceof Write.Merge merge ? forMerge(merge, qualifiedEpoch) : List.of();
     }
 
     private List<List<Edit>> increments(List<Assignment> assignments, String column) {
         return clauses.stores(assignments, dialect.nextEpoch(column));
     }
 
-    private List<List<Edit>> merged(Write.Merge merge, String column) {
-        List<List<Edit>> all = EpochClauses.AS_IT_IS;
+    private List<List<Edit>> forMerge(Write.Merge merge, String column) {
+        List<List<Edit>> all = EpochClauses.NO_CHANGE;
         for (Write.Branch branch : merge.branches()) {
             if (branch instanceof Write.Branch.Updates updates) {
-                all = EpochClauses.both(all, increments(updates.assignments(), column));
+                all = EpochClauses.combine(all, increments(updates.assignments(), column));
             }
         }
         return all;
@@ -75,34 +80,36 @@ final class ClaimFixes {
         return List.of(edits);
     }
 
-    private List<List<Edit>> withReturnedEpoch(List<List<Edit>> ways, String column, String token) {
-        return EpochClauses.both(ways, List.of(returnEpoch(column, token)));
+    private List<List<Edit>> withReturnedEpoch(List<List<Edit>> candidates, String column, String parameter) {
+        return EpochClauses.combine(candidates, List.of(returnEpoch(column, parameter)));
     }
 
     /** Adds the epoch column to the statement's RETURNING, OUTPUT or enclosing SELECT list, if it has one. */
-    private List<Edit> returnEpoch(String column, String token) {
+    private List<Edit> returnEpoch(String column, String parameter) {
         for (String list : List.of("RETURNING", "OUTPUT")) {
-            List<Integer> places = layout.places(list);
-            if (!places.isEmpty()) {
-                String given = list.equals("OUTPUT") ? "inserted." + clauses.epochColumn() : column;
-                return addToColumnList(layout, places.get(0) + 1, given, token);
+            List<Integer> indexes = layout.indexesOf(list);
+            if (!indexes.isEmpty()) {
+                String returned = list.equals("OUTPUT") ? "inserted." + clauses.epochColumn() : column;
+                return addToColumnList(layout, indexes.get(0) + 1, returned, parameter);
             }
         }
         // H2 returns the updated rows through an enclosing query: SELECT id FROM FINAL TABLE (UPDATE …)
         int update = StatementLayout.of(statement).indexAt(layout.tokens().start());
-        boolean read = statement.text() == layout.tokens().text()
+        boolean isInFinalTable = statement.text() == layout.tokens().text()
                 && statement.is(0, "SELECT")
                 && statement.is(update - 2, "TABLE")
                 && statement.is(update - 3, "FINAL");
-        return read ? addToColumnList(StatementLayout.of(statement), 1, clauses.epochColumn(), token) : List.of();
+        return isInFinalTable
+                ? addToColumnList(StatementLayout.of(statement), 1, clauses.epochColumn(), parameter)
+                : List.of();
     }
 
     /**
-     * Appends {@code given} to a list of returned columns, unless the list already includes the epoch.
+     * Appends {@code column} to a list of returned columns, unless the list already includes the epoch.
      *
-     * @param first the index of the list's first token
+     * @param first the index of the list's first parameter
      */
-    private List<Edit> addToColumnList(StatementLayout whole, int first, String given, String token) {
+    private List<Edit> addToColumnList(StatementLayout whole, int first, String column, String parameter) {
         Tokens tokens = whole.tokens();
         int end = first;
         boolean returnsEpoch = false;
@@ -115,18 +122,18 @@ final class ClaimFixes {
             return List.of();
         }
         List<Edit> edits = new ArrayList<>();
-        edits.add(Edits.insert(tokens.get(end - 1).end(), ", " + given));
+        edits.add(Edits.insert(tokens.get(end - 1).end(), ", " + column));
         if (tokens.is(end, "INTO")) {
             int last = end + 1;
             while (tokens.is(last + 1, ",")) {
                 last += 2;
             }
             if (!whole.isParameter(last) || dialect.atNamesAreVariables()) {
-                // The INTO target is a variable or table. The user would first have to declare one for the epoch, so
-                // suggest no edit.
+                // In RETURNING … INTO v, the target is a variable or table, not a bind parameter. The user would first
+                // have to declare a variable for the epoch, so leave the clause unchanged.
                 return List.of();
             }
-            edits.add(Edits.insert(tokens.get(last).end(), ", " + token));
+            edits.add(Edits.insert(tokens.get(last).end(), ", " + parameter));
         }
         return edits;
     }

@@ -21,19 +21,22 @@ record EpochClauses(StatementLayout layout, String epochColumn, String operator,
     /**
      * A single candidate with no edits, for a clause that needs no change. An empty list would mean that no fix exists.
      */
-    static final List<List<Edit>> AS_IT_IS = List.of(List.of());
+    static final List<List<Edit>> NO_CHANGE = List.of(List.of());
 
-    /** Combines each candidate of one list with each candidate of the other. */
-    static List<List<Edit>> both(List<List<Edit>> some, List<List<Edit>> others) {
-        List<List<Edit>> both = new ArrayList<>();
+    /**
+     * Returns every pairing of a candidate from {@code some} with one from {@code others}, with their edits joined. For
+     * example, it pairs the fixes for a SET list with the fixes for the WHERE clause.
+     */
+    static List<List<Edit>> combine(List<List<Edit>> some, List<List<Edit>> others) {
+        List<List<Edit>> combined = new ArrayList<>();
         for (List<Edit> one : some) {
             for (List<Edit> other : others) {
                 List<Edit> together = new ArrayList<>(one);
                 together.addAll(other);
-                both.add(together);
+                combined.add(together);
             }
         }
-        return both;
+        return combined;
     }
 
     /** Returns the epoch column, qualified with the table's name or alias as the statement spells it. */
@@ -60,7 +63,10 @@ record EpochClauses(StatementLayout layout, String epochColumn, String operator,
                 : List.of();
     }
 
-    /** Returns the candidates that make an existing condition compare the epoch. */
+    /**
+     * Returns the candidates that make an existing condition compare the epoch, least invasive first: correct an
+     * operator, replace a wrong value by {@code epoch}, or append {@code AND predicate}.
+     */
     List<List<Edit>> restrict(Tokens condition, String predicate, String epoch) {
         List<List<Edit>> candidates = new ArrayList<>();
         comparison(condition).ifPresent(edit -> candidates.add(List.of(edit)));
@@ -91,6 +97,7 @@ record EpochClauses(StatementLayout layout, String epochColumn, String operator,
         return Optional.empty();
     }
 
+    /** Appends {@code AND predicate}. A condition that contains OR is first put in parentheses. */
     private List<Edit> and(Tokens condition, String predicate) {
         int from = layout.indexAt(condition.start());
         int to = from + condition.size();
@@ -121,7 +128,7 @@ record EpochClauses(StatementLayout layout, String epochColumn, String operator,
         if (!assigned && !assignments.isEmpty()) {
             Assignment last = assignments.get(assignments.size() - 1);
             String column = last.qualifier().map(this::column).orElse(epochColumn);
-            edits.add(Edits.insert(layout.behindRow(last.value().end()), ", " + column + " = " + value));
+            edits.add(Edits.insert(layout.endOfAssignment(last.value().end()), ", " + column + " = " + value));
         }
         return assignments.isEmpty() ? List.of() : List.of(edits);
     }
@@ -131,8 +138,8 @@ record EpochClauses(StatementLayout layout, String epochColumn, String operator,
         if (assignments.isEmpty()) {
             return OptionalInt.empty();
         }
-        int end =
-                layout.behindRow(assignments.get(assignments.size() - 1).value().end());
+        int end = layout.endOfAssignment(
+                assignments.get(assignments.size() - 1).value().end());
         return layout.endsBeforeWhere(end) ? OptionalInt.of(end) : OptionalInt.empty();
     }
 

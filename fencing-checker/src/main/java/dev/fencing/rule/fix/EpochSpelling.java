@@ -22,7 +22,7 @@ final class EpochSpelling {
 
     private EpochSpelling() {}
 
-    /** Returns the possible spellings, most likely first. */
+    /** Returns the parameters or routine variables that may hold the claim's epoch in this write, most likely first. */
     static List<String> in(
             Write.ToTable write, StatementLayout layout, String epochColumn, SqlOrigin origin, Wording wording) {
         Set<String> spellings = new LinkedHashSet<>(comparedOrAssigned(layout, epochColumn, wording));
@@ -59,6 +59,10 @@ final class EpochSpelling {
         return COMPARISONS.stream().anyMatch(operator -> layout.tokens().is(index, operator));
     }
 
+    /**
+     * Returns a new parameter in the style of the statement's own, such as {@code $3} after {@code $1} and {@code $2}.
+     * Returns {@code usual} if the statement has no parameters.
+     */
     private static String inStyle(StatementLayout layout, String usual, Wording wording) {
         String found = usual;
         int highest = 0;

@@ -5,7 +5,7 @@ import dev.fencing.rule.Edit;
 import dev.fencing.rule.context.SqlOrigin;
 import dev.fencing.rule.context.WrittenTable;
 import dev.fencing.rule.message.Advice;
-import dev.fencing.rule.message.ClaimMessages;
+import dev.fencing.rule.message.ClaimWrites;
 import dev.fencing.rule.message.Diagnostic;
 import dev.fencing.rule.message.Messages;
 import dev.fencing.rule.parse.ParsedScript.Step;
@@ -56,12 +56,12 @@ public record FixAdvisor(Step step, Write.ToTable write, SqlOrigin origin, Wordi
      */
     public Diagnostic forClaimTable(
             Diagnostic diagnostic, ClaimTable table, boolean isClaim, Predicate<Write.ToTable> isSound) {
-        if (ClaimMessages.discardsRows(write)) {
+        if (ClaimWrites.discardsRows(write)) {
             return withoutClaim(table.name())
                     .map(advice -> diagnostic.withFurtherStep(advice.text()))
                     .orElse(diagnostic);
         }
-        if (!isClaim && step.hasParameters() && ClaimMessages.isFromOutside(table, write)) {
+        if (!isClaim && step.hasParameters() && ClaimWrites.isByNonHolder(table, write)) {
             return diagnostic;
         }
         if (!origin.canReplaceStatement()) {
@@ -69,7 +69,8 @@ public record FixAdvisor(Step step, Write.ToTable write, SqlOrigin origin, Wordi
         }
         Supplier<Optional<Diagnostic>> corrected = () -> withVerifiedFix(
                 diagnostic, Fixes.of(write, step.statement().tokens(), table, isClaim, origin, dialect()), isSound);
-        // A claim produces the epoch, so it needs no epoch parameter.
+        // A claim produces the epoch and needs no epoch parameter, so it can be corrected even in a script without
+        // parameters.
         return isClaim
                 ? corrected.get().orElse(diagnostic)
                 : withoutClaim(table.name())
@@ -79,8 +80,8 @@ public record FixAdvisor(Step step, Write.ToTable write, SqlOrigin origin, Wordi
     }
 
     /**
-     * Adapts a diagnostic's instructions to a script, migration or stored routine. It is for writes for which no
-     * corrected statement can be generated.
+     * Adapts the instructions for a write that no corrected statement can fix, such as TRUNCATE. A script or migration
+     * is told to stop the workers, and a stored routine to take the epoch as a parameter.
      */
     public Diagnostic adapt(Diagnostic diagnostic, TableName table) {
         return withoutClaim(table).map(diagnostic::withAdvice).orElseGet(() -> inRoutine(diagnostic));

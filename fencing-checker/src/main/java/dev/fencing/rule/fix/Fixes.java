@@ -3,7 +3,7 @@ package dev.fencing.rule.fix;
 import dev.fencing.proof.fence.Verdict;
 import dev.fencing.rule.Edit;
 import dev.fencing.rule.context.SqlOrigin;
-import dev.fencing.rule.message.ClaimMessages;
+import dev.fencing.rule.message.ClaimWrites;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.Tokens;
 import dev.fencing.table.ClaimTable;
@@ -29,7 +29,11 @@ final class Fixes {
     private final Dialect dialect;
     private final boolean qualified;
 
-    /** @param qualified whether columns must be qualified with the table's alias */
+    /**
+     * Creates a generator for one statement.
+     *
+     * @param qualified whether columns must be qualified with the table's alias, as in JPQL
+     */
     private Fixes(EpochClauses clauses, Dialect dialect, boolean qualified) {
         this.clauses = clauses;
         this.qualified = qualified;
@@ -81,9 +85,9 @@ final class Fixes {
         List<String> spellings = EpochSpelling.in(write, layout, table.epochColumn(), origin, Wording.PLAIN);
         if (isClaim) {
             String epoch = spellings.stream().findFirst().orElse(origin.placeholder());
-            return new ClaimFixes(clauses, dialect, statement).ways(write, epoch);
+            return new ClaimFixes(clauses, dialect, statement).candidates(write, epoch);
         }
-        if (ClaimMessages.reachesAll(write)) {
+        if (ClaimWrites.hasNoCondition(write)) {
             return List.of();
         }
         List<List<Edit>> candidates = new ArrayList<>();
@@ -93,11 +97,15 @@ final class Fixes {
         return candidates;
     }
 
-    /** @param conditionIsFenced whether the condition already compares the epoch correctly */
+    /**
+     * Returns the candidates that fence the write with the parameter {@code epoch}.
+     *
+     * @param conditionIsFenced whether the write's condition already compares the epoch correctly
+     */
     private List<List<Edit>> candidates(Write.ToTable write, String epoch, boolean conditionIsFenced) {
         if (write instanceof Write.Update update) {
-            List<List<Edit>> conditions = conditionIsFenced ? EpochClauses.AS_IT_IS : withPredicate(write, epoch);
-            return EpochClauses.both(clauses.stores(update.assignments(), epoch), conditions);
+            List<List<Edit>> conditions = conditionIsFenced ? EpochClauses.NO_CHANGE : withPredicate(write, epoch);
+            return EpochClauses.combine(clauses.stores(update.assignments(), epoch), conditions);
         }
         if (write instanceof Write.Delete) {
             return withPredicate(write, epoch);
@@ -114,20 +122,20 @@ final class Fixes {
     private List<List<Edit>> withPredicate(Write.ToTable write, String epoch) {
         if (write instanceof Write.Update update) {
             OptionalInt whereOffset =
-                    isPlain(update.others()) ? clauses.whereOffsetAfter(update.assignments()) : OptionalInt.empty();
+                    canAddWhere(update.others()) ? clauses.whereOffsetAfter(update.assignments()) : OptionalInt.empty();
             return clauses.withEpochPredicate(update.condition(), whereOffset, column(update, update.others()), epoch);
         }
         if (write instanceof Write.Delete delete) {
             OptionalInt whereOffset =
-                    isPlain(delete.others()) ? whereOffsetAfter(delete.target()) : OptionalInt.empty();
+                    canAddWhere(delete.others()) ? whereOffsetAfter(delete.target()) : OptionalInt.empty();
             return clauses.withEpochPredicate(delete.condition(), whereOffset, column(delete, delete.others()), epoch);
         }
         return List.of();
     }
 
-    /** Whether the statement has no other tables and no WHERE clause. */
-    private boolean isPlain(List<TableReference> others) {
-        return others.isEmpty() && layout.places("WHERE").isEmpty();
+    /** Whether a fix may insert a new WHERE clause: the statement has none yet, and uses no table except its target. */
+    private boolean canAddWhere(List<TableReference> others) {
+        return others.isEmpty() && layout.indexesOf("WHERE").isEmpty();
     }
 
     private String column(Write.ToTable write, List<TableReference> others) {

@@ -23,14 +23,18 @@ final class InsertFixes {
         this.insert = insert;
     }
 
-    /** @param conditionIsFenced whether the upsert's condition already compares the epoch correctly */
+    /**
+     * Returns the candidate fixes. Each candidate is a list of edits.
+     *
+     * @param conditionIsFenced whether the upsert's condition already compares the epoch correctly
+     */
     List<List<Edit>> candidates(String epoch, boolean conditionIsFenced) {
         List<List<Edit>> rows = new ArrayList<>();
         if (!(insert.onExisting() instanceof Write.OnExisting.Fails)) {
-            rows.addAll(EpochClauses.AS_IT_IS);
+            rows.addAll(EpochClauses.NO_CHANGE);
         }
         rows(epoch).ifPresent(rows::add);
-        return EpochClauses.both(rows, existing(conditionIsFenced));
+        return EpochClauses.combine(rows, existing(conditionIsFenced));
     }
 
     private Optional<List<Edit>> rows(String epoch) {
@@ -81,7 +85,7 @@ final class InsertFixes {
         }
         return insert.onExisting() instanceof Write.OnExisting.Assigns assigns
                 ? assigns(assigns)
-                : EpochClauses.AS_IT_IS;
+                : EpochClauses.NO_CHANGE;
     }
 
     private List<List<Edit>> updates(Write.OnExisting.Updates updates, boolean conditionIsFenced) {
@@ -90,17 +94,18 @@ final class InsertFixes {
                 ? clauses.whereOffsetAfter(updates.assignments())
                 : OptionalInt.empty();
         List<List<Edit>> conditions = conditionIsFenced
-                ? EpochClauses.AS_IT_IS
+                ? EpochClauses.NO_CHANGE
                 : clauses.withEpochPredicate(
                         updates.condition(), whereOffset, clauses.column(Fixes.nameOf(insert.target())), incoming);
-        List<List<Edit>> stored = new ArrayList<>(EpochClauses.AS_IT_IS);
+        List<List<Edit>> stored = new ArrayList<>(EpochClauses.NO_CHANGE);
         stored.addAll(clauses.stores(updates.assignments(), incoming));
-        return EpochClauses.both(stored, conditions);
+        return EpochClauses.combine(stored, conditions);
     }
 
     /**
-     * {@code ON DUPLICATE KEY UPDATE} has no WHERE clause, so each assignment gets its own condition. The epoch is
-     * assigned last, because later assignments would see its new value.
+     * Fixes MySQL's {@code ON DUPLICATE KEY UPDATE}. It has no WHERE clause, so each assignment gets its own condition:
+     * {@code a = IF(writer_epoch < VALUES(writer_epoch), VALUES(a), a)}. The epoch is assigned last, because later
+     * assignments would see its new value.
      */
     private List<List<Edit>> assigns(Write.OnExisting.Assigns assigns) {
         String column = clauses.epochColumn();
@@ -109,7 +114,7 @@ final class InsertFixes {
                         + row.nameOf(column, insert.columns().orElse(List.of())))
                 .orElse("VALUES(" + column + ")");
         String table = Fixes.nameOf(insert.target());
-        String own = assigns.incoming().isPresent() ? clauses.column(table) : column;
+        String storedEpoch = assigns.incoming().isPresent() ? clauses.column(table) : column;
         List<Edit> edits = new ArrayList<>();
         boolean assigned = false;
         for (Assignment assignment : assigns.assignments()) {
@@ -121,17 +126,18 @@ final class InsertFixes {
                     ? layout.spelled(table).orElse(table) + "." + assignment.column()
                     : assignment.column();
             if (assigned) {
-                edits.add(Edits.replace(assignment.value(), "GREATEST(" + own + ", " + incoming + ")"));
+                edits.add(Edits.replace(assignment.value(), "GREATEST(" + storedEpoch + ", " + incoming + ")"));
             } else if (!assignment.value().is(0, "IF") && !assignment.value().is(0, "CASE")) {
                 edits.add(Edits.insert(
-                        assignment.value().start(), "IF(" + own + " " + clauses.operator() + " " + incoming + ", "));
+                        assignment.value().start(),
+                        "IF(" + storedEpoch + " " + clauses.operator() + " " + incoming + ", "));
                 edits.add(Edits.insert(assignment.value().end(), ", " + old + ")"));
             }
         }
         if (!assigned && !assigns.assignments().isEmpty()) {
             Tokens last =
                     assigns.assignments().get(assigns.assignments().size() - 1).value();
-            edits.add(Edits.insert(last.end(), ", " + column + " = GREATEST(" + own + ", " + incoming + ")"));
+            edits.add(Edits.insert(last.end(), ", " + column + " = GREATEST(" + storedEpoch + ", " + incoming + ")"));
         }
         return List.of(edits);
     }

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Generates the candidate fix for a MERGE: the predicate in each UPDATE and DELETE branch, and the epoch in each UPDATE
- * and INSERT branch.
+ * Generates the candidate fix for a MERGE. It adds the epoch predicate to each UPDATE and DELETE branch, and stores the
+ * claim's epoch in each UPDATE and INSERT branch.
  */
 final class MergeFixes {
 
@@ -26,11 +26,11 @@ final class MergeFixes {
         this.merge = merge;
     }
 
-    /** Returns one candidate, or none if a branch has an unsupported form. */
+    /** Returns a single candidate that fixes all WHEN branches, or no candidate if any branch cannot be fixed. */
     List<List<Edit>> candidates(String epoch) {
         List<Edit> edits = new ArrayList<>();
         int branch = 0;
-        for (int then : layout.places("THEN")) {
+        for (int then : layout.indexesOf("THEN")) {
             boolean writes = List.of("UPDATE", "DELETE", "INSERT").stream()
                     .anyMatch(verb -> layout.tokens().is(then + 1, verb));
             if (!writes) {

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 final class StatementLayout {
 
     /** The keywords that can follow a WHERE clause. A new WHERE clause can be inserted directly before them. */
-    private static final List<String> BEHIND_WHERE = List.of("RETURNING", "ORDER", "LIMIT", "OPTION");
+    private static final List<String> AFTER_WHERE = List.of("RETURNING", "ORDER", "LIMIT", "OPTION");
 
     private final Tokens statement;
     private final TokenCursor cursor;
@@ -32,15 +32,15 @@ final class StatementLayout {
     }
 
     /**
-     * Returns the index of the first token that starts at or after the text offset {@code place}, or the number of
+     * Returns the index of the first token that starts at or after the text offset {@code offset}, or the number of
      * tokens if there is none.
      */
-    int indexAt(int place) {
+    int indexAt(int offset) {
         int low = 0;
         int high = statement.size();
         while (low < high) {
             int middle = (low + high) >>> 1;
-            if (statement.get(middle).start() < place) {
+            if (statement.get(middle).start() < offset) {
                 low = middle + 1;
             } else {
                 high = middle;
@@ -70,14 +70,14 @@ final class StatementLayout {
     }
 
     /** Returns the token indexes at which a keyword occurs outside parentheses and CASE expressions. */
-    List<Integer> places(String word) {
-        List<Integer> places = new ArrayList<>();
+    List<Integer> indexesOf(String word) {
+        List<Integer> indexes = new ArrayList<>();
         for (int i = 0; i < statement.size(); i = next(i)) {
             if (statement.is(i, word)) {
-                places.add(i);
+                indexes.add(i);
             }
         }
-        return places;
+        return indexes;
     }
 
     boolean isAny(int index, String... words) {
@@ -98,21 +98,21 @@ final class StatementLayout {
     }
 
     /**
-     * Returns the offset at which an assignment ends, given the offset {@code place} at which its value ends. They
+     * Returns the offset at which an assignment ends, given the offset {@code offset} at which its value ends. They
      * differ in {@code SET (a, b) = (1, 2)}, where the assignment ends after the closing parenthesis.
      */
-    int behindRow(int place) {
-        int next = indexAt(place);
-        return statement.is(next, ")") ? statement.get(next).end() : place;
+    int endOfAssignment(int offset) {
+        int next = indexAt(offset);
+        return statement.is(next, ")") ? statement.get(next).end() : offset;
     }
 
     /**
-     * Whether a WHERE clause can be inserted at the offset {@code place}: the statement ends there, or continues with a
-     * clause such as RETURNING.
+     * Whether a WHERE clause can be inserted at the offset {@code offset}: the statement ends there, or continues with
+     * a clause such as RETURNING.
      */
-    boolean endsBeforeWhere(int place) {
-        int next = indexAt(place);
-        return next >= statement.size() || BEHIND_WHERE.stream().anyMatch(word -> statement.is(next, word));
+    boolean endsBeforeWhere(int offset) {
+        int next = indexAt(offset);
+        return next >= statement.size() || AFTER_WHERE.stream().anyMatch(word -> statement.is(next, word));
     }
 
     /** Returns a name as the statement first spells it, with its quotes and letter case. */

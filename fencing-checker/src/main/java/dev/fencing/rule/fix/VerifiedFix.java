@@ -132,7 +132,8 @@ record VerifiedFix(String statement, List<Edit> edits) {
     }
 
     /**
-     * Returns the edits in the user's notation. In JPQL, they must insert an attribute's name instead of a column's.
+     * Returns the edits with their inserted text in the user's notation. In JPQL, for example, an edit must insert the
+     * attribute {@code writerEpoch} with its exact letter case.
      */
     private static List<Edit> worded(List<Edit> edits, Dialect dialect, Wording wording) {
         List<Edit> worded = new ArrayList<>();

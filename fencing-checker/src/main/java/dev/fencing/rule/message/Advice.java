@@ -4,16 +4,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Instructions for fixing a finding, with gaps for the epoch parameter. A rule does not know how that parameter is
- * spelled: it may be {@code ?}, {@code #{epoch}} or a parameter of a stored routine.
+ * Instructions for fixing a finding, with gaps for the epoch parameter, as in "Add to its SET list: writer_epoch = …".
+ * The gaps are filled later, because the parameter may be {@code ?}, <code>#{epoch}</code> or a parameter of a stored
+ * routine.
  *
  * @param parts the text before, between and after the gaps
- * @param epoch the spelling that fills the gaps
+ * @param epoch the parameter that fills the gaps
  * @param fullStop whether to append a full stop; false if the text ends with SQL that the user may copy
  */
 public record Advice(List<String> parts, String epoch, boolean fullStop) {
 
-    /** The spelling of the epoch parameter when no other is known. */
+    /** The epoch parameter that advice shows if the style of the statement's parameters is unknown. */
     public static final String DEFAULT_EPOCH = ":epoch";
 
     public Advice {

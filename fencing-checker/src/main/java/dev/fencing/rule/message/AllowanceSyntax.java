@@ -8,7 +8,7 @@ public final class AllowanceSyntax {
 
     private static final String GENERAL = "fencing:allow <table>[, <table>] [until <yyyy-mm-dd>] because <reason>";
 
-    /** The general form of the comment. */
+    /** The syntax of an allowance comment, with all its optional parts. */
     public static final String FORM = "-- " + GENERAL;
 
     private AllowanceSyntax() {}
@@ -18,12 +18,17 @@ public final class AllowanceSyntax {
         return "-- " + allow(tables);
     }
 
-    /** Returns where the comment belongs, followed by its general form. */
+    /**
+     * Returns the end of a sentence that says where an allowance comment belongs and shows its full syntax: "directly
+     * before the statement: -- fencing:allow …".
+     */
     public static String withPosition(CommentStyle style) {
         return position(style) + GENERAL;
     }
 
-    /** Returns where the comment belongs, followed by the comment for one table. */
+    /**
+     * Returns the end of a sentence that says where an allowance comment belongs and shows the comment for this table.
+     */
     public static String withPosition(CommentStyle style, TableName table) {
         return position(style) + allow(table.toString());
     }

@@ -2,65 +2,42 @@ package dev.fencing.rule.message;
 
 import dev.fencing.rule.JavaPlace.InterfaceMethod;
 import dev.fencing.rule.Rule;
-import dev.fencing.sql.TokenKind;
 import dev.fencing.sql.Tokens;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.Wording;
 import dev.fencing.write.Write;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The messages and fixes for writes to claim tables. */
 public final class ClaimMessages {
 
-    // These patterns guess a statement's purpose from its names and values. They affect only the wording of a finding,
-    // never whether it is reported.
-    private static final Pattern CANCELS = Pattern.compile("(?i)cancel|abort|revok|kill|pause|suspend|terminat");
-    private static final Pattern IDENTITY =
-            Pattern.compile("(?i)worker|owner|holder|keeper|^who$|_by$|token|ticket|uuid|nonce|receipt|rand|newid");
-    private static final Pattern COUNTER = Pattern.compile("(?i)attempt|tries|retry");
-
     private ClaimMessages() {}
 
-    public static Diagnostic claim(ClaimTable table, Write write, String why, Wording wording) {
+    public static Diagnostic claim(ClaimTable table, Write write, String reason, Wording wording) {
         String epoch = wording.column(table.epochColumn());
-        boolean inOrder =
+        boolean onDuplicateKey =
                 write instanceof Write.Insert insert && insert.onExisting() instanceof Write.OnExisting.Assigns;
-        String fix = inOrder
+        String fix = onDuplicateKey
                 ? "Give every assignment the same condition, and assign the column that it tests last: " + epoch
                         + " = IF(" + claimable(table, wording) + ", " + epoch + " + 1, " + epoch + ")"
-                : (increments(table, write)
+                : (ClaimWrites.increments(table, write)
                                 ? "Claim only a free row:"
                                 : "Increment the epoch and claim only a free row: SET " + epoch + " = " + epoch
                                         + " + 1 …")
                         + " WHERE … AND (" + claimable(table, wording) + ")"
-                        + (hasUnlockedQuery(write)
+                        + (ClaimWrites.hasUnlockedQuery(write)
                                 ? ". If the subquery already tests that, lock its row instead, as with FOR UPDATE"
                                 : "");
         return Diagnostic.of(
                 Rule.UnfencedClaim,
-                "This claim of " + wording.table(table.name()) + " is not fenced because " + why + "."
-                        + noOrder(table, List.of(write.at()), wording),
-                mayEndClaim(table, write)
+                "This claim of " + wording.table(table.name()) + " is not fenced because " + reason + "."
+                        + epochSubstitute(table, List.of(write.at()), wording),
+                ClaimWrites.mayEndClaim(table, write)
                         ? Advice.of(fix + ". If the holder runs it, add AND " + epoch + " = ")
                                 .appendEpoch()
                         : Advice.of(fix));
-    }
-
-    private static boolean increments(ClaimTable table, Write write) {
-        String increment = "(?i)(\\w+\\.)?" + Pattern.quote(table.epochColumn()) + "\\s*\\+\\s*[1-9]\\d*";
-        return write instanceof Write.Update update
-                && update.assignments().stream()
-                        .anyMatch(each -> each.column().equals(table.epochColumn())
-                                && each.value().asWritten().matches(increment));
-    }
-
-    private static boolean hasUnlockedQuery(Write write) {
-        return condition(write).stream()
-                .anyMatch(part -> part.list().stream().anyMatch(token -> token.is("SELECT"))
-                        && part.list().stream().noneMatch(token -> token.is("UPDATE") || token.is("UPDLOCK")));
     }
 
     /**
@@ -71,8 +48,8 @@ public final class ClaimMessages {
         if (!table.hasStatus()) {
             return free(table, wording);
         }
-        String expired =
-                wording.column(table.statusColumn()) + " IN " + claimed(table) + " AND " + expired(table, wording);
+        String expired = wording.column(table.statusColumn()) + " IN " + claimedStatuses(table) + " AND "
+                + expired(table, wording);
         return wording.column(table.statusColumn()) + " = <the waiting status>"
                 + (table.hasLease() ? " OR " + expired : "");
     }
@@ -87,40 +64,39 @@ public final class ClaimMessages {
                 + (table.leaseKind() == ClaimTable.LeaseKind.EXPIRY ? "" : " - INTERVAL '<timeout>' SECOND");
     }
 
-    private static String claimed(ClaimTable table) {
+    /** Returns the statuses of a claimed job as a SQL list, such as {@code ('running', 'paused')}. */
+    private static String claimedStatuses(ClaimTable table) {
         return table.claimedStatuses().stream()
                 .map(status -> status.matches("(?i)true|false|-?\\d+") ? status : "'" + status + "'")
                 .collect(Collectors.joining(", ", "(", ")"));
     }
 
+    /** Returns the SQL condition for a job that no worker holds: it is not claimed, or its lease has expired. */
     private static String free(ClaimTable table, Wording wording) {
         String expired = expired(table, wording);
         if (!table.hasStatus()) {
             return wording.column(table.leaseColumn()) + " IS NULL OR " + expired;
         }
-        return wording.column(table.statusColumn()) + " NOT IN " + claimed(table)
+        return wording.column(table.statusColumn()) + " NOT IN " + claimedStatuses(table)
                 + (table.hasLease() ? " OR " + expired : "");
     }
 
     /**
-     * Returns a sentence explaining why an owner name, random ticket or attempt counter cannot replace an epoch. It is
-     * empty if the clauses mention none of these.
+     * Returns a sentence explaining reason an owner name, random ticket or attempt counter cannot replace an epoch. It
+     * is empty if the clauses mention none of these.
      */
-    private static String noOrder(ClaimTable table, List<Tokens> clauses, Wording wording) {
+    private static String epochSubstitute(ClaimTable table, List<Tokens> clauses, Wording wording) {
         String change = ": set " + wording.column(table.epochColumn()) + " = " + wording.column(table.epochColumn())
                 + " + 1 in each claim and compare it afterwards.";
-        if (mentions(clauses, IDENTITY)) {
+        if (ClaimWrites.mentionsOwner(clauses)) {
             return " An owner name or random ticket cannot order claims" + change;
         }
-        return mentions(clauses, COUNTER) ? " An attempt counter that can decrease cannot order claims" + change : "";
+        return ClaimWrites.mentionsAttempts(clauses)
+                ? " An attempt counter that can decrease cannot order claims" + change
+                : "";
     }
 
-    private static boolean mentions(List<Tokens> clauses, Pattern words) {
-        return clauses.stream()
-                .flatMap(clause -> clause.list().stream())
-                .anyMatch(token -> words.matcher(token.value()).find());
-    }
-
+    /** Reports a DELETE of a job whose next claim would insert the row again, and so reuse an old epoch. */
     public static Diagnostic restart(ClaimTable table, Wording wording) {
         return Diagnostic.of(
                 Rule.EpochReset,
@@ -136,21 +112,7 @@ public final class ClaimMessages {
                         + " WHERE …, or draw every epoch from a sequence.");
     }
 
-    /**
-     * Whether the UPDATE sets the status to something other than a string literal, such as a parameter. The statement
-     * may then be meant to finish a job rather than to claim it.
-     */
-    private static boolean mayEndClaim(ClaimTable table, Write write) {
-        return write instanceof Write.Update update
-                && update.assignments().stream()
-                        .filter(each -> each.column().equals(table.statusColumn()))
-                        .anyMatch(each -> isGiven(each.value()));
-    }
-
-    private static boolean isGiven(Tokens value) {
-        return value.list().stream().noneMatch(token -> token.kind() == TokenKind.STRING);
-    }
-
+    /** Reports a write that binds {@code what}, a Java value that is not an epoch, to the epoch column. */
     public static Diagnostic storesOther(ClaimTable table, String what, Wording wording) {
         return Diagnostic.of(
                 Rule.UnfencedClaim,
@@ -168,38 +130,36 @@ public final class ClaimMessages {
                         + ", or call the existing one.");
     }
 
-    public static Diagnostic acknowledgement(ClaimTable table, Write write, String why, Wording wording) {
+    public static Diagnostic acknowledgement(ClaimTable table, Write write, String reason, Wording wording) {
         String comparison = wording.column(table.epochColumn()) + " = ";
         String problem = "This write to " + wording.table(table.name())
-                + " may change a row that another worker holds because " + why + ".";
-        if (discardsRows(write)) {
+                + " may change a row that another worker holds because " + reason + ".";
+        if (ClaimWrites.discardsRows(write)) {
             return Diagnostic.of(
                     Rule.UnfencedAcknowledgement,
                     problem,
                     "Removing or replacing rows restarts their epochs. Keep the rows, and claim or release them with UPDATE.");
         }
         String onlyFree = "AND (" + free(table, wording) + ")";
-        if (isFromOutside(table, write)) {
+        if (ClaimWrites.isByNonHolder(table, write)) {
             return Diagnostic.of(
                     Rule.UnfencedAcknowledgement,
                     problem,
                     "Change only unclaimed rows: " + onlyFree
                             + ". To stop a running job, record the request in another table for its worker to read.");
         }
-        String noOrder = noOrder(table, condition(write), wording);
+        String epochSubstitute = epochSubstitute(table, ClaimWrites.condition(write), wording);
         return Diagnostic.of(
                 Rule.UnfencedAcknowledgement,
-                problem + (noOrder.isEmpty() ? " A caller without a claim can add " + onlyFree + "." : noOrder),
+                problem
+                        + (epochSubstitute.isEmpty()
+                                ? " A caller without a claim can add " + onlyFree + "."
+                                : epochSubstitute),
                 Advice.of(
-                                reachesAll(write)
+                                ClaimWrites.hasNoCondition(write)
                                         ? "Select the job by key and epoch: WHERE <its key> AND " + comparison
                                         : "Add to its condition: AND " + comparison)
                         .appendEpoch());
-    }
-
-    public static boolean discardsRows(Write write) {
-        return write instanceof Write.NeverFenced never
-                && (never.kind().contains("TRUNCATE") || never.kind().contains("REPLACE"));
     }
 
     public static Diagnostic withoutKey(ClaimTable table, Wording wording) {
@@ -218,51 +178,10 @@ public final class ClaimMessages {
      * 3} does not show whether the claim's holder completes the job or someone else cancels it.
      */
     public static Diagnostic orCancellation(ClaimTable table, Write write, Diagnostic diagnostic, Wording wording) {
-        boolean numeric = write instanceof Write.Update update
-                && update.assignments().stream()
-                        .anyMatch(each -> each.column().equals(table.statusColumn())
-                                && each.value().asWritten().matches("-?\\d+"));
-        if (!numeric || isFromOutside(table, write)) {
+        if (!ClaimWrites.setsNumericStatus(table, write) || ClaimWrites.isByNonHolder(table, write)) {
             return diagnostic;
         }
         String alternative = "-- Or, for a caller without an epoch, add only: AND (" + free(table, wording) + ")";
         return diagnostic.withAlternative(alternative);
-    }
-
-    /**
-     * Whether the statement appears to cancel a job or to release expired leases. The caller of such a statement holds
-     * no claim, and so has no epoch.
-     */
-    public static boolean isFromOutside(ClaimTable table, Write write) {
-        List<Tokens> condition = condition(write);
-        boolean cancels = write instanceof Write.Update update
-                && update.assignments().stream()
-                        .anyMatch(each -> CANCELS.matcher(
-                                        each.column() + " " + each.value().asWritten())
-                                .find());
-        Pattern expiry = Pattern.compile("(?i)\\b" + Pattern.quote(table.leaseColumn()) + "\\s*<");
-        return !mentions(condition, IDENTITY)
-                && (cancels
-                        || condition.stream()
-                                .anyMatch(
-                                        part -> expiry.matcher(part.asWritten()).find()));
-    }
-
-    public static List<Tokens> condition(Write write) {
-        if (write instanceof Write.Update update) {
-            return update.condition().parts();
-        }
-        return write instanceof Write.Delete delete ? delete.condition().parts() : List.of();
-    }
-
-    /**
-     * Whether an UPDATE or DELETE has no condition. Adding only an epoch comparison would not fix it, because other
-     * workers' jobs can have the same epoch.
-     */
-    public static boolean reachesAll(Write write) {
-        return (write instanceof Write.Update update
-                        && update.condition().parts().isEmpty())
-                || (write instanceof Write.Delete delete
-                        && delete.condition().parts().isEmpty());
     }
 }

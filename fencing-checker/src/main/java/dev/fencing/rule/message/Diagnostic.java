@@ -47,7 +47,10 @@ public record Diagnostic(Rule rule, String message, Advice advice, List<Edit> ed
         return withAdvice(Advice.of(advice.text() + "\n" + step));
     }
 
-    /** Returns a copy whose advice offers a second way on a new line. The edits still perform the first. */
+    /**
+     * Returns a copy whose advice also offers an alternative fix, on a new line. The edits still apply the original
+     * fix.
+     */
     public Diagnostic withAlternative(String alternative) {
         return new Diagnostic(rule, message, Advice.of(advice.text() + "\n" + alternative), edits, isSummary);
     }

@@ -125,8 +125,10 @@ public final class Messages {
     }
 
     /**
-     * Reports a write by a trigger. {@code epoch} is the expression that reads the session's epoch, if the dialect has
-     * one.
+     * Reports an unfenced write in the body of a trigger.
+     *
+     * @param epoch the SQL expression that reads the epoch that the worker stored in its database session, if the
+     *     dialect has one
      */
     public static Diagnostic trigger(
             String kind,
@@ -146,9 +148,11 @@ public final class Messages {
     }
 
     /**
-     * Reports a mapper UPDATE that sets only the epoch column. Its usual purpose is to stamp the row with the claim's
-     * epoch, not to reset epochs. The text must be the same for all variants of a dynamic statement: equal findings are
-     * merged, and merging affects the fingerprint by which a baseline recognises them.
+     * Reports a mapper UPDATE that sets only the epoch column. Its usual purpose is to mark the row with the claim's
+     * epoch, not to reset epochs.
+     *
+     * <p>The text must be the same for every SQL string that a dynamic statement can produce. Only equal findings are
+     * merged, and merging affects the fingerprint by which a baseline recognises the finding.
      */
     public static Diagnostic resetInMapper(FencedTable table, SqlOrigin origin) {
         return Diagnostic.of(

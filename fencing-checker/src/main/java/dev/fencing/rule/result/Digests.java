@@ -27,8 +27,9 @@ final class Digests {
     StatementDigest of(Extent extent) {
         SqlText text = extent.text();
         long length = (long) extent.to() - extent.from();
-        // Once MAX_PASSES times the text's length has been hashed, use one cached hash of the whole text. That is safe:
-        // any change to the text then invalidates the baseline entry, so the baseline suppresses less.
+        // Hashing many overlapping statements would take quadratic time. So after MAX_PASSES times the text's length
+        // has been hashed, all further findings share one hash of the whole text. That is safe: any change to the text
+        // then makes the baseline report those findings again.
         return hashedLength.merge(text, length, Long::sum) <= (long) MAX_PASSES * text.length()
                 ? StatementDigest.of(text, extent.from(), extent.to(), dialect())
                 : wholeTextDigests.computeIfAbsent(text, all -> StatementDigest.of(all, 0, all.length(), dialect()));

@@ -69,8 +69,8 @@ public record PendingResult(
     }
 
     /**
-     * Merges two results for the same write. A violation is preferred to a correct result. If both are violations, the
-     * merged result has this one's diagnostic and the extents of both.
+     * Merges two results for the same write, and prefers a violation to a correct result. If both are violations, the
+     * merged result keeps this result's diagnostic and covers the SQL of both.
      */
     PendingResult or(PendingResult other) {
         if (!isViolation() || !other.isViolation()) {
@@ -104,7 +104,9 @@ public record PendingResult(
         return diagnostic.isPresent();
     }
 
-    /** Returns the table that the finding names, if there is exactly one candidate. */
+    /**
+     * Returns the table that the finding names. It is empty if the write may reach several tables, or an unknown one.
+     */
     public Optional<TableName> table() {
         return tables.size() == 1 ? Optional.of(tables.get(0)) : Optional.empty();
     }

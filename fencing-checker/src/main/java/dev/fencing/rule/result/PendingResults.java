@@ -33,10 +33,11 @@ public final class PendingResults {
     private final Map<Group, Integer> inserts = new HashMap<>();
     private final Map<Group, Optional<Diagnostic>> summaries = new HashMap<>();
 
-    /** The index in {@code all} of each write of the current statement. */
+    /** For each write of the current statement, the index of its result in {@link #all}. */
     private Map<Site, Integer> current = new HashMap<>();
 
     private ParsedScript.@Nullable Step step;
+    /** Whether the current step is the second or a later chunk of rows of one long INSERT. */
     private boolean laterChunk;
 
     private record Site(int start, List<TableName> tables) {}

@@ -18,7 +18,10 @@ import java.util.Map;
  */
 public final class ResultMerger {
 
-    /** The rules that can apply to the variants of one write, most important first. Other rules precede all of them. */
+    /**
+     * If the variants of one write break different rules, only the rule that comes first in this list is reported. A
+     * rule that is not listed takes precedence over all listed rules.
+     */
     private static final List<Rule> PRECEDENCE = List.of(
             Rule.UnverifiableWrite,
             Rule.UnfencedWrite,
@@ -47,7 +50,9 @@ public final class ResultMerger {
         return new CheckResult(findings, worstStatus(merged.sites()));
     }
 
-    /** Whether every variant has a finding for the same position and table, under any rule. */
+    /**
+     * Whether every variant of the statement has a finding, under any rule, at the position and table of this finding.
+     */
     private static boolean affectsEveryVariant(Finding finding, List<CheckResult> variants) {
         return variants.stream()
                 .allMatch(variant -> variant.findings().stream()
@@ -68,7 +73,10 @@ public final class ResultMerger {
                 finding.statement());
     }
 
-    /** Returns the distinct findings. A finding of one of the given rules is kept only if every result has it. */
+    /**
+     * Combines the results and merges equal findings. A finding under one of {@code rules} is kept only if every result
+     * has it: for example, an allowance is unused only if no variant uses it.
+     */
     private static CheckResult union(List<CheckResult> results, List<Rule> rules) {
         Map<Finding, Finding> distinct = new LinkedHashMap<>();
         results.forEach(result -> result.findings().forEach(each -> distinct.merge(each, each, Finding::alsoCovering)));
@@ -85,8 +93,9 @@ public final class ResultMerger {
     }
 
     /**
-     * Keeps one finding for each position and table, chosen by {@link #PRECEDENCE}. Omitting optional parts can leave a
-     * variant that is invalid SQL or that sets only the epoch. A finding about another variant is more useful then.
+     * Keeps one finding for each position and table, chosen by {@link #PRECEDENCE}. For example, a variant that omits
+     * every {@code <if>} may be invalid SQL. A missing epoch predicate in another variant is then the more useful
+     * finding.
      */
     private static List<Finding> mostImportant(List<Finding> findings) {
         Map<String, Finding> byPosition = new LinkedHashMap<>();

@@ -16,13 +16,14 @@ public final class UnprovedWrites {
 
     private UnprovedWrites() {}
 
+    /** Whether the SQL is accepted and has at least one fenced write. */
     public static boolean looksFenced(CheckResult found) {
         return found.isAccepted() && found.sites().stream().anyMatch(site -> site.status() == WriteSite.Status.FENCED);
     }
 
     /**
-     * Whether to check that the caller tests the update count. That is done only if the SQL is accepted, ignoring any
-     * {@code UnverifiableEpoch} finding.
+     * Whether the statement is correct enough to go on and check that its caller tests the update count. It is if the
+     * SQL is accepted, or would be without its {@code UnverifiableEpoch} findings.
      */
     public static boolean countMatters(CheckResult found) {
         return new CheckResult(

@@ -74,8 +74,8 @@ public final class MapperFiles {
         MapperFiles reader = new MapperFiles(ledger, dialects);
         List<Mapper> mappers = new ArrayList<>();
         for (TextFile file : files) {
-            // XML entities are left unexpanded, and so reported as unread. MyBatis can drop an entity reference, so a
-            // fencing condition inside one may never reach the database.
+            // Do not expand XML entity references such as &fence;. They are reported as unread instead, because MyBatis
+            // can drop such a reference, so an epoch predicate inside one may never reach the database.
             ledger.xml(file, SqlText.of(file.text())).ifPresent(root -> {
                 boolean isIbatis = root.name().equals("sqlMap");
                 mappers.add(new Mapper(file, isIbatis ? SqlMaps.asMapper(root) : root, isIbatis));
@@ -103,17 +103,19 @@ public final class MapperFiles {
      */
     private void collectFromOtherModules() {
         searchedOtherModules = true;
-        InputLedger theirs = ledger.separate();
-        MapperFiles others = new MapperFiles(theirs, dialects);
+        InputLedger otherLedger = ledger.separate();
+        MapperFiles others = new MapperFiles(otherLedger, dialects);
         ledger.project().otherResources().stream()
-                .flatMap(folder -> FileTree.of(new Location(folder, false), theirs).stream())
+                .flatMap(folder -> FileTree.of(new Location(folder, false), otherLedger).stream())
                 .filter(path -> path.toString().endsWith(".xml"))
-                .flatMap(path -> theirs.load(path).stream())
+                .flatMap(path -> otherLedger.load(path).stream())
                 .filter(file -> file.text().contains("<mapper"))
-                .forEach(file -> theirs.xml(file, SqlText.of(file.text()))
+                .forEach(file -> otherLedger
+                        .xml(file, SqlText.of(file.text()))
                         .ifPresent(root -> others.collectFragments(new Mapper(file, root, false))));
-        // The databaseId values to check come from this module alone. So ignore the databaseId of these fragments, and
-        // check every variant for each database.
+        // Statements are checked only for the databaseId values that this module mentions, and another module's
+        // fragment may have a different one. So drop the databaseId of these fragments, which makes each of them a
+        // candidate for every database.
         others.fragments.forEach((id, found) -> fragments.putIfAbsent(
                 id, found.stream().map(Fragment::forAnyDatabase).toList()));
     }

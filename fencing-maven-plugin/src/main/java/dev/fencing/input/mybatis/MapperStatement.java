@@ -13,7 +13,7 @@ import java.util.Optional;
  *
  * @param method the fully qualified name of the interface method that runs it: its namespace and id
  * @param variants the SQL texts that dynamic tags such as {@code <if>} can produce; at least one
- * @param ofProvider whether Hibernate runs it in place of a generated statement, as with {@code <sql-update>}
+ * @param runByHibernate whether Hibernate runs it in place of a generated statement, as with {@code <sql-update>}
  * @param unread set if a part of the statement could not be read
  * @param tags a digest of its dynamic tags, which becomes part of each finding's fingerprint
  */
@@ -22,7 +22,7 @@ public record MapperStatement(
         String method,
         List<SqlSource> variants,
         Notation notation,
-        boolean ofProvider,
+        boolean runByHibernate,
         Optional<UnreadPart> unread,
         Optional<StatementDigest> tags) {
 

@@ -14,7 +14,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A claim table as the queries of its entity see it: with attributes for columns, and enum constants for statuses. */
+/**
+ * An entity that is mapped to a claim table. Its JPQL queries use attributes instead of columns, and enum constants
+ * instead of stored statuses.
+ */
 record ClaimEntity(Entities entities, Entity entity, ClaimTable table) {
 
     ClaimTable asTable() {
@@ -29,7 +32,7 @@ record ClaimEntity(Entities entities, Entity entity, ClaimTable table) {
                 table.leaseKind());
     }
 
-    /** Returns the attributes that stand for the declared columns. */
+    /** Returns the attributes that are mapped to the claim table's epoch, status, lease, key and holder columns. */
     Stream<String> attributes() {
         return Stream.of(
                         Stream.of(table.epochColumn(), table.statusColumn(), table.leaseColumn()),
@@ -40,7 +43,10 @@ record ClaimEntity(Entities entities, Entity entity, ClaimTable table) {
                 .map(column -> entities.attribute(entity, column));
     }
 
-    /** Replaces each status constant by the stored value. Without {@code @Enumerated}, a converter may choose that. */
+    /**
+     * Replaces each status constant in a query, such as {@code Status.DONE}, by its stored name or ordinal. If the
+     * status attribute has no {@code @Enumerated}, a converter may store any value, so the query is returned unchanged.
+     */
     SqlText withStatusLiterals(SqlText query) {
         ProgramIndex module = entities.module();
         Optional<Attribute> status = module.fieldSignature(

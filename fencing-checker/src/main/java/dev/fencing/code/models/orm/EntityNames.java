@@ -12,12 +12,18 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Expands {@code #{#entityName}} in the queries of Spring Data. */
+/**
+ * Expands <code>#{#entityName}</code> in a Spring Data {@code @Query}. It stands for the name of the repository's
+ * entity.
+ */
 public record EntityNames(ProgramIndex module) {
 
-    private static final Pattern PLACE = Pattern.compile("#\\{\\s*+#entityName\\s*+}");
+    private static final Pattern ENTITY_NAME = Pattern.compile("#\\{\\s*+#entityName\\s*+}");
 
-    /** Returns the query for each possible entity of the repository. */
+    /**
+     * Returns one copy of the query for each entity that the repository may store. A generic base repository may store
+     * several.
+     */
     public List<Alternative> filledIn(Alternative query, EnclosingMember place) {
         if (!query.atUse().text().contains("#entityName")) {
             return List.of(query);
@@ -27,8 +33,8 @@ public record EntityNames(ProgramIndex module) {
                 .flatMap(this::names)
                 .distinct()
                 .map(name -> new Alternative(
-                        query.atUse().replace(PLACE, name),
-                        query.atHome().replace(PLACE, name),
+                        query.atUse().replace(ENTITY_NAME, name),
+                        query.atHome().replace(ENTITY_NAME, name),
                         query.constants(),
                         query.parameters()))
                 .toList();

@@ -32,21 +32,28 @@ import java.util.stream.Stream;
 /** Checks JPQL and HQL like SQL, treating each entity of a fenced table or claim table as a table. */
 public final class EntityQueries {
 
-    /** The keyword of HQL that increments the version. */
+    /**
+     * Matches VERSIONED in HQL's {@code UPDATE VERSIONED Stock SET …}, which also increments the entity's version. It
+     * is removed before parsing, because SQL has no such keyword.
+     */
     private static final Pattern VERSIONED =
             Pattern.compile("(?<=\\bupdate\\s{1,20})versioned\\s++", Pattern.CASE_INSENSITIVE);
 
-    private static final Pattern KEEPS_ROWS = Pattern.compile("\\s*+(?:update|insert)\\b", Pattern.CASE_INSENSITIVE);
+    private static final Pattern UPDATE_OR_INSERT =
+            Pattern.compile("\\s*+(?:update|insert)\\b", Pattern.CASE_INSENSITIVE);
 
     /**
-     * The entities that some kind of statement writes.
+     * Describes entities as if they were tables, so that the SQL rules can check a query. Each map is keyed by entity
+     * name.
      *
-     * @param tables by their names, the fenced tables that it then writes
-     * @param claims by their names, the claim tables that it then writes
-     * @param epochs by their names, the attributes that hold the epoch
-     * @param declarations the entities, as tables
+     * @param tables the fenced table that a query on the entity writes
+     * @param claims the claim table that a query on the entity writes
+     * @param epochs the attribute that holds the entity's epoch
+     * @param wordings how messages name the entity's table and attributes
+     * @param declarations the entities, declared as fenced tables and claim tables
+     * @param checker the checker for {@code declarations}
      */
-    private record Written(
+    private record EntityTables(
             Map<TableName, FencedTable> tables,
             Map<TableName, ClaimEntity> claims,
             Map<TableName, String> epochs,
@@ -59,19 +66,22 @@ public final class EntityQueries {
         }
     }
 
-    private final Written changed;
-    private final Written deleted;
+    private final EntityTables forUpdates;
+    private final EntityTables forDeletes;
 
-    private EntityQueries(Written changed, Written deleted) {
-        this.changed = changed;
-        this.deleted = deleted;
+    private EntityQueries(EntityTables forUpdates, EntityTables forDeletes) {
+        this.forUpdates = forUpdates;
+        this.forDeletes = forDeletes;
     }
 
-    /** A delete also writes the tables of subclasses and collections, whereas an update does not. */
+    /**
+     * Creates a checker for queries on these entities. A JPQL DELETE also writes the tables of an entity's subclasses
+     * and collections, whereas an UPDATE does not, so each has its own list of tables.
+     */
     public static EntityQueries of(Entities entities, Declarations declared, LocalDate today) {
         return new EntityQueries(
-                written(entities, Entity::rows, declared, today),
-                written(
+                entityTables(entities, Entity::rows, declared, today),
+                entityTables(
                         entities,
                         each -> Stream.concat(each.tables().stream(), entities.ofSubclasses(each).stream())
                                 .toList(),
@@ -79,7 +89,7 @@ public final class EntityQueries {
                         today));
     }
 
-    private static Written written(
+    private static EntityTables entityTables(
             Entities entities, Function<Entity, List<TableName>> tablesOf, Declarations declared, LocalDate today) {
         Map<TableName, FencedTable> tables = new LinkedHashMap<>();
         Map<TableName, String> epochs = new LinkedHashMap<>();
@@ -119,60 +129,71 @@ public final class EntityQueries {
         claims.forEach((name, claim) -> wordings.put(name, wording(claim.table().name(), claim.attributes())));
         Declarations declarations = new Declarations(
                 asTables, claims.values().stream().map(ClaimEntity::asTable).toList());
-        return new Written(tables, claims, epochs, wordings, declarations, new SqlChecker(declarations, today));
+        return new EntityTables(tables, claims, epochs, wordings, declarations, new SqlChecker(declarations, today));
     }
 
-    /** Makes messages name the entity's table, and spell its attributes exactly, because JPQL is case-sensitive. */
+    /**
+     * Returns the wording for findings about an entity. It keeps the letter case of the attributes, because JPQL is
+     * case-sensitive.
+     */
     private static Wording wording(TableName table, Stream<String> attributes) {
         return Wording.ofEntity(
                 table,
                 attributes.collect(Collectors.toMap(EntityQueries::column, name -> name, (first, second) -> first)));
     }
 
-    /** Translates the tables in a context to the entities that are mapped to them. */
+    /**
+     * Returns a copy of the context in which the tables that a {@code @NonJobWriter} may write are replaced by their
+     * entities.
+     */
     public WriteContext inEntities(WriteContext context) {
         if (context.nonJobTables().isEmpty()) {
             return context;
         }
         Map<TableName, String> entities = new HashMap<>();
-        deleted.tables()
+        forDeletes
+                .tables()
                 .forEach((entity, table) ->
                         context.nonJobReason(table.name()).ifPresent(reason -> entities.put(entity, reason)));
         return new WriteContext(
                 context.inFencedTransaction(), context.generated(), entities, List.of(), context.values());
     }
 
-    /** The entities of fenced tables and claim tables, as tables. */
+    /**
+     * Returns the entities that are mapped to fenced tables and claim tables, declared as if they were those tables.
+     */
     public Declarations declarations() {
-        return deleted.declarations();
+        return forDeletes.declarations();
     }
 
-    /** Checks a query. The findings name the tables of its entities. */
+    /** Checks a JPQL or HQL query. Its findings name the table that an entity is mapped to, not the entity. */
     public CheckResult check(String path, ParsedSql query, JavaPlace place) {
-        Written written = KEEPS_ROWS.matcher(query.text().text()).lookingAt() ? changed : deleted;
+        EntityTables mapping = UPDATE_OR_INSERT.matcher(query.text().text()).lookingAt() ? forUpdates : forDeletes;
         JavaPlace inEntities = new JavaPlace(
-                permission(place.permission(), written),
+                permission(place.permission(), mapping),
                 place.claims(),
                 place.moduleHasClaims(),
                 place.run(),
                 place.bindings(),
                 place.method(),
                 inEntities(place.context()));
-        ParsedSql plain = query.rewrittenAs(plain(query.text(), written));
-        CheckResult found = written.checker().java(path, plain, inEntities, Notation.ENTITIES, written::wording);
+        ParsedSql plain = query.rewrittenAs(plain(query.text(), mapping));
+        CheckResult found = mapping.checker().java(path, plain, inEntities, Notation.ENTITIES, mapping::wording);
         return new CheckResult(
-                found.findings().stream().map(each -> inTables(each, written)).toList(),
-                found.sites().stream().map(each -> inTables(each, written)).toList());
+                found.findings().stream()
+                        .map(each -> withTableName(each, mapping))
+                        .toList(),
+                found.sites().stream().map(each -> withTableName(each, mapping)).toList());
     }
 
     /**
      * Checks a string that may be SQL or an entity query, and accepts it if it is correct as either.
      *
-     * @param asSql what was found in it as SQL
+     * @param asSql the result of checking the string as SQL
      */
     public CheckResult inEither(String path, ParsedSql query, JavaPlace place, CheckResult asSql) {
-        boolean right = asSql.isAccepted() && !asSql.sites().isEmpty();
-        if (right || declarations().isEmpty()) {
+        boolean isCorrectSql = asSql.isAccepted() && !asSql.sites().isEmpty();
+        if (isCorrectSql || declarations().isEmpty()) {
             return asSql;
         }
         CheckResult asQuery = check(path, query, place);
@@ -181,12 +202,15 @@ public final class EntityQueries {
         return isQuery && (!isSql || asQuery.findings().isEmpty()) ? asQuery : asSql;
     }
 
-    /** Rewrites a query so that an embedded attribute looks like a column. */
-    private static SqlText plain(SqlText query, Written written) {
+    /**
+     * Rewrites the parts of a query that are not SQL. The embedded attribute {@code audit.writerEpoch} becomes the
+     * column {@code audit_writerepoch}, and a status constant such as {@code Status.DONE} becomes its stored value.
+     */
+    private static SqlText plain(SqlText query, EntityTables mapping) {
         SqlText plain = query.replace(VERSIONED, "");
         for (String epoch : Stream.concat(
-                        written.epochs().values().stream(),
-                        written.claims().values().stream().flatMap(ClaimEntity::attributes))
+                        mapping.epochs().values().stream(),
+                        mapping.claims().values().stream().flatMap(ClaimEntity::attributes))
                 .distinct()
                 .toList()) {
             if (epoch.contains(".")) {
@@ -194,20 +218,22 @@ public final class EntityQueries {
                         Pattern.compile("\\b" + epoch.replace(".", "\\s*+\\.\\s*+") + "\\b"), column(epoch));
             }
         }
-        for (ClaimEntity claim : written.claims().values()) {
+        for (ClaimEntity claim : mapping.claims().values()) {
             plain = claim.withStatusLiterals(plain);
         }
         return plain;
     }
 
+    /** Returns the column name that stands for an attribute while its query is checked as SQL. */
     static String column(String attribute) {
         return attribute.replace('.', '_').toLowerCase(Locale.ROOT);
     }
 
-    private static Permission permission(Permission permission, Written written) {
+    /** Replaces the tables that a {@code @FencedWrite} names by the entities that are mapped to them. */
+    private static Permission permission(Permission permission, EntityTables mapping) {
         if (permission instanceof Permission.FencedWrite write
                 && !write.tables().isEmpty()) {
-            List<TableName> names = written.tables().entrySet().stream()
+            List<TableName> names = mapping.tables().entrySet().stream()
                     .filter(each -> write.tables().stream()
                             .anyMatch(table -> each.getValue().name().matches(table)))
                     .map(Map.Entry::getKey)
@@ -217,24 +243,24 @@ public final class EntityQueries {
         return permission;
     }
 
-    private static Finding inTables(Finding finding, Written written) {
+    private static Finding withTableName(Finding finding, EntityTables mapping) {
         return finding.table()
-                .map(entity -> finding.withTable(table(entity, written)))
+                .map(entity -> finding.withTable(table(entity, mapping)))
                 .orElse(finding);
     }
 
     /** Returns the epoch attribute of an entity. */
     public Optional<String> epoch(String entity) {
-        return Optional.ofNullable(deleted.epochs().get(TableName.of(entity)));
+        return Optional.ofNullable(forDeletes.epochs().get(TableName.of(entity)));
     }
 
-    private static WriteSite inTables(WriteSite site, Written written) {
+    private static WriteSite withTableName(WriteSite site, EntityTables mapping) {
         return new WriteSite(
-                table(site.table(), written), site.kind(), site.path(), site.start(), site.status(), site.note());
+                table(site.table(), mapping), site.kind(), site.path(), site.start(), site.status(), site.note());
     }
 
-    private static String table(String entity, Written written) {
-        return written.wording(TableName.of(entity))
+    private static String table(String entity, EntityTables mapping) {
+        return mapping.wording(TableName.of(entity))
                 .mappedTable()
                 .map(TableName::toString)
                 .orElse(entity);

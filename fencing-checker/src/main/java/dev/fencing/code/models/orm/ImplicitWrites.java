@@ -33,10 +33,16 @@ import java.util.stream.Stream;
 /** Records writes whose SQL a library generates from an entity or a table name. */
 public record ImplicitWrites(MethodState body, Evaluator evaluator) {
 
-    /** Stands for a generated statement, because no predicate can fence it. */
+    /**
+     * A write that a library generates is recorded as {@code TRUNCATE TABLE t}. Its real SQL is unknown, and like
+     * TRUNCATE it cannot have an epoch predicate.
+     */
     private static final String PLACEHOLDER = "TRUNCATE TABLE ";
 
-    /** Records a write of each entity or record among the arguments. */
+    /**
+     * Records a write of each entity or jOOQ record that is passed to a call such as
+     * {@code entityManager.persist(stock)}.
+     */
     public void arguments(Expression.Call call, Operation.WritesEntity writes) {
         Expression passed = call.arguments().get(writes.entity());
         List<StaticType> variables =
@@ -47,20 +53,22 @@ public record ImplicitWrites(MethodState body, Evaluator evaluator) {
         }
         boolean known = false;
         for (Expression each : call.arguments()) {
-            known |= isKnown(call, each);
+            known |= recordArgument(call, each);
         }
         if (!known) {
             unmapped(passed)
                     .ifPresentOrElse(
                             entity -> add(body, entity, call.span(), call.name()),
-                            () -> open(
+                            () -> ofUnknownClass(
                                     call.span(),
                                     call.name(),
                                     Set.of(body.types().of(passed).orElse(Names.OBJECT))));
         }
     }
 
-    /** Spring Data also stores classes that have no mapping annotation. */
+    /**
+     * Returns the entity for an argument whose class has no mapping annotation. Spring Data stores such classes too.
+     */
     private Optional<Entity> unmapped(Expression passed) {
         Entities entities = Entities.of(body.module());
         return types(passed)
@@ -70,7 +78,7 @@ public record ImplicitWrites(MethodState body, Evaluator evaluator) {
     }
 
     /** Records a write of an argument, and returns whether its table is known. */
-    private boolean isKnown(Expression.Call call, Expression passed) {
+    private boolean recordArgument(Expression.Call call, Expression passed) {
         Optional<Entity> entity = entity(passed);
         Optional<String> record = types(passed)
                 .filter(type -> StoredRecords.isOne(type, body.module()))
@@ -86,8 +94,11 @@ public record ImplicitWrites(MethodState body, Evaluator evaluator) {
         return entity.isPresent() || record.isPresent();
     }
 
-    /** Records a write of an object of which only supertypes are known. */
-    private void open(Span at, String method, Set<String> types) {
+    /**
+     * Records a write of an object whose exact class is unknown. It may write the table of any entity that is a subtype
+     * of {@code types}.
+     */
+    private void ofUnknownClass(Span at, String method, Set<String> types) {
         TextExpression table = TextExpression.hole(at.start());
         if (types.contains(Names.OBJECT)) {
             add(body, table, at, method);
@@ -119,7 +130,8 @@ public record ImplicitWrites(MethodState body, Evaluator evaluator) {
             add(body, literal(table.get().toString(), call.span()), call.span(), call.name());
             return;
         }
-        // The callers of a private method are checked with the table that they pass.
+        // The table name is a parameter of this private method, so the write is checked at each call, with the name
+        // that the caller passes.
         Optional<Integer> parameter = query.flatMap(
                         text -> ReadTables.parameter(text, body.module().sql()))
                 .filter(any -> body.place().method().filter(Method::isPrivate).isPresent());
@@ -138,7 +150,10 @@ public record ImplicitWrites(MethodState body, Evaluator evaluator) {
                         query));
     }
 
-    /** Records a write by the receiver of a call. One of unknown type has been taken for a record of any table. */
+    /**
+     * Records a write by an object that stores itself, as in {@code record.store()}, or by a repository. If the
+     * receiver's type is unknown, it is treated as a jOOQ record of any table.
+     */
     public void own(Expression.Call call) {
         StaticType type = body.types().type(body.types().receiver(call));
         boolean unknown = body.callees()
@@ -163,7 +178,10 @@ public record ImplicitWrites(MethodState body, Evaluator evaluator) {
         }
     }
 
-    /** Records a call that only its name suggests to be a write, which is therefore unverifiable. */
+    /**
+     * Records a call on a type that is only assumed to be a repository. Only the method's name suggests that the call
+     * writes, so the write is reported as unverifiable.
+     */
     private void assumed(StaticType rows, Span at, String method) {
         Entities entities = Entities.of(body.module());
         List<TableName> tables = new Generics(body.module())
@@ -177,7 +195,7 @@ public record ImplicitWrites(MethodState body, Evaluator evaluator) {
         }
     }
 
-    /** Records a write of an entity type, which may be a variable. */
+    /** Records a write of the entity type {@code rows}, which may be a type variable, as in {@code Repository<T>}. */
     private void rows(StaticType rows, Span at, String method) {
         if (!rows.isVariable()) {
             Entities.of(body.module()).ofRows(rows.name()).ifPresent(entity -> {
@@ -185,7 +203,7 @@ public record ImplicitWrites(MethodState body, Evaluator evaluator) {
                 subclasses(entity, at, method);
             });
         } else {
-            open(at, method, new Generics(body.module()).possibleTypes(rows));
+            ofUnknownClass(at, method, new Generics(body.module()).possibleTypes(rows));
         }
     }
 
@@ -197,7 +215,10 @@ public record ImplicitWrites(MethodState body, Evaluator evaluator) {
         add(body, literal(StoredRecords.table(record, body.module()), at), at, method);
     }
 
-    /** The object may belong to a subclass that has more tables. */
+    /**
+     * Records a possible write to the tables of an entity's subclasses, because the saved object may be an instance of
+     * a subclass.
+     */
     private void subclasses(Entity entity, Span at, String method) {
         List<TableName> more = Entities.of(body.module()).ofSubclasses(entity);
         if (!more.isEmpty()) {
@@ -205,7 +226,7 @@ public record ImplicitWrites(MethodState body, Evaluator evaluator) {
         }
     }
 
-    /** Notes that a library writes an entity's tables here. */
+    /** Records a generated write to each table of an entity. */
     private static void add(MethodState body, Entity entity, Span at, String method) {
         for (TableName table : entity.tables()) {
             add(body, literal(table.toString(), at), at, method);
@@ -227,7 +248,10 @@ public record ImplicitWrites(MethodState body, Evaluator evaluator) {
         });
     }
 
-    /** A name that is computed may be that of any table, not only of an entity's. */
+    /**
+     * Records a write to the table with this name. If the name is computed at run time, it may be any declared table,
+     * even one without an entity.
+     */
     private SqlUse named(TextExpression table, Span at, String method) {
         Expansion.Values names = Expansion.all(table);
         SqlUse use = add(
@@ -274,7 +298,10 @@ public record ImplicitWrites(MethodState body, Evaluator evaluator) {
         return candidates(expression).filter(StaticType::isKnown).map(StaticType::name);
     }
 
-    /** Returns the type of an argument, then those of its elements. */
+    /**
+     * Returns the types that an argument may store: its own type, and its element types if it is a collection such as
+     * {@code List<Stock>}.
+     */
     private Stream<StaticType> candidates(Expression expression) {
         StaticType type = body.types().type(expression);
         return Stream.concat(
@@ -283,8 +310,8 @@ public record ImplicitWrites(MethodState body, Evaluator evaluator) {
     }
 
     /**
-     * Records a writer for the entity in {@code new Writer<Entity>()}. A diamond takes it from the variable or return
-     * type.
+     * Records the write by an object such as {@code new JpaItemWriter<Stock>()}, whose type argument is the entity.
+     * With {@code <>}, the entity is taken from the type of the assigned variable or the method's return type.
      */
     public void typeArgument(Expression.New created) {
         BodyTypes types = body.types();
@@ -297,7 +324,10 @@ public record ImplicitWrites(MethodState body, Evaluator evaluator) {
         rows(inferred ? written(new LambdaParameters(types).target(whole)) : own, created.span(), "write");
     }
 
-    /** Returns what a writer, or a subclass of one, passes to the library as its entity. */
+    /**
+     * Returns the entity type that a writer stores: {@code Stock} for {@code JpaItemWriter<Stock>}, or for a class that
+     * extends it.
+     */
     private StaticType written(StaticType writer) {
         return new Generics(body.module())
                 .supertype(writer, ImplicitWrites::writesTypeArgument)

@@ -14,7 +14,10 @@ import dev.fencing.text.TextExpression;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Completes partial queries such as {@code stocks.update("quantity = 0 where sku = ?1", sku)}. */
+/**
+ * Completes the shortened queries that Panache accepts. For example, {@code stocks.update("quantity = 0 where sku =
+ * ?1", sku)} runs {@code UPDATE Stock SET quantity = 0 where sku = ?1}.
+ */
 public record QueryParts(MethodState body, Evaluator evaluator) {
 
     /** Returns the complete query for the first argument of a call. */
@@ -30,7 +33,9 @@ public record QueryParts(MethodState body, Evaluator evaluator) {
                         .then(text.text()));
     }
 
-    /** Returns the entity of a call's receiver. */
+    /**
+     * Returns the entity that a call writes: the entity of the repository that it is called on, or the receiver itself.
+     */
     public Optional<Entity> entity(Expression.Call call) {
         StaticType receiver = body.types().type(body.types().receiver(call));
         return Entities.of(body.module())

@@ -20,7 +20,10 @@ import java.util.Set;
 public record ReadOnlyQueries(ProgramIndex module) {
     private record Use(BodyTypes in, Expression query) {}
 
-    /** Whether the query that a call creates is only configured and read, here and in private helpers. */
+    /**
+     * Whether the query object that {@code created} returns is only configured and read, as with {@code setParameter}
+     * and {@code getResultList}. The object is followed into private methods.
+     */
     public boolean isOne(BodyTypes types, Expression.Call created) {
         Set<Expression> visited = Collections.newSetFromMap(new IdentityHashMap<>());
         Deque<Use> pending = new ArrayDeque<>(List.of(new Use(types, created)));
@@ -37,7 +40,10 @@ public record ReadOnlyQueries(ProgramIndex module) {
         return true;
     }
 
-    /** Returns where the query goes from a use, or nothing if that is not known or may execute it as a write. */
+    /**
+     * Returns the next uses of the query object, such as the next call in a chain or the uses of a variable that it
+     * initialises. Returns nothing if the query escapes or may be executed as a write.
+     */
     private Optional<List<Use>> next(Use use) {
         BodySyntax syntax = use.in().syntax();
         Optional<Expression.Call> consumer = syntax.consumer(use.query());

@@ -9,12 +9,15 @@ import dev.fencing.text.Expansion;
 import dev.fencing.text.TextExpression;
 import java.util.Optional;
 
-/** Finds the table of an updatable result set. */
+/**
+ * Finds the table that {@code ResultSet.updateRow()} and similar calls write, from the query that produced the result
+ * set.
+ */
 final class ReadTables {
 
     private ReadTables() {}
 
-    /** Returns the table of a query that provably reads only one. */
+    /** Returns the table that a query reads, if the query is constant and reads exactly one table. */
     static Optional<TableName> only(TextExpression query, SqlParser parser) {
         return single(query)
                 .filter(each -> !each.atUse().hasHoles())
@@ -22,7 +25,10 @@ final class ReadTables {
                 .flatMap(TableName::parse);
     }
 
-    /** Returns the parameter of the method that is the only table of a query, and its only unknown part. */
+    /**
+     * For a query such as {@code "SELECT * FROM " + table}, returns the index of the method parameter {@code table}.
+     * That parameter must be the query's only table and its only unknown part.
+     */
     static Optional<Integer> parameter(TextExpression query, SqlParser parser) {
         String hole = String.valueOf(SqlText.HOLE);
         return single(query)

@@ -17,7 +17,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** jOOQ writes only the columns of a record that were set, so a record that stays in its method may keep the epoch. */
+/**
+ * Decides whether storing a jOOQ record leaves the row's epoch unchanged. jOOQ writes only the columns that were set,
+ * so that is true if the record is a local variable, is passed to no other code, and never has its epoch set.
+ */
 public record RecordColumns(ProgramIndex module, BodyTypes types, FencedTable table) {
 
     /** Whether the call at this position writes a record whose epoch and sequence were never set. */
@@ -46,7 +49,8 @@ public record RecordColumns(ProgramIndex module, BodyTypes types, FencedTable ta
                     && created.body().isEmpty()
                     && StoredRecords.isOne(types.type(created).name(), module);
         }
-        // With a second argument, newRecord copies all properties of an object.
+        // newRecord(TABLE, object) sets every column from the object, possibly including the epoch, so accept only
+        // newRecord(TABLE).
         return value instanceof Expression.Call call
                 && (call.name().equals("newRecord")
                         ? call.arguments().size() == 1
@@ -73,7 +77,8 @@ public record RecordColumns(ProgramIndex module, BodyTypes types, FencedTable ta
         } else if (call.name().startsWith("get")) {
             return true;
         }
-        // A fluent setter returns the record.
+        // The call must set a column other than the epoch. A fluent setter returns the record, so also check what
+        // happens to its result.
         return column(call).filter(this::isData).isPresent() && (!types.syntax().isUsed(call) || isHarmless(call));
     }
 
@@ -92,7 +97,10 @@ public record RecordColumns(ProgramIndex module, BodyTypes types, FencedTable ta
                 .noneMatch(column -> column.replace("_", "").equalsIgnoreCase(name.replace("_", "")));
     }
 
-    /** A merge also writes the columns that were not set. */
+    /**
+     * Whether the call stores a record and writes only the columns that were set. jOOQ's {@code merge()} does not
+     * qualify, because it also writes the other columns.
+     */
     private boolean isWrite(Expression.Call call) {
         return !call.name().toLowerCase(Locale.ROOT).contains("merge")
                 && types.callees().operations(call).stream()

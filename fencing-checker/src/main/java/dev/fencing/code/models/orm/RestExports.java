@@ -32,8 +32,9 @@ public final class RestExports {
     }
 
     /**
-     * Returns the exports to report at a type. Those by default are reported at the application class, because only its
-     * module need have Spring Data REST on the class path.
+     * Returns the findings to report at this type. A repository with {@code @RepositoryRestResource} is reported at
+     * that annotation. Repositories that are exported by default are reported at the Spring application class, because
+     * Spring Data REST may be on the class path of that module only.
      */
     public List<Problem> at(Known type) {
         Optional<Annotation> explicit = resource(type.type().annotations());

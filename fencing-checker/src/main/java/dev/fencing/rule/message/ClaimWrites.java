@@ -1,0 +1,131 @@
+package dev.fencing.rule.message;
+
+import dev.fencing.sql.Token;
+import dev.fencing.sql.TokenKind;
+import dev.fencing.sql.Tokens;
+import dev.fencing.table.ClaimTable;
+import dev.fencing.write.Assignment;
+import dev.fencing.write.Write;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Describes the form and the likely purpose of a write to a claim table, so that a finding can give fitting advice. */
+public final class ClaimWrites {
+
+    // These patterns guess a statement's purpose from its names and values. They affect only the wording of a finding,
+    // never whether it is reported.
+    private static final Pattern CANCELS = Pattern.compile("(?i)cancel|abort|revok|kill|pause|suspend|terminat");
+    private static final Pattern OWNER =
+            Pattern.compile("(?i)worker|owner|holder|keeper|^who$|_by$|token|ticket|uuid|nonce|receipt|rand|newid");
+    private static final Pattern ATTEMPTS = Pattern.compile("(?i)attempt|tries|retry");
+
+    private ClaimWrites() {}
+
+    /** Returns the conditions of an UPDATE or DELETE, such as its WHERE clause. Other writes have none. */
+    public static List<Tokens> condition(Write write) {
+        if (write instanceof Write.Update update) {
+            return update.condition().parts();
+        }
+        return write instanceof Write.Delete delete ? delete.condition().parts() : List.of();
+    }
+
+    /**
+     * Whether an UPDATE or DELETE has no condition. Adding only an epoch comparison would not fix it, because other
+     * workers' jobs can have the same epoch.
+     */
+    public static boolean hasNoCondition(Write write) {
+        return (write instanceof Write.Update || write instanceof Write.Delete)
+                && condition(write).isEmpty();
+    }
+
+    /** Whether the write is a TRUNCATE or REPLACE, which discards rows together with their epochs. */
+    public static boolean discardsRows(Write write) {
+        return write instanceof Write.NeverFenced never
+                && (never.kind().contains("TRUNCATE") || never.kind().contains("REPLACE"));
+    }
+
+    /**
+     * Whether the statement appears to cancel a job or to release expired leases. The caller of such a statement holds
+     * no claim, and so has no epoch.
+     */
+    public static boolean isByNonHolder(ClaimTable table, Write write) {
+        List<Tokens> condition = condition(write);
+        boolean cancels = write instanceof Write.Update update
+                && update.assignments().stream()
+                        .anyMatch(each -> CANCELS.matcher(
+                                        each.column() + " " + each.value().asWritten())
+                                .find());
+        return !mentionsOwner(condition) && (cancels || condition.stream().anyMatch(part -> testsExpiry(table, part)));
+    }
+
+    /** Whether a condition has the lease column directly before {@code <}, as in {@code lease_until < now()}. */
+    private static boolean testsExpiry(ClaimTable table, Tokens condition) {
+        return IntStream.range(1, condition.size())
+                .anyMatch(i -> isWord(condition.get(i - 1), table.leaseColumn())
+                        && condition.get(i).kind() == TokenKind.SYMBOL
+                        && condition.get(i).value().startsWith("<"));
+    }
+
+    /** Whether an UPDATE adds a positive number to the epoch, as in {@code SET lease_epoch = j.lease_epoch + 1}. */
+    static boolean increments(ClaimTable table, Write write) {
+        return assignedValues(write, table.epochColumn()).anyMatch(value -> {
+            int name = value.is(1, ".") ? 2 : 0;
+            return value.size() == name + 3
+                    && isWord(value.get(name), table.epochColumn())
+                    && value.is(name + 1, "+")
+                    && value.part(name + 2, name + 3).asWritten().matches("[1-9]\\d*");
+        });
+    }
+
+    /** Whether the condition has a subquery without {@code FOR UPDATE} or SQL Server's {@code UPDLOCK} hint. */
+    static boolean hasUnlockedQuery(Write write) {
+        return condition(write).stream()
+                .anyMatch(part -> part.list().stream().anyMatch(token -> token.is("SELECT"))
+                        && part.list().stream().noneMatch(token -> token.is("UPDATE") || token.is("UPDLOCK")));
+    }
+
+    /**
+     * Whether an UPDATE sets the status to something other than a string literal, such as a parameter. The statement
+     * may then be meant to finish a job rather than to claim it.
+     */
+    static boolean mayEndClaim(ClaimTable table, Write write) {
+        return assignedValues(write, table.statusColumn())
+                .anyMatch(value -> value.list().stream().noneMatch(token -> token.kind() == TokenKind.STRING));
+    }
+
+    static boolean setsNumericStatus(ClaimTable table, Write write) {
+        return assignedValues(write, table.statusColumn())
+                .anyMatch(value -> value.asWritten().matches("-?\\d+"));
+    }
+
+    /**
+     * Whether the clauses seem to identify the claim's holder by name or by a random value, as {@code locked_by} does.
+     */
+    static boolean mentionsOwner(List<Tokens> clauses) {
+        return mentions(clauses, OWNER);
+    }
+
+    static boolean mentionsAttempts(List<Tokens> clauses) {
+        return mentions(clauses, ATTEMPTS);
+    }
+
+    private static boolean mentions(List<Tokens> clauses, Pattern words) {
+        return clauses.stream()
+                .flatMap(clause -> clause.list().stream())
+                .anyMatch(token -> words.matcher(token.value()).find());
+    }
+
+    private static Stream<Tokens> assignedValues(Write write, String column) {
+        return write instanceof Write.Update update
+                ? update.assignments().stream()
+                        .filter(each -> each.column().equals(column))
+                        .map(Assignment::value)
+                : Stream.empty();
+    }
+
+    private static boolean isWord(Token token, String name) {
+        return token.kind() == TokenKind.WORD && token.value().equalsIgnoreCase(name);
+    }
+}
