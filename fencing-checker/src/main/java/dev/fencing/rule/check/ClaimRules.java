@@ -21,7 +21,7 @@ import dev.fencing.rule.message.WriteKindNames;
 import dev.fencing.rule.parse.ParsedScript;
 import dev.fencing.sql.Dialect;
 import dev.fencing.sql.Tokens;
-import dev.fencing.sql.lex.Lexer;
+import dev.fencing.sql.syntax.TokenCursor;
 import dev.fencing.table.ClaimTable;
 import dev.fencing.table.Wording;
 import dev.fencing.write.Write;
@@ -142,7 +142,7 @@ final class ClaimRules {
                 .computeIfAbsent(
                         key,
                         unused -> new RoutineLocks(
-                                quoted ? Lexer.tokens(write.at().text(), dialect) : statement,
+                                quoted ? TokenCursor.of(write.at()).enclosingTokens() : statement,
                                 quoted || dialect.id().equals("oracle")))
                 .before(write);
     }

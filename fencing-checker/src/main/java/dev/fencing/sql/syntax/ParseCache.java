@@ -12,11 +12,13 @@ import java.util.function.Supplier;
  */
 final class ParseCache {
 
+    final TokenList tokens;
     final Dialect dialect;
     final Brackets brackets;
     private final Map<Key, Object> nodes = new ConcurrentHashMap<>();
 
     ParseCache(TokenList tokens, Dialect dialect) {
+        this.tokens = tokens;
         this.dialect = dialect;
         this.brackets = Brackets.match(tokens);
     }

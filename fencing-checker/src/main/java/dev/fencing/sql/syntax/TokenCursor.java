@@ -65,6 +65,14 @@ public final class TokenCursor {
         return tokens;
     }
 
+    /**
+     * Returns all the tokens that this cursor's tokens are a slice of. For a write in the quoted body of a routine,
+     * those are the tokens of the whole body.
+     */
+    public Tokens enclosingTokens() {
+        return new Tokens(tokens.text(), cache.tokens.attach(cache));
+    }
+
     public int size() {
         return size;
     }
